@@ -3,7 +3,7 @@ using NetworkBackend.Shared.PersonalData;
 
 namespace NetworkBackend.Tests.PersonalData;
 
-/// <summary>Thirty invented minutes, in Bokmål and then Nynorsk. Brackets mark the people that they name.</summary>
+/// <summary>Invented minutes in Bokmål and Nynorsk. Brackets mark the people that they name.</summary>
 public partial class FindingNamesInMinutes
 {
     private static readonly string[] minutes =
@@ -38,6 +38,16 @@ public partial class FindingNamesInMinutes
         "Tilstades: [Oddvar] / [Guri] / [Njål]\nMeldt forfall: [Vigdis Eide]",
         "Kurset Mitt Liv held fram til våren. Me møtest på Gamle Posten i Volda.",
         "Referat frå dialogmøtet\n\nTil stades:\n\n* [Tordis Haugen], brukarrepresentant\n* [Dawit Tesfay]\n\nMe snakka om pårørande.",
+        "Referat fra husmøte 12. januar\n\nTil stede (7): [Rune], [Wenche], [Abdi], [May-Britt] og tre til\nReferent: [Sissel]\n\n1. Ny kaffemaskin\n2. Påsketur",
+        "**Deltakere**\n\nFra Bikuben: [Terje], [Gunn Helen]\n\nFra kommunen: [Nasrin Ahmadi] (ruskonsulent)\n\nVi gikk gjennom avtalen punkt for punkt.",
+        "Turgruppa gikk til Hedmarkstoppen. Med på turen var [Odd], [Lillian] og hunden Tassen.",
+        "TIL STEDE\n[Roar] – styreleder\n[Bente] – kasserer\n[Mohammed] – vara\n\nSAK 1/27 Årsmelding\nGodkjent uten merknader.",
+        "Deltakerne var fornøyde med dagen. [Espen] fra Kirkens Bymisjon holdt innlegg, og [Tuva Lien] sang.",
+        "Til stades:\n\n[Målfrid]\n\n[Sjur]\n\n[Ingebjørg T.]\n\nIkkje til stades: [Eirik]\n\nMe byrja med ein runde rundt bordet.",
+        "Deltakarar – [Torstein], [Gunvor] (på Teams), [Olena] og [Petro]\n\nØkonomi\n\nMe har pengar att til ein tur.",
+        "| Til stades | [Asbjørn], [Reidun] |\n| Stad | Kulturhuset |\n\nMøtet vart halde etter planen.",
+        "[Signe] og [Halvard] var til stades heile dagen. Til saman kom det 18 personar innom.",
+        "### Til stades\n\n#### Brukarrådet\n\n- [Kjellaug]\n- [Vebjørn] (kom seint)\n\n#### Tilsette\n\n- [Anne Grete Flø]\n\n### Vedtak\n\n- Ope på laurdagar",
     ];
 
     [Fact]
@@ -46,7 +56,7 @@ public partial class FindingNamesInMinutes
         var missed = minutes.SelectMany(it => NamesIn(it).Where(name => !FindIn(it).Any(name.Overlaps)));
 
         Assert.Equal(
-            "Ingrid, Gunnhild Rønningen, Hege, Tor, Ali, Aud, Magne, Samira",
+            "Ingrid, Gunnhild Rønningen, Hege, Tor, Ali",
             string.Join(", ", missed.Select(it => it.Text))
         );
     }
@@ -56,8 +66,25 @@ public partial class FindingNamesInMinutes
     {
         var alarms = minutes.SelectMany(it => FindIn(it).Where(found => !NamesIn(it).Any(found.Overlaps)));
 
-        Assert.Equal("Mitt Liv, brukarrepresentant", string.Join(", ", alarms.Select(it => it.Text)));
+        Assert.Equal("Mitt Liv", string.Join(", ", alarms.Select(it => it.Text)));
     }
+
+    [Theory]
+    [InlineData("Til stede:\nFra Sagatun: [Oddny], [Dawit]\nFra Bikuben: [Njål]\nSak 1: Turen")]
+    [InlineData("Til stede: Brukere: [Oddny] og [Dawit]. Ansatte: [Njål]. Vi spiste suppe.")]
+    [InlineData("## Deltakere\n\n**Fra Sagatun**\n\n- [Oddny]\n\n### Ansatte\n\n- [Njål]\n\n## Planer\n\n- Tur")]
+    [InlineData("Til stede (3): [Oddny], [Dawit], [Njål]"), InlineData("Deltakere ([Oddny] og [Dawit])")]
+    [InlineData("Deltakere: 3 personer ([Oddny], [Dawit] og [Njål])")]
+    [InlineData("Til stede – [Oddny], [Dawit]"), InlineData("Deltakere - [Oddny] - [Dawit]")]
+    [InlineData("Til stede [Oddny] og [Dawit]"), InlineData("Til stede på møtet 4. mars: [Oddny]")]
+    [InlineData("Til stede: [Oddny]\r\n[Dawit] – leder\r\n[Njål] fra Sagatun\r\n\r\nVi spiste suppe.")]
+    [InlineData("Til stede:\n\n[Oddny]\n\n[Dawit]\n\n[Njål]\n\nSaker\n\nTuren")]
+    [InlineData("Deltakere\n[oddny]\n[dawit]"), InlineData("| Til stede | [Oddny], [Dawit] |")]
+    [InlineData("Til stede:\n- [Oddny]\n- en som ikke ville oppgi navn\n- [Dawit]")]
+    [InlineData("Til stede: [Oddny], [Dawit]\n\n1. Økonomi\n2. Turen")]
+    [InlineData("Deltakerne var glade og fornøyde."), InlineData("Deltakere fikk servert suppe på Hamar.")]
+    public void a_list_of_those_present_is_found_in_any_layout(string marked) =>
+        Assert.Equal(NamesIn(marked), FindIn(marked));
 
     [Fact]
     public void other_texts_are_not_searched_for_names() =>

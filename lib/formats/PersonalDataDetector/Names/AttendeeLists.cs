@@ -1,0 +1,187 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Shared.PersonalData.Names;
+
+/// <summary>Finds the entries of lists after labels such as "Til stede" and "Deltakere".</summary>
+/// <remarks>
+/// A list runs until prose or another topic begins, whatever its layout. In doubt it runs on: a false alarm costs a
+/// tap, and a missed name becomes public.
+/// </remarks>
+internal static partial class AttendeeLists
+{
+    private const string Label =
+        "til ?stede(?:værende)?|til ?stades|delta[kg]er(?:e|ne|liste)|deltakar(?:ar|ane|liste)|fr[ae]mmøtte|oppmøtte"
+        + "|forfall|present|attendees|participants";
+
+    /// <summary>Groups and roles, which stand above and beside the names of a list.</summary>
+    private const string Group =
+        "ansatte|tilsette|bruk(?:ere|arar)|gjest(?:er|ar)|frivillige|pårørande|pårørende|styret|andre|øvrige|digitalt"
+        + "|(?:møte|nest)?le(?:der|iar)|referent|navn|namn|staff|guests|volunteers";
+
+    private const string From = "fra|frå|from";
+
+    public static IEnumerable<(int From, int To)> FindEntries(string text)
+    {
+        OpenList? list = null;
+        var previousEnd = 0;
+        foreach (var clause in ClausePattern().Matches(text).Where(it => it.Value.Any(char.IsLetter)))
+        {
+            var beginsParagraph = text.AsSpan(previousEnd..clause.Index).Count('\n') > 1;
+            var isBullet = BulletPattern().IsMatch(clause.Value);
+            var start = 0;
+            previousEnd = clause.Index + clause.Length;
+            if (list is null || !Continues(list, clause.Value, beginsParagraph))
+            {
+                if (FindLabel(clause.Value) is not { } label)
+                {
+                    // One long remark among bullets does not end them.
+                    list = isBullet && list?.HasBullets == true ? list : null;
+                    continue;
+                }
+
+                list = new(AcceptsLowerCase: !label.Groups["inSentence"].Success, HasBullets: null);
+                start = label.Index + label.Length;
+            }
+
+            var entries = FindEntriesIn(clause.Value[start..], list.AcceptsLowerCase);
+            var offset = clause.Index + start;
+            foreach (var entry in entries)
+            {
+                yield return (offset + entry.Index, offset + entry.Index + entry.Length);
+            }
+
+            list = new(
+                AcceptsLowerCase: list.AcceptsLowerCase && entries.All(it => char.IsLower(it.Value[0])),
+                HasBullets: entries.Count == 0 ? null : isBullet
+            );
+        }
+    }
+
+    private static Match? FindLabel(string clause)
+    {
+        var label = LabelPattern().Match(clause);
+        if (!label.Success)
+        {
+            return null;
+        }
+
+        var rest = clause[(label.Index + label.Length)..];
+        return rest.Contains(':') || !IsProse(rest) ? label : null;
+    }
+
+    private static bool Continues(OpenList list, string clause, bool beginsParagraph)
+    {
+        if (OtherTopicPattern().IsMatch(clause) || IsProse(clause))
+        {
+            return false;
+        }
+
+        if (HeadingPattern().IsMatch(clause))
+        {
+            return GroupHeadingPattern().IsMatch(clause);
+        }
+
+        var changesLayout = list.HasBullets is { } hasBullets && hasBullets != BulletPattern().IsMatch(clause);
+        return !(beginsParagraph && changesLayout) || clause.Contains(':') || GroupHeadingPattern().IsMatch(clause);
+    }
+
+    /// <summary>Judged by the first entry, because a later one can be a remark of any length.</summary>
+    private static bool IsProse(string clause)
+    {
+        var firstEntry = EntryPattern().Match(HideSubLabelsAndOrigins(clause)).Value;
+        var words = WordPattern().Matches(firstEntry).Select(it => it.Value).ToArray();
+        var lowerCaseCount = words.Count(it => char.IsLower(it[0]) && !NameWords.Particles.Contains(it));
+        var isSentence = clause.TrimEnd() is [.., '.' or '!' or '?'];
+        return lowerCaseCount >= 3 || (lowerCaseCount > 0 && isSentence && char.IsUpper(words[0][0]));
+    }
+
+    /// <summary>Capitalised words and given names, or short entries if the list is typed in lower case.</summary>
+    private static List<Match> FindEntriesIn(string clause, bool acceptsLowerCase)
+    {
+        var entries = NoNamePattern().Replace(HideSubLabelsAndOrigins(clause), Hide);
+        var capitalised = CapitalisedWordsPattern().Matches(entries);
+        var acceptsAnyWord = acceptsLowerCase && capitalised.Count == 0;
+        var lowerCase = LowerCaseEntryPattern().Matches(entries).Where(it => acceptsAnyWord || IsGivenName(it.Value));
+        return [.. capitalised.Concat(lowerCase)];
+    }
+
+    /// <summary>In "Kari: leder", the name stands before the colon.</summary>
+    private static string HideSubLabelsAndOrigins(string clause)
+    {
+        var separated = SeparatorPattern().Replace(clause, Hide);
+        var withoutLabels = SubLabelPattern().Replace(separated, it => IsGivenName(it.Value) ? it.Value : Hide(it));
+        return OriginPattern().Replace(withoutLabels, Hide);
+    }
+
+    /// <summary>Commas of the same length, so that the positions of the other words stay.</summary>
+    private static string Hide(Match match) => new(',', match.Length);
+
+    private static bool IsGivenName(string words) =>
+        WordPattern().Match(words).Value is [var first, .. var rest]
+        && NameWords.Given.Contains($"{char.ToUpperInvariant(first)}{rest}");
+
+    /// <summary>A line, or a sentence that ends with a word that is no initial or abbreviation.</summary>
+    [GeneratedRegex(@"[^\r\n]+?(?:(?<=\p{L}{3}|\))[.!?](?=\s)|(?=[\r\n]|$))")]
+    private static partial Regex ClausePattern();
+
+    /// <summary>A label as in "Til stede på møtet var", at the start, or before a colon, bracket or dash.</summary>
+    [GeneratedRegex(
+        $@"\b(?:{Label})\b(?<inSentence>[^:,(]{{0,30}}?\b(?:var|er|were)\b(?!\s*:))|^[\W\d_]{{0,9}}(?:{Label})(?!\p{{L}})"
+            + $@"|(?<!\p{{L}})(?:{Label})(?!\p{{L}})(?=[^:,]{{0,40}}:|(?<inSentence>[*_ \\]{{0,5}}[(–—-]))"
+            + @"|\b(?:var med|deltok|møtte)(?=[*_ ]{0,4}:)",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex LabelPattern();
+
+    [GeneratedRegex(@"^\s*\\?(?:[-*+•·–]|\d+\\?[.)])\s")]
+    private static partial Regex BulletPattern();
+
+    /// <summary>A heading, or a line in bold, that has no colon.</summary>
+    [GeneratedRegex(@"^\s*(?:#[^:]*|\*\*[^*:]+\*\*\s*)$")]
+    private static partial Regex HeadingPattern();
+
+    [GeneratedRegex($@"^\W{{0,9}}(?:{From}|på|{Group})\b", RegexOptions.IgnoreCase)]
+    private static partial Regex GroupHeadingPattern();
+
+    [GeneratedRegex(
+        @"^[\W\d]{0,9}(?:sak(?:er|ene|sliste)?|sakliste|dagsorden|agenda|referat|program|tema|vedtak|velkom\w+|godkjenning"
+            + @"|dato|tid|sted|stad|neste|date|time|place|minutes)\b",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex OtherTopicPattern();
+
+    [GeneratedRegex(@"[;|&/\t()\[\]–—]|\s\\?[-+]\s|\s(?:og|and|samt)\s")]
+    private static partial Regex SeparatorPattern();
+
+    [GeneratedRegex(@"(?<=^|[,:])[^,:]{0,60}:")]
+    private static partial Regex SubLabelPattern();
+
+    /// <summary>Where somebody comes from, or takes part: "fra Sagatun", "på Teams".</summary>
+    [GeneratedRegex($@"\b(?i:{From}|på|via|ved|hos) \p{{L}}[\p{{L}}-]*")]
+    private static partial Regex OriginPattern();
+
+    /// <summary>A count with the rest of its entry, a label, a group or a role.</summary>
+    [GeneratedRegex(
+        @"(?:\b\p{L}+ )?\b(?:person(?:er|ar)|stykk(?:er|e)?|people)\b[^,]*"
+            + $@"|\b(?:{Label}|{Group}|meldt|ingen|alle|ca|stk|til sammen|til saman|totalt)\b",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex NoNamePattern();
+
+    [GeneratedRegex(@"\p{L}[^,:]*")]
+    private static partial Regex EntryPattern();
+
+    [GeneratedRegex(@"\p{L}[\p{L}'’-]*")]
+    private static partial Regex WordPattern();
+
+    [GeneratedRegex(@"(?<![\p{L}'’-])\p{Lu}[\p{L}'’-]*(?:\.? \p{Lu}[\p{L}'’-]*)*")]
+    private static partial Regex CapitalisedWordsPattern();
+
+    /// <summary>One or two words that are a whole entry.</summary>
+    [GeneratedRegex(@"(?<=(?:^|[,:]|^\s*\d+[.)])[\s*_•-]{0,9})\p{Ll}[\p{Ll}-]+(?: \p{Ll}[\p{Ll}-]*)?(?=[\s*_.\\]{0,9}(?:,|$))")]
+    private static partial Regex LowerCaseEntryPattern();
+
+    /// <param name="AcceptsLowerCase">True until an entry shows that the writer capitalises names.</param>
+    /// <param name="HasBullets">The layout of the last line; null if it had no entries.</param>
+    private sealed record OpenList(bool AcceptsLowerCase, bool? HasBullets);
+}
