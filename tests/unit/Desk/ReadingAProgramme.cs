@@ -65,6 +65,27 @@ public class ReadingAProgramme
     public void headings_and_bullets_are_skipped(string text) => Assert.Equal(["27.4. 10.00-11.00 Kaffe"], Read(text));
 
     [Theory]
+    [InlineData("Program 2027"), InlineData("Høstsamling 12.10.2027"), InlineData("Program 2026/2027")]
+    [InlineData("Vårsamling\nSagatun, Hamar\nArrangør: Brukerrådet"), InlineData("Samling 27.04.–28.04.")]
+    [InlineData("27.–28. april 2027"), InlineData("27.04.2027 – 28.04.2027"), InlineData("10-årsjubileum")]
+    [InlineData("3. samling"), InlineData("Fagdag 27.04.27\nTirsdag 27. april, Storstua")]
+    public void a_heading_can_have_dates_and_several_lines(string heading) =>
+        Assert.Equal(["27.4. 10.00-11.00 Kaffe"], Read($"{heading}\n10.00–11.00 Kaffe"));
+
+    [Fact]
+    public void a_later_day_can_have_a_heading() =>
+        Assert.Equal(
+            ["27.4. 10.00-11.00 Kaffe", "28.4. 09.00-11.00 Tur"],
+            Read("10.00–11.00 Kaffe\nDag 2: Veien videre\n09.00–11.00 Tur")
+        );
+
+    [Theory]
+    [InlineData("Kaffe\nForedrag", "Kaffe"), InlineData("10.00 Kaffe\nOnsdag tur", "Onsdag tur")]
+    [InlineData("Kaffe\nForedrag\nLunsj\nQuiz\n14.00 Slutt", "Quiz")]
+    public void sessions_without_times_are_reported_and_not_dropped_as_headings(string text, string line) =>
+        Assert.Equal(line, ProgrammeParser.Parse(text, starts, ends, default).Wrong);
+
+    [Theory]
     [InlineData("10.00–11.00\tKaffe\tKari\tStua"), InlineData("10:00\t11:00\tKaffe\t\tKari\tStua\t")]
     public void further_columns_follow_the_title(string text) =>
         Assert.Equal(["27.4. 10.00-11.00 Kaffe, Kari, Stua"], Read(text));

@@ -13,6 +13,9 @@ internal static partial class ProgrammeParser
 {
     private const int LongestTitle = 300;
 
+    /// <summary>More lines without a time are probably sessions, which must not be dropped unnoticed.</summary>
+    private const int MostHeadingLines = 3;
+
     /// <summary>How the weekdays begin in all three languages, from Sunday on.</summary>
     private static readonly string[][] weekdays =
     [
@@ -44,23 +47,20 @@ internal static partial class ProgrammeParser
         List<(DateTime Starts, DateTime? Ends, string Title)> sessions = [];
         var day = starts.Date;
         var lines = text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-        foreach (var (index, line) in lines.Index())
+        List<string> headingLines = [];
+        foreach (var line in lines)
         {
-            var rest = DecorationPattern().Replace(line, "");
-
-            // Twice for "Dag 1 – søndag 31. januar".
-            while (
-                LeadingDatePattern().Match(rest) is { Success: true, Length: > 0 } date
-                && ParseDay(date, day, starts, ends, moved) is { } on
-            )
+            var (namedDay, rest) = ReadLeadingDay(DecorationPattern().Replace(line, ""), day, starts, ends, moved);
+            day = namedDay ?? day;
+            if (rest.Length == 0 || HeaderRowPattern().IsMatch(rest))
             {
-                day = on;
-                rest = rest[date.Length..].TrimStart('-', '–', '—', ' ');
+                continue;
             }
 
-            var isHeading = index == 0 && lines.Length > 1 && !BeginsOrHasTimePattern().IsMatch(rest);
-            if (rest.Length == 0 || isHeading || HeaderRowPattern().IsMatch(rest))
+            var mayBeHeading = sessions.Count == 0 || namedDay is not null;
+            if (mayBeHeading && headingLines.Count < MostHeadingLines && !HasTime(rest))
             {
+                headingLines.Add(line);
                 continue;
             }
 
@@ -77,6 +77,13 @@ internal static partial class ProgrammeParser
             var to = ParseTime(found, "to");
             var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
             sessions.Add((day + from, to is null ? null : day + to + overnight, title));
+            headingLines.Clear();
+        }
+
+        // A heading without a session below it is a session that lacks its time.
+        if (headingLines.Count > 0)
+        {
+            return ([], headingLines[0]);
         }
 
         // Without an end, a session lasts until the next one begins.
@@ -89,6 +96,35 @@ internal static partial class ProgrammeParser
                 .Min()
             ?? (ends.Date == from.Date && ends > from ? ends : from);
     }
+
+    /// <summary>The day that a line begins with, or the first day of a range, and the rest of the line.</summary>
+    private static (DateTime? Day, string Text) ReadLeadingDay(
+        string line,
+        DateTime current,
+        DateTime starts,
+        DateTime ends,
+        TimeSpan moved
+    )
+    {
+        DateTime? day = null;
+        var isDated = false;
+
+        // Twice for "Dag 1 – søndag 31. januar".
+        while (
+            LeadingDatePattern().Match(line) is { Success: true, Length: > 0 } date
+            && ParseDay(date, day ?? current, starts, ends, moved) is { } on
+        )
+        {
+            day = isDated ? day : on;
+            isDated |= date.Groups["day"].Success;
+            line = line[date.Length..].TrimStart('-', '–', '—', ' ');
+        }
+
+        return (day, line);
+    }
+
+    /// <summary>A line with a time is meant as a session, and must not be skipped as a heading.</summary>
+    private static bool HasTime(string line) => BeginsOrHasTimePattern().IsMatch(DatesPattern().Replace(line, ""));
 
     private static string JoinCells(string row)
     {
@@ -160,15 +196,21 @@ internal static partial class ProgrammeParser
 
     private const string DayAndMonth = $"(?:{NorwegianDate}|{EnglishDate}|{NumericDate})";
 
-    /// <summary>A bullet, a list's number before a time, and the word "Program" before a date or nothing.</summary>
+    /// <summary>A bullet, a list's number before a time, and the word "Program" with its year.</summary>
     [GeneratedRegex(
-        @"^(?:[-*•·◦▪‣–—#\uF0B7\uF0A7]+\s*|o\t|\d{1,2}[.)]\s+(?=(?:kl\.?\s*)?\d{1,2}[.:]\d\d\b(?!\.)))?(?:program(?:me)?\b(?:\s+for\b)?[\s:]*)?",
+        @"^(?:[-*•·◦▪‣–—#\uF0B7\uF0A7]+\s*|o\t|\d{1,2}[.)]\s+(?=(?:kl\.?\s*)?\d{1,2}[.:]\d\d\b(?!\.)))?(?:program(?:me)?\b(?:\s+for\b)?[\s:]*(?:20\d\d(?:[-–/](?:20)?\d\d)?(?!\S)\s*)?)?",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex DecorationPattern();
 
-    /// <summary>A first line with a time is meant as a session, and must not be skipped as a heading.</summary>
-    [GeneratedRegex(@"^\d|\d[.:]\d\d|\bkl(?:okk[ae]n?|\.)?\s*\d", RegexOptions.IgnoreCase)]
+    /// <summary>Dates that cannot be times: <c>12.10.2027</c>, <c>12.–13. oktober</c> or <c>12.10.–13.10.</c></summary>
+    [GeneratedRegex(
+        @"\b(?:\d{1,2}\.?(?:\d{1,2}\.)?\s*[-–—]\s*)?\d{1,2}\.(?:\s*\p{L}{3,}|(?:0?[1-9]|1[0-2])\.(?:(?:20)?\d\d\b(?![.:]\d)|(?!\d)))"
+    )]
+    private static partial Regex DatesPattern();
+
+    /// <summary>A number at the beginning, except as in "10-årsjubileum", or a time anywhere.</summary>
+    [GeneratedRegex(@"^\d+(?!\d|-\p{L})|\d[.:]\d\d|\bkl(?:okk[ae]n?|\.)?\s*\d", RegexOptions.IgnoreCase)]
     private static partial Regex BeginsOrHasTimePattern();
 
     /// <summary>The first row of a table, such as "Tid, Tema, Ved".</summary>
