@@ -293,7 +293,11 @@ internal sealed partial class ActivityGrain(
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
-        await store.Write(RegistrantErasureStatements.ResetDeadline(Journal.Stream, NextDeadline), Clock.Now(), cancellation);
+        await store.Write(
+            RegistrantErasureStatements.ResetDeadline(Journal.Stream, NextDeadline),
+            Clock.Now(),
+            cancellation
+        );
     }
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);

@@ -19,7 +19,9 @@ internal sealed class RegistrantPseudonyms(IRegistrationsSecret key) : ISingleto
 {
     public PrivateLinkCodes LinkCodes => field ??= new(KeyedDigest);
 
-    /// <summary>The anonymous form of a command. Only the table of registrants links the registration to the caller.</summary>
+    /// <summary>
+    /// The anonymous form of a command. Only the table of registrants links the registration to the caller.
+    /// </summary>
     public Command AnonymiseCommand(Command command) =>
         new(Caller.Public, KeyedDigest($"command\n{command.Id}"), command.Fingerprint);
 

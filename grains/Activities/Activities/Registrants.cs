@@ -179,7 +179,10 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
         }
 
         var ids = registrations.Select(it => it.Value);
-        var query = Statements.WithInList($"SELECT {RegistrantRows.Columns} FROM registrant WHERE registration IN", ids);
+        var query = Statements.WithInList(
+            $"SELECT {RegistrantRows.Columns} FROM registrant WHERE registration IN",
+            ids
+        );
         var found = await readModel.Query(query, RegistrantRows.Read, cancellation);
         return found.ToImmutableDictionary(it => it.Registration);
     }
@@ -280,7 +283,8 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
         );
 
     /// <summary>
-    /// True if a person was erased from the activity since the last <see cref="RegistrantErasureStatements.ResetDeadline"/>.
+    /// True if a person was erased from the activity since the last
+    /// <see cref="RegistrantErasureStatements.ResetDeadline"/>.
     /// </summary>
     public async Task<bool> HasUnreleasedErasure(string activityStream, CancellationToken cancellation)
     {

@@ -140,7 +140,9 @@ internal sealed partial class RestoreErasures(
     private static ImmutableArray<Statement> ErasureStatements(Erasure erasure) =>
         erasure.Kind switch
         {
-            Erasure.Registration => RegistrantErasureStatements.EraseRegistrants([new RegistrationId(erasure.ErasedId)]),
+            Erasure.Registration => RegistrantErasureStatements.EraseRegistrants([
+                new RegistrationId(erasure.ErasedId),
+            ]),
             Erasure.Person =>
             [
                 Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.ErasedId}"),

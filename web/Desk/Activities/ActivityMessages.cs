@@ -18,6 +18,12 @@ internal sealed class ActivityMessages : IDeskMessages
     public static DeskMessage SignUpOpened { get; } =
         new("aktivitet-apnet", "Påmeldingen er åpen.", "Påmeldinga er open.", "Sign-up is now open.");
 
+    public static DeskMessage EndedWithoutReport { get; } = new(
+        "avsluttet-uten-rapport",
+        "Aktiviteten er avsluttet. Rapporten er ikke publisert.",
+        "Aktiviteten er avslutta. Rapporten er ikkje publisert.",
+        "Activity ended. The report is not public yet.");
+
     public static DeskMessage ReportSaved { get; } = new(
         "rapport-utkast",
         "Utkastet er lagret. Rapporten er ikke publisert.",

@@ -245,7 +245,11 @@ internal sealed class ParticipantLinks(
         CancellationToken cancellation
     )
     {
-        var step = registrants.Pseudonyms.WithDigestedFingerprint(command) with { Id = $"{command.Id}/link", Expected = null };
+        var step = registrants.Pseudonyms.WithDigestedFingerprint(command) with
+        {
+            Id = $"{command.Id}/link",
+            Expected = null,
+        };
         AppendExtras extras = new([], statements) { RepeatMayReturnCurrentState = true };
         var outcome = await activity.RecordDecision(
             isOwn ? registrants.Pseudonyms.AnonymiseCommand(step) : step,

@@ -95,7 +95,9 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         var durable = activity.CommittedStateWithVersion;
         var last = ArrivalOrderOf(after);
         var entered = await registrants.EnteredByName(activity.Id, cancellation);
-        var sent = entered.Where(it => registrants.Pseudonyms.IsSentByCaller(by, it)).ToDictionary(it => it.Registration);
+        var sent = entered
+            .Where(it => registrants.Pseudonyms.IsSentByCaller(by, it))
+            .ToDictionary(it => it.Registration);
         return sent
             .Keys.Select(durable.State.Seats.FindRegistration)
             .OfType<Registration>()

@@ -178,7 +178,9 @@ internal static partial class AttendeeLists
     private static partial Regex CapitalisedWordsPattern();
 
     /// <summary>One or two words that are a whole entry.</summary>
-    [GeneratedRegex(@"(?<=(?:^|[,:]|^\s*\d+[.)])[\s*_•-]{0,9})\p{Ll}[\p{Ll}-]+(?: \p{Ll}[\p{Ll}-]*)?(?=[\s*_.\\]{0,9}(?:,|$))")]
+    [GeneratedRegex(
+        @"(?<=(?:^|[,:]|^\s*\d+[.)])[\s*_•-]{0,9})\p{Ll}[\p{Ll}-]+(?: \p{Ll}[\p{Ll}-]*)?(?=[\s*_.\\]{0,9}(?:,|$))"
+    )]
     private static partial Regex LowerCaseEntryPattern();
 
     /// <param name="AcceptsLowerCase">True until an entry shows that the writer capitalises names.</param>

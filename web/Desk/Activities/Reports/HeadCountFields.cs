@@ -24,6 +24,9 @@ internal static class HeadCountFields
 
     public static HeadCount Read(DeskRequest request) => new(request.ReadNumber(Physical), request.ReadNumber(Digital));
 
+    public static bool IsChanged(DeskRequest request, ActivityView activity) =>
+        Read(request) != (activity.Counted ?? new HeadCount(Physical: null, Digital: null));
+
     private static bool IsCountValidOrEmpty(DeskRequest request, string input) =>
         request.ReadLine(input).Length == 0 || request.ReadNumber(input) <= MostPeople;
 }

@@ -23,6 +23,16 @@ internal static class ProceedingsWords
             ? words["Hvor mange møtte opp?", "Kor mange møtte opp?", "How many came in person?"]
             : words["Hvor mange var med på nett?", "Kor mange var med på nett?", "How many joined online?"];
         public string WhatHappened => words["Hva skjedde?", "Kva skjedde?", "What happened?"];
+        public string PublishingEndsIt => words[
+            "Aktiviteten pågår. Publiserer du nå, står det på nettstedet at den er over.",
+            "Aktiviteten er i gang. Publiserer du no, står det på nettstaden at han er over.",
+            "The activity is still under way. If you publish now, the site will say that it is over."];
+        public string EndWithoutPublishing => words[
+            "Avslutt uten rapport", "Avslutt utan rapport", "End without publishing"];
+        public string CountNeedsTheEnd => words[
+            "Aktiviteten pågår, så antallet kan ikke lagres ennå. Tøm feltet for å lagre teksten, eller avslutt aktiviteten.",
+            "Aktiviteten er i gang, så talet kan ikkje lagrast enno. Tøm feltet for å lagre teksten, eller avslutt aktiviteten.",
+            "You cannot save a head count while the activity is under way. Clear it to save your text, or end the activity."];
         public string UpdateReport => words["Oppdater rapporten", "Oppdater rapporten", "Update report"];
         public string PhotosInTheNews => words["Sak med bilder", "Sak med bilete", "Share it with photos"];
         public string NewsFromReportMeans => words[

@@ -21,12 +21,11 @@ internal static class ReportForm
             _ => false,
         };
 
-    public static bool IsReportSubmittedIn(DeskRequest request) =>
-        request.HasField(Text)
-        || request.PressedButton
-            is ActivityButtons.MarkHeld
-                or ActivityButtons.SaveCount
-                or ActivityButtons.PublishReport;
+    public static bool IsReportSubmittedIn(DeskRequest request) => request.HasField(Text) || EndsActivity(request);
+
+    /// <summary>True for the buttons that also mark a running activity as held.</summary>
+    public static bool EndsActivity(DeskRequest request) =>
+        request.PressedButton is ActivityButtons.MarkHeld or ActivityButtons.SaveCount or ActivityButtons.PublishReport;
 
     public static async Task<Form<PartText>> Load(
         DeskRequest request,

@@ -30,9 +30,16 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
         }
 
+        // Only an activity that has been held has a head count.
+        var isTakingNotes = IsTakingNotes(request, activity);
+        if (isTakingNotes && HeadCountFields.IsChanged(request, activity))
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.CountNeedsTheEnd);
+        }
+
         // Not the caller's token after the first step: a browser that leaves must not stop the form halfway.
         var refusal = await SaveMinutes(edit, model, cancellation)
-            ?? await MarkAsHeld(request, activity)
+            ?? (isTakingNotes ? null : await MarkAsHeld(request, activity))
             ?? await PublishIfAsked(request, activity.Id);
         if (refusal is not null)
         {
@@ -43,11 +50,17 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         return DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SuccessMessageFor(request, activity));
     }
 
+    /// <summary>A draft must not end a running activity, which would tell the public that it is over.</summary>
+    private static bool IsTakingNotes(DeskRequest request, ActivityView activity) =>
+        !activity.IsOver(request.Context.Site.Now) && !ReportForm.EndsActivity(request);
+
     private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView before) =>
         (request.PressedButton, before.State) switch
         {
             (ActivityButtons.PublishReport, _) => ActivityMessages.ReportPublished,
             (_, ActivityState.Reported) => ActivityMessages.ReportUpdated,
+            (ActivityButtons.MarkHeld, _) when !before.IsOver(request.Context.Site.Now) =>
+                ActivityMessages.EndedWithoutReport,
             _ => ActivityMessages.ReportSaved,
         };
 
@@ -71,18 +84,6 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
     {
         var counted = HeadCountFields.Read(request);
         var isUncounted = counted is { Physical: null, Digital: null } && activity.Counted is null;
-
-        // Notes that are taken during an activity must not end it, which would thank its participants.
-        var isTakingNotes =
-            isUncounted
-            && !activity.IsOver(request.Context.Site.Now)
-            && request.PressedButton != ActivityButtons.PublishReport
-            && request.ReadTextOrNull(ReportForm.Text) is not null;
-        if (isTakingNotes)
-        {
-            return null;
-        }
-
         var grain = grains.Activity(activity.Id);
         var command = request.CreateCommand("held");
         if (activity.State is not (ActivityState.Held or ActivityState.Reported))

@@ -184,16 +184,26 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task notes_saved_during_an_activity_do_not_mark_it_as_held()
+    public async Task a_running_activity_is_ended_by_its_own_button_and_never_by_a_draft()
     {
         await Publish(daysAgo: -3);
         await gateway.Begin($"/v1/activities/{id}");
         await staff.Open(AtDesk);
 
-        await staff.Press("Lagre utkastet", ("tekst-tekst", "Vi begynte med kaffe."));
-
+        await staff.Press("Lagre utkastet");
         staff.Shows("Utkastet er lagret");
+        await staff.Press("Lagre utkastet", ("tekst-tekst", "Vi begynte med kaffe."));
+        staff.Shows("Utkastet er lagret");
+        await staff.Press("Lagre utkastet", ("kom", "9"), ("tekst-tekst", "Så gikk vi tur."));
+        staff.Shows("antallet kan ikke lagres ennå");
         Assert.Equal("open", (await gateway.Public.Get($"/v1/activities/{id}")).Text("state"));
+
+        await staff.Press("Avslutt uten rapport");
+
+        staff.Shows("Aktiviteten er avsluttet");
+        Assert.Equal("held", (await gateway.Public.Get($"/v1/activities/{id}")).Text("state"));
+        Assert.Equal("9", staff.Page.QuerySelector("[name=kom]")!.GetAttribute("value"));
+        Assert.Contains("Så gikk vi tur.", staff.Page.QuerySelector("[name=tekst-tekst]")!.TextContent);
     }
 
     [Fact]
