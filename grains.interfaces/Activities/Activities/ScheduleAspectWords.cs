@@ -6,10 +6,10 @@ public static class ScheduleAspectWords
     private static readonly (ScheduleAspects Aspect, string Bokmal, string Nynorsk, string English)[] names =
     [
         (ScheduleAspects.Time, "tid", "tid", "the time"),
-        (ScheduleAspects.Place, "sted", "stad", "the place"),
+        (ScheduleAspects.Place, "sted", "stad", "the location"),
         (ScheduleAspects.Format, "om det er på nett", "om det er på nett", "whether it is online"),
-        (ScheduleAspects.State, "om det blir noe av", "om det blir noko av", "whether it takes place"),
-        (ScheduleAspects.Seat, "plassen", "plassen", "the seat"),
+        (ScheduleAspects.State, "om det blir noe av", "om det blir noko av", "whether it is going ahead"),
+        (ScheduleAspects.Seat, "plassen", "plassen", "your place"),
     ];
 
     /// <summary>Returns e.g. "tid, sted". Other languages than <c>nn</c> and <c>en</c> get Bokmål.</summary>

@@ -36,14 +36,14 @@ public static class CommonQuestions
             QuestionKind.Scale,
             "Alt i alt, hvor fornøyd er du?",
             "Alt i alt, kor nøgd er du?",
-            "All in all, how satisfied are you?"
+            "Overall, how satisfied are you?"
         ),
         new(
             "useful",
             QuestionKind.Scale,
             "Hvor nyttig var innholdet for deg?",
             "Kor nyttig var innhaldet for deg?",
-            "How useful was the content to you?"
+            "How useful did you find the content?"
         ),
         new(
             "welcome",
@@ -57,14 +57,14 @@ public static class CommonQuestions
             QuestionKind.Scale,
             "Fikk du sagt det du ville si?",
             "Fekk du sagt det du ville seie?",
-            "Could you say what you wanted to say?"
+            "Did you get to say what you wanted to?"
         ),
         new(
             "influence",
             QuestionKind.Scale,
             "Kunne du påvirke det som skjedde?",
             "Kunne du påverke det som skjedde?",
-            "Could you influence what happened?"
+            "Did you have a say in what happened?"
         ),
         new(
             "access",
@@ -78,16 +78,16 @@ public static class CommonQuestions
             QuestionKind.Scale,
             "Fikk du kontakt med andre som du har nytte av?",
             "Fekk du kontakt med andre som du har nytte av?",
-            "Did you meet others who are of help to you?"
+            "Did you make any useful contacts?"
         ),
         new(
             "recommend",
             QuestionKind.Scale,
             "Vil du anbefale andre å delta?",
             "Vil du tilrå andre å delta?",
-            "Would you recommend others to take part?"
+            "Would you recommend it to others?"
         ),
-        new("best", QuestionKind.Text, "Hva var best?", "Kva var best?", "What was best?"),
+        new("best", QuestionKind.Text, "Hva var best?", "Kva var best?", "What did you like most?"),
         new("better", QuestionKind.Text, "Hva kan bli bedre?", "Kva kan bli betre?", "What could be better?"),
     ];
 

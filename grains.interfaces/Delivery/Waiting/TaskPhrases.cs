@@ -31,19 +31,19 @@ public sealed class TaskPhrases(string language)
         (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Objected) => this[
             "Nei til en sak dere har publisert. Les hvorfor",
             "Nei til ei sak de har publisert. Les kvifor",
-            "An objection to your published update"],
+            "Someone has objected to your published update"],
         (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Declined) => this[
             "Dere har fått nei til saken deres",
             "De har fått nei til saka dykkar",
-            "Answer about your update: declined"],
+            "Your invitation to co-publish was declined"],
         (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Commented) => this[
             "Dere har fått ja til saken deres, med en kommentar",
             "De har fått ja til saka dykkar, med ein kommentar",
-            "Answer about your update: accepted with a comment"],
+            "Your invitation to co-publish was accepted with a comment"],
         (_, WaitingTypes.ResponseAnswered) when task.TellsOf(TaskEventKind.Declined) => this[
             "Dere har fått nei til den felles teksten",
             "De har fått nei til den felles teksten",
-            "Answer about your joint text: declined"],
+            "Your request to sign was declined"],
         (_, WaitingTypes.Reshaped) when task.TellsOf(TaskEventKind.Cancelled) => this[
             "En aktivitet dere arrangerer, er avlyst",
             "Ein aktivitet de arrangerer, er avlyst",
@@ -51,11 +51,11 @@ public sealed class TaskPhrases(string language)
         (_, WaitingTypes.Reshaped) when task.Events is [.., { Kind: TaskEventKind.Declined }] => this[
             "Dere har fått nei til aktiviteten deres",
             "De har fått nei til aktiviteten dykkar",
-            "Answer about your activity: declined"],
+            "Your activity invitation was declined"],
         (JointTextKind.OpEd, WaitingTypes.Hearing) => this[
             "Velg hvem som skriver kronikken",
             "Vel kven som skriv kronikken",
-            "Choose who writes the op-ed"],
+            "Choose who will write the op-ed"],
         (JointTextKind.OpEd, WaitingTypes.Sent) => this["Kronikken er trykt", "Kronikken er trykt", "The op-ed has been printed"],
         (JointTextKind.OpEd, WaitingTypes.Section) => this["Skriv på kronikken", "Skriv på kronikken", "Help write the op-ed"],
         (JointTextKind.OpEd, WaitingTypes.Signature) => this[
@@ -93,7 +93,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Untold => this[
             "Ring og si fra om en endring",
             "Ring og sei frå om ei endring",
-            "Call participants about a change"],
+            "Call participants to tell them about a change"],
         WaitingTypes.Duplicate => this[
             "Påmeldt to ganger? Snakk med personen før dere melder av",
             "Påmeld to gonger? Snakk med personen før de melder av",
@@ -101,7 +101,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.RingFirst => this[
             "Nettsiden ber folk ringe først. Skriv om det blir noe av, og hvor",
             "Nettsida ber folk ringje først. Skriv om det blir noko av, og kvar",
-            "The website says “call first”. Confirm whether and where this takes place"],
+            "The website says ‘Call first’. Confirm whether this is going ahead, and where"],
         WaitingTypes.NamedPartner => this[
             "Dere står som partner. Er det greit?",
             "De står som partnar. Er det greitt?",
@@ -117,11 +117,11 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Unclear => this[
             "Si hvor det er, og hvem som kan komme",
             "Sei kvar det er, og kven som kan kome",
-            "Add the location and who can attend"],
+            "Add the location and how to join"],
         WaitingTypes.Call => this[
             "Ring og si at det er en ledig plass",
             "Ring og sei at det er ein ledig plass",
-            "Call to offer a place"],
+            "Call someone to offer them a place"],
         WaitingTypes.Unheard => this[
             "Ring dem som ikke har fått e-post",
             "Ring dei som ikkje har fått e-post",
@@ -141,7 +141,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.PlaceAmbiguous => this[
             "Flere steder heter det samme som deres",
             "Fleire stader heiter det same som dykkar",
-            "Several towns share your town’s name. Add your postcode"],
+            "There is more than one town with this name. Add your postcode"],
         WaitingTypes.Membership => this[
             "Vil dere være med i nettverket?",
             "Vil de vere med i nettverket?",
@@ -181,7 +181,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Parties => this[
             "Se hvem som er med nå på den felles teksten",
             "Sjå kven som er med no på den felles teksten",
-            "The centres working on the joint text have changed"],
+            "There has been a change in who is working on the joint text"],
         WaitingTypes.Joined => this[
             "Dere er tatt med på en felles tekst. Les den",
             "De er tekne med på ein felles tekst. Les han",
@@ -247,11 +247,11 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Decided => this[
             "Dere har fått svar på et forslag eller en kommentar",
             "De har fått svar på eit forslag eller ein kommentar",
-            "A reply to your suggestion or comment"],
+            "Someone has replied to your suggestion or comment"],
         WaitingTypes.ResponseAnswered => this[
             "Dere har fått ja til den felles teksten, med forbehold",
             "De har fått ja til den felles teksten, med atterhald",
-            "Answer about your joint text: signed with a reservation"],
+            "Your joint text was signed with a reservation"],
         RestoreTaskTypes.Check => this[
             "Endringer har gått tapt. Sjekk tider, påmeldinger og saker",
             "Endringar har gått tapt. Sjekk tider, påmeldingar og saker",
@@ -263,7 +263,7 @@ public sealed class TaskPhrases(string language)
         RestoreTaskTypes.Contacts => this[
             "Deltakere mangler lenke eller kontaktopplysninger. Snakk med dem",
             "Deltakarar manglar lenke eller kontaktopplysningar. Snakk med dei",
-            "Follow up participants whose link or contact details were lost"],
+            "Contact participants whose link or contact details were lost"],
         WaitingTypes.HeldItem => this[
             "En importert sak venter. Publiser den, eller slett den",
             "Ei importert sak ventar. Publiser henne, eller slett henne",
@@ -275,7 +275,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Silent => this[
             "En nyhetskilde har vært stille lenge. Sjekk at den virker",
             "Ei nyheitskjelde har vore stille lenge. Sjekk at ho verkar",
-            "A news source has had nothing new for a while. Check that it still works"],
+            "A news source has not posted for a while. Check that it still works"],
         WaitingTypes.Stopped => this[
             "En nyhetskilde er borte. Bytt den ut, eller fjern den",
             "Ei nyheitskjelde er borte. Byt henne ut, eller fjern henne",
@@ -288,7 +288,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Answered => this[
             "Dere har fått svar om saken deres",
             "De har fått svar om saka dykkar",
-            "New answers about your update"],
+            "New replies to your invitation to co-publish"],
         WaitingTypes.Corrected => this[
             "Rettet sak med navnet deres",
             "Retta sak med namnet dykkar",

@@ -15,24 +15,24 @@ internal sealed class AnnouncementWords(string language)
 
     public string Cancelled => _say["Avlyst", "Avlyst", "Šluhttejuvvon", "Cancelled"];
     public string Postponed => _say["Utsatt", "Utsett", "Maŋiduvvon", "Postponed"];
-    public string IsCancelled => _say["Det er avlyst.", "Det er avlyst.", "Dat lea šluhttejuvvon.", "It is cancelled."];
+    public string IsCancelled => _say["Det er avlyst.", "Det er avlyst.", "Dat lea šluhttejuvvon.", "This activity has been cancelled."];
     public string IsPostponed => _say[
         "Det er utsatt, og ny tid er ikke bestemt.", "Det er utsett, og ny tid er ikkje bestemt.",
-        "Dat lea maŋiduvvon, ja ođđa áigi ii leat mearriduvvon.", "It is postponed, and there is no new date yet."];
-    public string IsResumed => _say["Det blir noe av likevel.", "Det blir noko av likevel.", "Dat lágiduvvo goittotge.", "It takes place after all."];
+        "Dat lea maŋiduvvon, ja ođđa áigi ii leat mearriduvvon.", "This activity has been postponed until further notice."];
+    public string IsResumed => _say["Det blir noe av likevel.", "Det blir noko av likevel.", "Dat lágiduvvo goittotge.", "This activity is going ahead after all."];
     public string IsMoved => _say["Tiden er endret.", "Tida er endra.", "Áigi lea rievdaduvvon.", "The time has changed."];
     public string HasOtherSeats => _say[
-        "Antall plasser er endret.", "Talet på plassar er endra.", "Sajiid lohku lea rievdaduvvon.", "The number of seats has changed."];
+        "Antall plasser er endret.", "Talet på plassar er endra.", "Sajiid lohku lea rievdaduvvon.", "The number of places has changed."];
     public string IsUnlisted => _say[
         "Den er bare for dem som har lenken.", "Han er berre for dei som har lenka.", "Dat lea dušše sidjiide geain lea liŋka.",
-        "It is only for people with its link."];
+        "This activity is now only open to people with the link."];
     public string IsOpen => _say[
         "Påmeldingen er åpen til det begynner.", "Påmeldinga er open til det byrjar.",
         "Dieđiheapmi lea rabas dassážii go doallu álgá.", "Registration is open until it begins."];
     public string SignUpDeadlineSentence(DateOnly? last) =>
         last is { } day ? $"{_say["Påmeldingsfrist", "Påmeldingsfrist", "Dieđihanáigemearri", "Last day to sign up"]}: {FormatDay(day)}." : IsOpen;
 
-    public string HasOtherPlace => _say["Stedet er endret.", "Staden er endra.", "Báiki lea rievdaduvvon.", "The place has changed."];
+    public string HasOtherPlace => _say["Stedet er endret.", "Staden er endra.", "Báiki lea rievdaduvvon.", "The location has changed."];
 
     public string RingFirst => _say["Ring først", "Ring først", "Riŋge vuos", "Call first"];
 

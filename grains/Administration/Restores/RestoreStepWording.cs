@@ -21,7 +21,7 @@ internal static class RestoreStepWording
             "role-removed" => say[
                 "Kolleger som mistet en rolle",
                 "Kollegaer som mista ei rolle",
-                "Colleagues who lost a role"
+                "Roles removed from colleagues"
             ],
             "sign-in-unlinked" => say["Frakoblede innlogginger", "Fråkopla innloggingar", "Unlinked sign-ins"],
             "sign-ins-ended" => say[
@@ -37,7 +37,7 @@ internal static class RestoreStepWording
             "signed-out-everywhere" => say[
                 "Kolleger som ble logget ut overalt",
                 "Kollegaer som vart logga ut overalt",
-                "Colleagues who were signed out everywhere"
+                "Colleagues signed out everywhere"
             ],
             "sign-in-address-ended" => say[
                 "Fjernede innloggingsadresser",
@@ -54,7 +54,7 @@ internal static class RestoreStepWording
             "removed" when concept == "source" => say["Fjernede kilder", "Fjerna kjelder", "Removed sources"],
             "removed" => say["Fjernede sider", "Fjerna sider", "Removed pages"],
             "stopped" => say["Stoppede kilder", "Stoppa kjelder", "Stopped sources"],
-            "closed-down" => say["Nedlagte sentre", "Nedlagde senter", "Centres that closed down"],
+            "closed-down" => say["Nedlagte sentre", "Nedlagde senter", "Closed centres"],
             "succeeded-by" => say[
                 "Sentre som viser til et annet",
                 "Senter som viser til eit anna",
@@ -68,18 +68,18 @@ internal static class RestoreStepWording
             "yes-taken-back" or "invitation-declined" => say[
                 "Inviterte som ikke er med i et nettverk",
                 "Inviterte som ikkje er med i eit nettverk",
-                "Invited organisations that do not take part in a network"
+                "Declined or withdrawn network invitations"
             ],
-            "role-lowered" => say["Endrede roller i nettverk", "Endra roller i nettverk", "Changed roles in networks"],
+            "role-lowered" => say["Endrede roller i nettverk", "Endra roller i nettverk", "Network role changes"],
             "centres-only" => say[
                 "Nettverk der bare sentre publiserer",
                 "Nettverk der berre senter publiserer",
-                "Networks where only centres publish"
+                "Networks where only centres can post"
             ],
             "network-removed" or "removed-by-network" => say[
                 "Tatt ut av et nettverk",
                 "Teke ut av eit nettverk",
-                "Taken out of a network"
+                "Items removed from a network"
             ],
             "withdrawn" or "withdrawn-at-source" => say[
                 "Saker som er trukket tilbake",
@@ -92,13 +92,13 @@ internal static class RestoreStepWording
             "mirroring-ended" => say[
                 "Saker som ikke lenger følger nettstedet sitt",
                 "Saker som ikkje lenger følgjer nettstaden sin",
-                "Updates that no longer follow their website"
+                "Updates no longer synced with their website"
             ],
-            "members-only" => say["Ikke lenger for alle", "Ikkje lenger for alle", "No longer for everybody"],
+            "members-only" => say["Ikke lenger for alle", "Ikkje lenger for alle", "Updates that are no longer public"],
             "consent-ended" or "invitation-ended" => say[
                 "Saker som noen ikke er med på",
                 "Saker som nokon ikkje er med på",
-                "Ended consents and invitations"
+                "Withdrawn consents and invitations"
             ],
             "abandoned" => say[
                 "Felles tekster som er lagt bort",
@@ -108,12 +108,12 @@ internal static class RestoreStepWording
             "party-left" => say[
                 "Felles tekster som noen gikk ut av",
                 "Felles tekstar som nokon gjekk ut av",
-                "Joint texts that a party left"
+                "Joint texts that an organisation left"
             ],
             "party-taken-off" => say[
                 "Felles tekster som noen ble tatt ut av",
                 "Felles tekstar som nokon vart tekne ut av",
-                "Joint texts from which a party was taken off"
+                "Joint texts with an organisation removed"
             ],
             "lead-handed-over" => say[
                 "Felles tekster med ny leder",
@@ -130,7 +130,7 @@ internal static class RestoreStepWording
             "moved" => say[
                 "Aktiviteter som trenger tid og sted på nytt",
                 "Aktivitetar som treng tid og stad på nytt",
-                "Activities whose time and place must be entered again"
+                "Activities that need their time and location re-entered"
             ],
             "unlisted" => say[
                 "Aktiviteter som er tatt av listene",
@@ -140,39 +140,35 @@ internal static class RestoreStepWording
             "days-closed" or "day-cancelled" or "closing-applies" => say[
                 "Stengte og avlyste dager",
                 "Stengde og avlyste dagar",
-                "Closed and cancelled days"
+                "Closures and cancelled dates"
             ],
             "organiser-left" or "partner-removed" => say[
                 "Arrangører og partnere som gikk ut",
                 "Arrangørar og partnarar som gjekk ut",
-                "Organisers and partners that left"
+                "Organisers and partners who withdrew"
             ],
             "mention-declined" => say[
                 "Partnere og verter som sa nei",
                 "Partnarar og vertar som sa nei",
-                "Partners and hosts that said no"
+                "Partners and hosts who declined"
             ],
-            "door-link-ended" => say["Stengte dørlenker", "Stengde dørlenker", "Ended door links"],
-            "registration-cancelled" => say["Avmeldinger", "Avmeldingar", "Cancelled registrations"],
+            "door-link-ended" => say["Stengte dørlenker", "Stengde dørlenker", "Revoked door links"],
+            "registration-cancelled" => say["Avmeldinger", "Avmeldingar", "Cancelled sign-ups"],
             "email-corrected" => say["Gamle e-postadresser", "Old e-mail addresses"],
-            "phone-corrected" => say["Gamle telefonnumre", "Gamle telefonnummer", "Old telephone numbers"],
+            "phone-corrected" => say["Gamle telefonnumre", "Gamle telefonnummer", "Old phone numbers"],
             "links-ended" or "seat-link-ended" => say[
                 "Deltakeres gamle lenker",
                 "Gamle lenker til deltakarar",
-                "Old links of participants"
+                "Old participant links"
             ],
             "ended" => say["Avsluttede tilbud", "Avslutta tilbod", "Ended offerings"],
             "paused" => say["Tilbud som har pause", "Tilbod som har pause", "Paused offerings"],
-            "words-removed" => say["Tømte felt", "Tømde felt", "Emptied fields"],
+            "words-removed" => say["Tømte felt", "Tømde felt", "Cleared fields"],
             "text-erased" or "versions-erased" => say["Slettede tekster", "Sletta tekstar", "Erased texts"],
             "person-erased" => say["Slettede kolleger", "Sletta kollegaer", "Erased colleagues"],
             "registration-erased" => say["Slettede deltakere", "Sletta deltakarar", "Erased participants"],
-            "note-erased" => say[
-                "Slettede svar i påmeldinger",
-                "Sletta svar i påmeldingar",
-                "Erased answers in sign-ups"
-            ],
-            "picture-erased" => say["Slettede bilder", "Sletta bilete", "Erased pictures"],
+            "note-erased" => say["Slettede svar i påmeldinger", "Sletta svar i påmeldingar", "Erased sign-up answers"],
+            "picture-erased" => say["Slettede bilder", "Sletta bilete", "Erased photos"],
             "file-erased" => say["Slettede filer", "Sletta filer", "Erased files"],
             _ => kind,
         };

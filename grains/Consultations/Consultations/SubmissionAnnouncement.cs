@@ -42,7 +42,7 @@ internal static class SubmissionAnnouncement
                 say[
                     $"{signed} står bak et notat til den muntlige høringen *{title}* hos {issuer}.",
                     $"{signed} står bak eit notat til den munnlege høyringa *{title}* hos {issuer}.",
-                    $"{signed} agreed on notes for the oral hearing *{title}* at {issuer}."
+                    $"{signed} agreed on notes for the oral hearing *{title}*, held by {issuer}."
                 ]
             ),
             _ when signatures.Length == 1 => (
@@ -50,7 +50,7 @@ internal static class SubmissionAnnouncement
                 say[
                     $"{signed} har svart på høringen *{title}* fra {issuer}.",
                     $"{signed} har svara på høyringa *{title}* frå {issuer}.",
-                    $"{signed} answered *{title}*, to {issuer}."
+                    $"{signed} responded to the consultation *{title}* from {issuer}."
                 ]
             ),
             _ => (
@@ -58,7 +58,7 @@ internal static class SubmissionAnnouncement
                 say[
                     $"{signed} har svart sammen på høringen *{title}* fra {issuer}.",
                     $"{signed} har svara saman på høyringa *{title}* frå {issuer}.",
-                    $"{signed} answered *{title}* together, to {issuer}."
+                    $"{signed} responded jointly to the consultation *{title}* from {issuer}."
                 ]
             ),
         };

@@ -135,7 +135,7 @@ internal sealed class MailText(
             { Type: WaitingTypes.Consent or WaitingTypes.Changed } => _say[
                 "Les nyhetssaken, og svar på om navnet deres kan stå på den:",
                 "Les nyheitssaka, og svar på om namnet dykkar kan stå på henne:",
-                "Read the update, then accept or decline to co-publish it:"
+                "Read the update and decide whether to co-publish it:"
             ],
             { Type: WaitingTypes.Invitation } => _say[
                 "Les om aktiviteten, og svar ja eller nei her:",
@@ -217,7 +217,7 @@ internal sealed class MailText(
         var reason = _say[
             "Vi skriver til senterets offentlige adresse fordi ingen hos dere får varsler på e-post.",
             "Vi skriv til den offentlege adressa til senteret fordi ingen hos dykk får varsel på e-post.",
-            "This was sent to your centre’s public address because none of your staff receives e-mail notifications."
+            "We sent this to your centre’s public address because no one on your staff has e-mail notifications turned on."
         ];
         var advice = _say[
             "Kan du ikke logge inn? Send e-posten videre til en leder på senteret.",
@@ -227,7 +227,7 @@ internal sealed class MailText(
         var remedy = _say[
             "Når en av dere slår på varsler, kommer de i stedet for disse e-postene:",
             "Når ein av dykk slår på varsel, kjem dei i staden for desse e-postane:",
-            "These e-mails stop as soon as one of you turns on notifications:"
+            "These e-mails will stop as soon as one of you turns on notifications:"
         ];
         return $"{advice}\n\n{reason}\n{remedy}";
     }

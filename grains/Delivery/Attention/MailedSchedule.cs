@@ -64,7 +64,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
             OccurrenceCause.ScheduleLost => say[
                 "Tid og sted kan være endret.",
                 "Tid og stad kan vere endra.",
-                "The time and place may have changed."
+                "The time and location may have changed."
             ],
             OccurrenceCause.HostDeclined => say[
                 "Stedet er ikke avklart.",

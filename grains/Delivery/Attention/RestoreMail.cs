@@ -61,7 +61,7 @@ internal sealed class RestoreMail(
         var cause = say[
             "Vi har hatt en teknisk feil, så tid og sted kan være endret.",
             "Vi har hatt ein teknisk feil, så tid og stad kan vere endra.",
-            "Because of a technical problem, the time and place below may be out of date."
+            "Because of a technical problem, the time and location below may be out of date."
         ];
         var subject = message.Subject.Contains(advice, StringComparison.OrdinalIgnoreCase)
             ? message.Subject

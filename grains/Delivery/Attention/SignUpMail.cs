@@ -168,7 +168,7 @@ internal static class SignUpMail
                 say[
                     "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
                     "Du har fått ein beskjed om avtala. Han står lenger nede. Her er sida di:",
-                    "There is a message about your appointment below. Here is your page:"
+                    "There is a message about your appointment below. View your sign-up here:"
                 ]
             ),
             (NewLink, _) => (
@@ -176,7 +176,7 @@ internal static class SignUpMail
                 say[
                     "Siden din har fått en ny lenke. Den gamle virker ikke mer:",
                     "Sida di har fått ei ny lenke. Den gamle verkar ikkje meir:",
-                    "Your page has a new link. The old one no longer works:"
+                    "Here is the new link to your sign-up. The old one no longer works:"
                 ]
             ),
             (LostLink, _) => (
@@ -184,7 +184,7 @@ internal static class SignUpMail
                 say[
                     "Noen har bedt om lenken til siden din. Bare du får den:",
                     "Nokon har bede om lenka til sida di. Berre du får ho:",
-                    "Someone asked for the link to your page. We have sent it only to you:"
+                    "Someone asked for the link to your sign-up. We have not sent it to anyone else:"
                 ]
             ),
             (Tomorrow, _) when schedule.NextOrLastOccurrence.State == OccurrenceState.RingFirst => (
@@ -248,7 +248,7 @@ internal static class SignUpMail
                 say[
                     "Noe er endret. Se hva som gjelder nå, og om du må velge:",
                     "Noko er endra. Sjå kva som gjeld no, og om du må velje:",
-                    "Your appointment has changed. Check the new details, and whether you need to reply:"
+                    "Your appointment has changed. Check the new details and see whether you need to reply:"
                 ]
             ),
             (Offered, _) => (
@@ -344,7 +344,7 @@ internal static class SignUpMail
             var outdated = say[
                 "Tiden som ikke gjelder lenger",
                 "Tida som ikkje gjeld lenger",
-                "Originally planned for"
+                "Originally scheduled for"
             ];
             yield return $"{outdated}: {string.Join(", ", schedule.RemainingOccurrences.Select(it => MailDates.FormatTime(it.Starts, say)))}";
         }
@@ -355,7 +355,7 @@ internal static class SignUpMail
 
         if (place is not null)
         {
-            yield return $"{say["Sted", "Stad", "Place"]}: {place}";
+            yield return $"{say["Sted", "Stad", "Location"]}: {place}";
         }
 
         var isExpected = !isHalted && type != Thanks && registration.State != RegistrationState.Cancelled;

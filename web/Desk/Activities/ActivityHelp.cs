@@ -30,21 +30,21 @@ internal static class ActivityHelp
                 words[
                     $"Ingen dato ennå? Velg **{words.SaveActivity}**, og så **{words.FindADate}**.",
                     $"Ingen dato enno? Vel **{words.SaveActivity}**, og så **{words.FindADate}**.",
-                    $"No date yet? Choose **{words.SaveActivity}**, and then **{words.FindADate}**."]),
-            new(words["Endre dagene i et kurs", "Endre dagane i eit kurs", "Change the days of a course"],
+                    $"No date yet? Choose **{words.SaveActivity}**, then **{words.FindADate}**."]),
+            new(words["Endre dagene i et kurs", "Endre dagane i eit kurs", "Change the dates of a course"],
                 words[
                     $"Hver dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legger til en dag.",
                     $"Kvar dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legg til ein dag.",
-                    $"The days are listed under **{words.ChangeShape}**. For an extra day, use **{words.OneMoreDate}**."],
+                    $"The dates are listed under **{words.ChangeShape}**. To add one, use **{words.OneMoreDate}**."],
                 words[
                     "Gjelder det resten av kurset? Endre neste dag, og kryss av over lista.",
                     "Gjeld det resten av kurset? Endre neste dag, og kryss av over lista.",
-                    "To change the rest of the course, edit the next day and tick the box above the list."]),
+                    "To change the rest of the course, edit the next date and tick the box above the list."]),
             new(words["Flytte eller avlyse", "Flytte eller avlyse", "Reschedule or cancel"],
                 words[
                     $"Åpne **{words.ChangeShape}**. Gjelder det påmeldte, ser du hvem, før noe skjer.",
                     $"Opne **{words.ChangeShape}**. Gjeld det påmelde, ser du kven, før noko skjer.",
-                    $"Open **{words.ChangeShape}**. Before anything is saved, you see which participants are affected."],
+                    $"Open **{words.ChangeShape}**. You will see which participants are affected before anything is saved."],
                 words[
                     $"De som ikke får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
                     $"Dei som ikkje får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
@@ -52,7 +52,7 @@ internal static class ActivityHelp
                 words[
                     $"Andre som arrangerer eller låner ut huset, ser endringen under **{words.Waiting}**.",
                     $"Andre som arrangerer eller låner ut huset, ser endringa under **{words.Waiting}**.",
-                    $"The other organisers and the host centre see the change under **{words.Waiting}**."]),
+                    $"The other organisers and the host centre will see the change under **{words.Waiting}**."]),
             new(words[
                 "Se hvem som kommer, og krysse av i døra",
                 "Sjå kven som kjem, og krysse av i døra",
@@ -64,19 +64,19 @@ internal static class ActivityHelp
                 words[
                     $"Tar frivillige imot? **{words.MakeDoorLink}** viser dem bare navnene, uten innlogging.",
                     $"Tek frivillige imot? **{words.MakeDoorLink}** viser dei berre namna, utan innlogging.",
-                    $"For volunteers at the door, press **{words.MakeDoorLink}**. They see only names, and do not need to sign in."],
+                    $"For volunteers at the door, press **{words.MakeDoorLink}**. They can only see names and do not need to sign in."],
                 words[
                     "Står noen der to ganger? Begge påmeldingene gjelder. Spør personen før du melder av den ene.",
                     "Står nokon der to gonger? Begge påmeldingane gjeld. Spør personen før du melder av den eine.",
-                    "If someone is listed twice, both sign-ups count. Ask them before you cancel either."],
+                    "If someone is listed twice, both sign-ups count. Check with them before you cancel either one."],
                 words[
                     $"Har noen mistet lenken sin? Velg **{words.More}** ved navnet, og så **{words.ShowPrivateLink}**.",
                     $"Har nokon mista lenka si? Vel **{words.More}** ved namnet, og så **{words.ShowPrivateLink}**.",
-                    $"If someone has lost their link, open **{words.More}** by their name and press **{words.ShowPrivateLink}**."],
+                    $"If someone has lost their link, open **{words.More}** next to their name and press **{words.ShowPrivateLink}**."],
                 words[
                     $"Har andre fått lenken, for eksempel en som har sluttet? Trykk på **{words.MakeNewLink}** samme sted.",
                     $"Har andre fått lenka, til dømes ein som har slutta? Trykk på **{words.MakeNewLink}** same stad.",
-                    $"If their link has reached someone else, such as a former colleague, press **{words.MakeNewLink}** there."],
+                    $"If someone else has their link, such as a former colleague, press **{words.MakeNewLink}** in the same place."],
                 words[
                     $"**{words.MessageToAll}** står på samme side.",
                     $"**{words.MessageToAll}** står på same side.",
@@ -88,11 +88,11 @@ internal static class ActivityHelp
                 words[
                     "Bare de som arrangerer, ser hvem som kommer.",
                     "Berre dei som arrangerer, ser kven som kjem.",
-                    "Only the organisers see who is coming."],
+                    "Only the organisers can see who is coming."],
                 words[
                     "Navnene slettes av seg selv, vanligvis 90 dager etter aktiviteten. Påmeldingen sier hvor mange dager det er.",
                     "Namna blir sletta av seg sjølve, vanlegvis 90 dagar etter aktiviteten. Påmeldinga seier kor mange dagar det er.",
-                    "Names are erased automatically, usually 90 days after the activity. The sign-up page says how many days."]),
+                    "Names are erased automatically, usually 90 days after the activity. The exact period is shown on the sign-up page."]),
             new(words["Gjøre ferdig etterpå", "Gjere ferdig etterpå", "Report on an activity"],
                 words[
                     $"Svar under **{words.AfterTheActivity}**, og trykk på **{words.PublishReport}**. Alle kan lese rapporten, så skriv ikke navn.",
@@ -101,7 +101,7 @@ internal static class ActivityHelp
                 words[
                     "Gjester kan du legge til på lista etterpå. De som var med, kan hente bevis med lenken sin.",
                     "Gjester kan du leggje til på lista etterpå. Dei som var med, kan hente bevis med lenka si.",
-                    "You can still add guests to the list. Participants can download a certificate with their own link."],
+                    "You can still add guests to the list. Participants can use their own link to download a certificate."],
                 words[
                     $"Under **{words.EvaluationAndGroupWork}** lager du lapper, så folk kan si hva de syntes.",
                     $"Under **{words.EvaluationAndGroupWork}** lagar du lappar, så folk kan seie kva dei syntest.",
@@ -113,7 +113,7 @@ internal static class ActivityHelp
             new(words[
                 "La brukere si hva de mener om en tjeneste",
                 "La brukarar seie kva dei meiner om ei teneste",
-                "Ask users to evaluate a service"],
+                "Ask service users for their views"],
                 words[
                     $"Velg **{words.UsersEvaluate}** under **{words.More}**. Tjenesten får aldri vite hvem som er med.",
                     $"Vel **{words.UsersEvaluate}** under **{words.More}**. Tenesta får aldri vite kven som er med.",
@@ -121,7 +121,7 @@ internal static class ActivityHelp
                 words[
                     "Publiser rapporten som en sak, og skriv anbefalinger der. Tjenesten kan svare på hver av dem.",
                     "Publiser rapporten som ei sak, og skriv tilrådingar der. Tenesta kan svare på kvar av dei.",
-                    "Publish the report as an update, and add recommendations there. The service can answer each one."]),
+                    "Publish the report as an update and add your recommendations to it. The service can respond to each one."]),
             new(words[
                     "Holde et kurs over flere ganger",
                     "Halde eit kurs over fleire gonger",
@@ -129,15 +129,15 @@ internal static class ActivityHelp
                 words[
                     "Trenger dere en dag til? Sett slutten senere, og skriv dagen i programmet.",
                     "Treng de ein dag til? Set slutten seinare, og skriv dagen i programmet.",
-                    "For an extra day, set a later end and add the day to the programme."],
+                    "To add a day, choose a later end date and add the day to the programme."],
                 words[
                     "Fra tre timer før start blir de du legger til i lista, også krysset av.",
                     "Frå tre timar før start blir dei du legg til i lista, òg kryssa av.",
-                    "From three hours before the start, anyone you add to the list is also checked in."],
+                    "From three hours before the start, anyone you add to the list is checked in automatically."],
                 words[
                     $"**{words.AllCertificates}** gir ett ark til hver.",
                     $"**{words.AllCertificates}** gjev eitt ark til kvar.",
-                    $"**{words.AllCertificates}** gives you one sheet per person."]),
+                    $"**{words.AllCertificates}** prints one page per person."]),
         ];
     }
 }

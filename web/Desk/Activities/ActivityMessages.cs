@@ -8,9 +8,14 @@ internal sealed class ActivityMessages : IDeskMessages
     public static DeskMessage Published { get; } =
         new("aktivitet-publisert", "Aktiviteten er publisert.", "Aktiviteten er publisert.", "Activity published.");
 
-    public static DeskMessage DraftSaved { get; } = new("aktivitet-utkast", "Lagret.", "Lagra.", "Draft saved.");
+    public static DeskMessage DraftSaved { get; } =
+        new("aktivitet-utkast", "Utkastet er lagret.", "Utkastet er lagra.", "Draft saved.");
 
-    public static DeskMessage ChangesSaved { get; } = new("aktivitet-lagret", "Lagret.", "Lagra.", "Changes saved.");
+    public static DeskMessage ChangesSaved { get; } =
+        new("aktivitet-lagret", "Aktiviteten er oppdatert.", "Aktiviteten er oppdatert.", "Activity updated.");
+
+    public static DeskMessage ProceedingsSaved { get; } =
+        new("referat-lagret", "Teksten er lagret.", "Teksten er lagra.", "Text saved.");
 
     public static DeskMessage DatesSaved { get; } =
         new("aktivitet-datoer", "Datoene er oppdatert.", "Datoane er oppdaterte.", "Dates updated.");
@@ -48,10 +53,23 @@ internal sealed class ActivityMessages : IDeskMessages
     public static DeskMessage PersonRemoved { get; } =
         new("deltaker-fjernet", "Personen er meldt av.", "Personen er meld av.", "Removed from the list.");
 
-    public static DeskMessage ListUpdated { get; } = new("deltaker-lagret", "Lagret.", "Lagra.", "List updated.");
+    public static DeskMessage ListUpdated { get; } =
+        new("deltaker-lagret", "Lista er oppdatert.", "Lista er oppdatert.", "List updated.");
+
+    public static DeskMessage ParticipantErased { get; } = new(
+        "deltaker-slettet",
+        "Opplysningene om personen er slettet for godt.",
+        "Opplysningane om personen er sletta for godt.",
+        "Participant’s details erased permanently.");
+
+    public static DeskMessage EvaluationAnswerErased { get; } = new(
+        "evaluering-svar-slettet",
+        "Svaret er slettet for godt.",
+        "Svaret er sletta for godt.",
+        "Answer erased permanently.");
 
     public static DeskMessage WordsRemoved { get; } =
-        new("evaluering-ord", "Ordene er fjernet.", "Orda er fjerna.", "Words removed.");
+        new("evaluering-ord", "Ordene er fjernet.", "Orda er fjerna.", "Words redacted.");
 
     public static DeskMessage Cancelled { get; } = new("aktivitet-avlyst", "Avlyst.", "Avlyst.", "Activity cancelled.");
 
@@ -62,7 +80,7 @@ internal sealed class ActivityMessages : IDeskMessages
         new("aktivitet-flyttet", "Flyttet til ny tid.", "Flytta til ny tid.", "Activity rescheduled.");
 
     public static DeskMessage DayCancelled { get; } =
-        new("dag-avlyst", "Én dag er avlyst.", "Éin dag er avlyst.", "That day is cancelled.");
+        new("dag-avlyst", "Én dag er avlyst.", "Éin dag er avlyst.", "Date cancelled.");
 
     public static DeskMessage Resumed { get; } = new(
         "aktivitet-gjenopptatt",
@@ -74,13 +92,13 @@ internal sealed class ActivityMessages : IDeskMessages
         "ikke-arrangor",
         "Dere har svart nei, og står ikke som arrangør.",
         "De har svart nei, og står ikkje som arrangør.",
-        "You declined, and are not listed as an organiser.");
+        "You have declined and will not be listed as an organiser.");
 
     public static DeskMessage DeclinedAsHost { get; } = new(
         "ikke-vert",
         "Dere står ikke som arrangør, og vi ber folk ringe først. Kan de låne huset likevel, sier dere ja her.",
         "De står ikkje som arrangør, og vi ber folk ringje først. Kan dei låne huset likevel, seier de ja her.",
-        "You are not an organiser, so visitors are asked to call first. You can still agree to host it here.");
+        "You are not an organiser, so visitors will be asked to call first. You can still agree to host the activity.");
 
     public static DeskMessage Copied { get; } = new(
         "ny-av-denne",
@@ -92,7 +110,7 @@ internal sealed class ActivityMessages : IDeskMessages
         "lenke-byttet",
         "Lagret. Den gamle lenken til personen virker ikke mer. Får ikke personen e-post herfra, så gi hen en ny.",
         "Lagra. Den gamle lenka til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så gi hen ei ny.",
-        "Details saved. Their old link no longer works. If they do not get e-mails from here, give them a new link.");
+        "Details saved. Their old link no longer works. If they do not get our e-mails, give them a new link.");
 
     public static DeskMessage MessageSent { get; } = new(
         "beskjed-sendt",
@@ -116,7 +134,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.partner_declined",
             "En av partnerne har sagt nei til å bli nevnt. Ta bort krysset, eller be dem si ja først.",
             "Ein av partnarane har sagt nei til å bli nemnd. Ta bort krysset, eller be dei seie ja først.",
-            "One of the partners has declined to be named. Untick them, or ask them to agree first."),
+            "One of the partners has asked not to be named. Untick them, or get their agreement first."),
         new(
             "activity.day_was_held",
             "Dager som er holdt, må bli stående. Endre bare dagene som er igjen.",
@@ -126,12 +144,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "shape.days",
             "Hver dag må ha sin egen dato, og minst én må bli igjen.",
             "Kvar dag må ha sin eigen dato, og minst éin må bli att.",
-            "Each day needs a different date, and at least one day must remain."),
+            "Each session needs a different date, and you must keep at least one."),
         new(
             "shape.attended",
             "De som har vært med, beholder plassen. Skriv flere plasser, eller meld av noen først.",
             "Dei som har vore med, beheld plassen. Skriv fleire plassar, eller meld av nokon først.",
-            "People who have already attended keep their places. Allow more places, or cancel some sign-ups first."),
+            "People who have already attended keep their places. Increase the number of places, or cancel some sign-ups first."),
         new(
             "activity.not_organiser",
             "Senteret deres arrangerer ikke denne aktiviteten. Svar ja på invitasjonen først.",
@@ -156,12 +174,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "registration.is_over",
             "Personen er meldt av. Meld på personen igjen.",
             "Personen er meld av. Meld på personen igjen.",
-            "This person’s sign-up is cancelled. Sign them up again."),
+            "This person’s sign-up has been cancelled. Sign them up again."),
         new(
             "registration.no_seat",
             "Personen er meldt av. Legg til personen på nytt.",
             "Personen er meld av. Legg til personen på nytt.",
-            "This person’s sign-up is cancelled. Add them again."),
+            "This person’s sign-up has been cancelled. Add them again."),
         new(
             "registration.nothing_offered",
             "Plassen er ikke tilbudt lenger.",
@@ -172,19 +190,19 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.no_time",
             "Skriv når den begynner og slutter.",
             "Skriv når han byrjar og sluttar.",
-            "Enter when it starts and ends."),
+            "Enter a start and end time."),
         new(
             "activity.ends_before",
             "Sluttiden må være etter starttiden.",
             "Sluttida må vere etter starttida.",
-            "The end must be after the start."),
+            "The end time must be after the start time."),
         new("activity.not_one_line", "Skriv en tittel.", "Skriv ein tittel.", "Enter a title."),
         new(
             "activity.no_reason",
             "Skriv hvorfor. Alle kan lese det.",
             "Skriv kvifor. Alle kan lese det.",
-            "Give a reason. It will be public."),
-        new("activity.no_message", "Skriv beskjeden først.", "Skriv beskjeden først.", "Write the message first."),
+            "Enter a reason. It will be shown publicly."),
+        new("activity.no_message", "Skriv beskjeden først.", "Skriv beskjeden først.", "Enter a message."),
         new(
             "activity.not_begun",
             "Aktiviteten har ikke begynt ennå.",
@@ -194,12 +212,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "shape.no_seats",
             "Skriv hvor mange plasser det er i lokalet.",
             "Skriv kor mange plassar det er i lokalet.",
-            "Enter how many places the room has."),
+            "Enter the number of places at the venue."),
         new(
             "shape.needs_date",
             "Tiden har allerede vært. Skriv en tid som kommer, og se på årstallet.",
             "Tida har alt vore. Skriv ei tid som kjem, og sjå på årstalet.",
-            "That time has passed. Enter a future time, and check the year."),
+            "That time is in the past. Enter a future time and check the year."),
         new(
             "evaluation.code",
             "Koden stemmer ikke. Skriv den som den står på lappen.",
@@ -219,12 +237,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "evaluation.no_such_words",
             "Ingenting er fjernet. Skriv hele ord, slik de står i svaret.",
             "Ingenting er fjerna. Skriv heile ord, slik dei står i svaret.",
-            "Nothing was removed. Enter whole words, exactly as they appear in the answer."),
+            "Nothing was redacted. Enter whole words, exactly as they appear in the answer."),
         new(
             "evaluation.no_such_answer",
             "Noen har endret svaret i mellomtiden. Se hva som står nå, og prøv igjen.",
             "Nokon har endra svaret i mellomtida. Sjå kva som står no, og prøv igjen.",
-            "Someone has just changed this answer. Read it again, then try once more."),
+            "Someone has just changed this answer. Check it and try again."),
         new(
             "evaluation.not_begun",
             "Du kan svare når aktiviteten har begynt.",
@@ -234,22 +252,22 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.has_begun",
             "Aktiviteten har begynt, så det er for sent.",
             "Aktiviteten har byrja, så det er for seint.",
-            "This is no longer possible, because the activity has started."),
+            "You can no longer do this because the activity has started."),
         new(
             "certificate.after",
             "Beviset kan ikke kreve flere dager enn det er.",
             "Beviset kan ikkje krevje fleire dagar enn det er.",
-            "The certificate cannot require more days than there are."),
+            "A certificate cannot require more days than the activity runs for."),
         new(
             "registration.not_a_day",
             "Aktiviteten er ikke den dagen. Velg en av dagene.",
             "Aktiviteten er ikkje den dagen. Vel ein av dagane.",
-            "The activity is not on that day. Choose one of its days."),
+            "The activity does not run on that day. Choose one of its dates."),
         new(
             "activity.session_outside",
             "Programmet må ligge mellom start og slutt. Endre tidene, eller rett programmet lenger nede.",
             "Programmet må liggje mellom start og slutt. Endre tidene, eller rett programmet lenger nede.",
-            "The programme must fit between the start and the end. Change the times, or edit the programme below."),
+            "The programme must fall between the start and end times. Change the times, or edit the programme below."),
         new(
             "activity.commissioner_organises",
             "Tjenesten som ba om dette, skal ikke se hvem som deltar. Derfor kan den ikke også arrangere.",
@@ -264,12 +282,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "seats.shares",
             "Det er holdt av flere plasser enn det er.",
             "Det er halde av fleire plassar enn det er.",
-            "You have reserved more places than the activity has."),
+            "You have reserved more places than are available."),
         new(
             "activity.time_is_public",
             "Folk har fått vite når det er. Flytt den med «Endre eller avlys», så får de beskjed.",
             "Folk har fått vite når det er. Flytt han med «Endre eller avlys», så får dei beskjed.",
-            "The time is already public. Use ‘Change or cancel’, so that participants are notified."),
+            "The time has already been published. Use ‘Change or cancel’ so that participants are notified."),
         new(
             "activity.url",
             "Skriv hele nettadressen til møtet.",
@@ -279,18 +297,18 @@ internal sealed class ActivityMessages : IDeskMessages
             "seats.fewer",
             "Flere enn det har allerede plass. Gjør det med «Endre eller avlys», så ser du først hvem det gjelder.",
             "Fleire enn det har alt plass. Gjer det med «Endre eller avlys», så ser du først kven det gjeld.",
-            "More people than that already have places. Use ‘Change or cancel’ to see who would be affected."),
+            "That is fewer places than are already taken. Use ‘Change or cancel’ to see who would be affected."),
         new("shape.year", "Se på årstallet.", "Sjå på årstalet.", "Check the year."),
         new(
             "time.skipped_hour",
             "Den natta blir klokka stilt fram fra 2 til 3, så dette tidspunktet finnes ikke. Skriv en time senere.",
             "Den natta blir klokka stilt fram frå 2 til 3, så dette tidspunktet finst ikkje. Skriv ein time seinare.",
-            "The clocks go forward from 02:00 to 03:00 that night, so this time does not exist. Enter an hour later."),
+            "The clocks go forward from 02:00 to 03:00 that night, so this time does not exist. Enter a time one hour later."),
         new(
             "time.doubled_hour",
             "Den natta blir klokka stilt tilbake fra 3 til 2, så dette tidspunktet kommer to ganger. Skriv et tidspunkt før 2 eller fra 3.",
             "Den natta blir klokka stilt tilbake frå 3 til 2, så dette tidspunktet kjem to gonger. Skriv eit tidspunkt før 2 eller frå 3.",
-            "The clocks go back from 03:00 to 02:00 that night, so this time comes twice. Enter a time before 02:00 or from 03:00."),
+            "The clocks go back from 03:00 to 02:00 that night, so this time occurs twice. Enter a time before 02:00, or 03:00 or later."),
         new(
             "activity.needs_times",
             "Skriv først når den begynner og slutter.",
@@ -300,12 +318,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.is_halted",
             "Aktiviteten er utsatt eller avlyst. Velg først hva den skal bli.",
             "Aktiviteten er utsett eller avlyst. Vel først kva han skal bli.",
-            "This activity is postponed or cancelled. Reschedule or restore it first."),
+            "This activity has been postponed or cancelled. Reschedule or restore it first."),
         new(
             "activity.not_a_centre",
             "Bare sentre arrangerer aktiviteter.",
             "Berre senter arrangerer aktivitetar.",
-            "Only centres organise activities."),
+            "Only centres can organise activities."),
         new(
             "shape.date_of_nothing",
             "Ta bort tidspunktet. Det som er utsatt eller avlyst, har ingen dato.",
@@ -316,12 +334,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "Denne teksten er slettet for godt og kan ikke brukes igjen.",
             "Denne teksten er sletta for godt og kan ikkje brukast att.",
             "This text was permanently erased and cannot be used again."),
-        new("proceedings.no_question", "Skriv spørsmålet først.", "Skriv spørsmålet først.", "Write the question first."),
+        new("proceedings.no_question", "Skriv spørsmålet først.", "Skriv spørsmålet først.", "Enter the question first."),
         new(
             "proceedings.not_one_line",
             "Skriv en tittel på én linje.",
             "Skriv ein tittel på éi linje.",
-            "Enter a title on one line."),
+            "The title must be on one line."),
         new(
             "proceedings.too_long",
             "Teksten er for lang. Del den.",

@@ -14,9 +14,9 @@ internal static class ActivityWords
     {
         public string WhatIsOn => words["Det som skjer", "Det som skjer", "What’s on"];
         public string HowOftenIsIt => words[
-            "Noe nytt? Hvor ofte skjer det?", "Noko nytt? Kor ofte skjer det?", "Adding something? Choose how often it happens."];
-        public string Once => words["Én gang", "Éin gong", "Once"];
-        public string SeveralTimes => words["Flere ganger", "Fleire gonger", "Several times"];
+            "Noe nytt? Hvor ofte skjer det?", "Noko nytt? Kor ofte skjer det?", "To add something, choose how often it takes place."];
+        public string Once => words["Én gang", "Éin gong", "One-off"];
+        public string SeveralTimes => words["Flere ganger", "Fleire gonger", "Several sessions"];
         public string HowManyTimes => words[
             "Hvor mange ganger, med en uke mellom?",
             "Kor mange gonger, med ei veke mellom?",
@@ -25,7 +25,7 @@ internal static class ActivityWords
         public string WrongCourseDates => words[
             $"Skriv når første gang begynner og slutter, innenfor ett døgn. De andre datoene må komme etter. Høyst {CourseDates.MostWeeks} ganger.",
             $"Skriv når første gongen byrjar og sluttar, innanfor eitt døgn. Dei andre datoane må kome etter. Høgst {CourseDates.MostWeeks} gonger.",
-            $"Enter when the first session starts and ends, within 24 hours. The other dates must be later. At most {CourseDates.MostWeeks} sessions."];
+            $"Enter a start and end time for the first session, no more than 24 hours apart. Any other dates must come after it. You can have up to {CourseDates.MostWeeks} sessions."];
         public string CorrectActivity => words["Rett aktiviteten", "Rett aktiviteten", "Edit activity"];
         public string NewActivity => words["Ny aktivitet", "Ny aktivitet", "New activity"];
         public string When => words["Når", "Når", "When"];
@@ -41,7 +41,7 @@ internal static class ActivityWords
         public string OpeningMeans => words[
             "Åpner du påmeldingen, kan alle melde seg på fra nettstedet.",
             "Opnar du påmeldinga, kan alle melde seg på frå nettstaden.",
-            "If you open sign-up, anyone can sign up on the site."];
+            "Once you open sign-up, anyone can book a place on the site."];
         public string MinutesAndGroupWork => words[
             "Referat og gruppearbeid", "Referat og gruppearbeid", "Minutes and group work"];
         public string AboutThisActivity => words["Om aktiviteten", "Om aktiviteten", "About the activity"];
@@ -58,11 +58,11 @@ internal static class ActivityWords
         public string CertificateAfter => words[
             "Hvor mange dager må folk være med for å få bevis? La stå tomt hvis én er nok",
             "Kor mange dagar må folk vere med for å få bevis? La stå tomt om éin er nok",
-            "Days of attendance needed for a certificate (leave empty for one)"];
+            "Days of attendance needed for a certificate (leave blank for one)"];
         public string WhoMeetsPeople => words[
             "Hvem tar imot folk i døra? Det står på siden, og i påminnelsen dagen før",
             "Kven tek imot folk i døra? Det står på sida, og i påminninga dagen før",
-            "Who will welcome people? Shown on the page and in the reminder the day before"];
+            "Who will welcome people? This appears on the page and in the reminder sent the day before"];
         public string WhoFindsIt => words["Hvem skal finne den?", "Kven skal finne han?", "Who can find it?"];
         public string Everybody => words["Alle", "Alle", "Everyone"];
         public string OnlyWithLink => words[
@@ -81,15 +81,15 @@ internal static class ActivityWords
         public string StartingAgainMeans => words[
             "Teksten, programmet og plassene blir med, og alle dagene flyttes. De påmeldte blir ikke med.",
             "Teksten, programmet og plassane blir med, og alle dagane blir flytte. Dei påmelde blir ikkje med.",
-            "The text, programme and places are copied to the new dates. Participants are not."];
-        public string FirstDayAgain => words["Første dag", "Første dag", "First day"];
+            "The text, programme and number of places are copied. Participants are not."];
+        public string FirstDayAgain => words["Første dag", "Første dag", "Start date"];
         public string MakeIt => words["Lag den", "Lag han", "Create copy"];
         public string FindADate => words["Finn en dato sammen", "Finn ein dato saman", "Find a date together"];
         public string FindADateLead => words[
             "Foreslå flere datoer. Sentrene som er med, krysser av for dem som passer.",
             "Føreslå fleire datoar. Sentera som er med, kryssar av for dei som passar.",
-            "Suggest a few dates, and each organiser ticks the ones that suit them."];
-        public string TheseSuitUs => words["Disse passer for oss", "Desse passar for oss", "Save our availability"];
+            "Suggest a few dates, and each organiser can tick the ones that suit them."];
+        public string TheseSuitUs => words["Disse passer for oss", "Desse passar for oss", "Save availability"];
         public string Choose => words["Velg", "Vel", "Choose"];
         public string AddDate => words["Legg til datoen", "Legg til datoen", "Add date"];
         public string SaveActivity => words["Lagre utkastet", "Lagre utkastet", "Save draft"];
@@ -104,7 +104,7 @@ internal static class ActivityWords
         public string HowManySeats => words[
             "Hvor mange plasser? La stå tomt hvis det er plass til alle",
             "Kor mange plassar? La stå tomt om det er plass til alle",
-            "Number of places (leave empty for no limit)"];
+            "Number of places (leave blank for no limit)"];
         public string WhoContributes => words[
             "Hvem samarbeider dere med?", "Kven samarbeider de med?", "Partners"];
         public string SeatsOnline => words[
@@ -124,7 +124,7 @@ internal static class ActivityWords
         public string KeepSeats => words[
             "Hold av plasser til folk fra hvert senter. En uke før blir de ledige for alle",
             "Hald av plassar til folk frå kvart senter. Ei veke før blir dei ledige for alle",
-            "Reserve places for each centre. They are released to everyone a week before the start"];
+            "Reserve places for each centre. Any that are unused are released a week before the start"];
         public string WhatKindOfActivity => words["Hva slags aktivitet?", "Kva slags aktivitet?", "Type of activity"];
         public string EmailOrTelephone => words["E-post eller telefon", "E-post eller telefon", "E-mail or phone"];
         public string MeetingLink => words[
@@ -140,7 +140,7 @@ internal static class ActivityWords
         public string FormatLabel(ActivityFormat format) =>
             format switch { ActivityFormat.Physical => words.InTheRoom, ActivityFormat.Digital => words.OverTheNet, _ => words.BothWays };
 
-        public string AttendanceListTitle(bool isOver) => isOver ? words["Hvem kom?", "Kven kom?", "Who came"] : words.WhoComes;
+        public string AttendanceListTitle(bool isOver) => isOver ? words["Hvem kom?", "Kven kom?", "Attendance"] : words.WhoComes;
 
         public string AttendanceListButtonLabel(bool isOver) => isOver
             ? words["Hvem kom?", "Kven kom?", "See who came"]
@@ -164,7 +164,7 @@ internal static class ActivityWords
             ActivityState.Confirmed => words["Publisert", "Publisert", "Published"],
             ActivityState.Open => words["Åpen for påmelding", "Open for påmelding", "Open for sign-up"],
             ActivityState.Full => words["Full", "Full", "Full"],
-            ActivityState.Held => words["Gjennomført", "Gjennomført", "Held"],
+            ActivityState.Held => words["Gjennomført", "Gjennomført", "Completed"],
             ActivityState.Reported => words["Rapport publisert", "Rapport publisert", "Report published"],
             ActivityState.Postponed => words["Utsatt", "Utsett", "Postponed"],
             ActivityState.Cancelled => words["Avlyst", "Avlyst", "Cancelled"],

@@ -10,19 +10,19 @@ internal static class AskingWords
         public string AgreedSignaturesNotice(int count) => words[
             $"Dere har avtalt at minst {count} skal signere.",
             $"De har avtalt at minst {count} skal signere.",
-            $"You agreed that at least {count} should sign."];
+            $"You agreed that you need at least {count} to sign."];
         public string MustBeAmongSigners(string names) => words[
             $"{names} må være blant dem.",
             $"{names} må vere blant dei.",
-            $"That must include {names}."];
+            $"This must include {names}."];
         public string FewerSpeakForThemselves => words[
             "Blir det færre, taler teksten bare for dem som har signert.",
             "Blir det færre, talar teksten berre for dei som har signert.",
-            "With fewer, the text speaks only for its signers."];
+            "If fewer sign, the text will only speak for its signatories."];
         public string AlsoPrinted => words[
             "Dette blir også offentlig:",
             "Dette blir òg offentleg:",
-            "This will be published too:"];
+            "This will also be published:"];
         public string LeftOutLabel(int count) => words[
             $"Kommer ikke med ({count})",
             $"Kjem ikkje med ({count})",
@@ -42,16 +42,16 @@ internal static class AskingWords
         public string WriteBeforeAsking => words[
             "Når teksten er skrevet, kan dere be om svar her.",
             "Når teksten er skriven, kan de be om svar her.",
-            "You can ask for answers once there is a text."];
+            "You can ask for signatures once you have written something."];
 
         public string AskingMeans => words[
             "Alle blir spurt om de står bak teksten, også dere selv. Dere kan rette den til dere gjør den ferdig.",
             "Alle blir spurde om dei står bak teksten, også de sjølve. De kan rette han til de gjer han ferdig.",
-            "Everyone is asked to sign, including you. You can keep editing until you finish the text."];
+            "Everyone will be asked to sign, including you. You can keep editing until you finish the text."];
         public string ReviewSuggestionsLabel(int count) => count == 1
             ? words["Se på forslaget", "Sjå på forslaget", "Review suggestion"]
             : words[$"Se på {count} forslag", $"Sjå på {count} forslag", $"Review {count} suggestions"];
-        public string AskForAnswers => words["Be om svar", "Be om svar", "Ask for answers"];
+        public string AskForAnswers => words["Be om svar", "Be om svar", "Ask for signatures"];
         public string WriteTogetherFirst => words["Skriv sammen først", "Skriv saman først", "Draft together first"];
         public string TextHasItAlready => words[
             "Dette står allerede i teksten.",
@@ -60,7 +60,7 @@ internal static class AskingWords
         public string MustAnswerAgain(string parties) => words[
             $"Endrer du teksten, må disse svare på nytt: {parties}. Et ja teller ikke før det er gitt igjen.",
             $"Endrar du teksten, må desse svare på nytt: {parties}. Eit ja tel ikkje før det er gitt igjen.",
-            $"If you change the text, {parties} must answer again. Signatures do not count until they are renewed."];
+            $"If you change the text, {parties} will need to answer again. Existing signatures will not count until they are confirmed."];
         public string DeadlineIsOver => words[
             "Fristen er ute. Dere kan fortsatt svare og gjøre teksten ferdig, men spør mottakeren om de tar imot "
             + "den.",
@@ -75,7 +75,7 @@ internal static class AskingWords
         public string SignaturesToFinishNotice(int count) => words[
             $"Dere kan gjøre teksten ferdig når minst {count} har sagt ja til den slik den er nå.",
             $"De kan gjere teksten ferdig når minst {count} har sagt ja til han slik han er no.",
-            $"You can finish once the current text has at least {count} {(count == 1 ? "signature" : "signatures")}."];
+            $"You can finish once the current version has at least {count} {(count == 1 ? "signature" : "signatures")}."];
         public string TheseHaveSigned(string parties) => words[
             $"Disse står bak teksten nå: {parties}.",
             $"Desse står bak teksten no: {parties}.",
@@ -87,11 +87,11 @@ internal static class AskingWords
         public string QuorumIsMissed => words[
             "Dere har ikke alle signaturene dere ble enige om. Teksten taler bare for dem som har signert.",
             "De har ikkje alle signaturane de vart samde om. Teksten talar berre for dei som har signert.",
-            "You have fewer signatures than you agreed on. The text will speak only for its signers."];
+            "You have fewer signatures than you agreed on, so the text will only speak for its signatories."];
         public string LeadIsNoSender => words[
             "Dere har ikke signert selv. Oppgi noen hos dem som står bak teksten, eller la feltene stå tomme.",
             "De har ikkje signert sjølve. Oppgi nokon hos dei som står bak teksten, eller lat felta stå tomme.",
-            "Your centre has not signed. Name a contact at one that has, or leave these fields empty."];
+            "Your centre has not signed. Give a contact at a centre that has, or leave these fields blank."];
         public string SuggestionsAreOpen(string parties) => words[
             $"Forslag fra {parties} er ikke avgjort, og kommer ikke med.",
             $"Forslag frå {parties} er ikkje avgjorde, og kjem ikkje med.",

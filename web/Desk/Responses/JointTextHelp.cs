@@ -15,20 +15,19 @@ internal static class JointTextHelp
         var oral = words.ForKind(JointTextKind.OralHearing);
         return
         [
-            new(words["Endre hvem som er med", "Endre kven som er med", "Invite more organisations, or leave"],
+            new(words["Endre hvem som er med", "Endre kven som er med", "Invite more organisations or leave a joint text"],
                 words[
                     $"Senteret som leder, åpner **{words.AskMore}**, og krysser av for sentre eller et helt nettverk. **{words.HandOverLead}** ligger under **{words.MoreChoices}**.",
                     $"Senteret som leier, opnar **{words.AskMore}**, og kryssar av for senter eller eit heilt nettverk. **{words.HandOverLead}** ligg under **{words.MoreChoices}**.",
-                    $"As the lead, open **{words.AskMore}** and tick centres or a whole network. **{words.HandOverLead}** is under **{words.MoreChoices}**."],
+                    $"If you are the lead, open **{words.AskMore}** and tick individual centres or a whole network. **{words.HandOverLead}** is under **{words.MoreChoices}**."],
                 words[
                     $"Ingen kan fjerne andre. En leder hos dere kan velge **{words.LeaveText}**.",
                     $"Ingen kan fjerne andre. Ein leiar hos dykk kan velje **{words.LeaveText}**.",
-                    "The lead can remove only organisations that have not contributed. To leave, a leader chooses"
-                    + $" **{words.LeaveText}**."]),
+                    "The lead can only remove organisations that have not contributed. To withdraw your centre, a leader chooses **{words.LeaveText}**."]),
             new(words[
                     "Når to endrer den samme setningen",
                     "Når to endrar den same setninga",
-                    "When two people change the same sentence"],
+                    "If two people edit the same sentence"],
                 words[
                     $"Åpne teksten, se hvordan forslaget deres blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
                     $"Opne teksten, sjå korleis forslaget dykkar blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
@@ -41,8 +40,7 @@ internal static class JointTextHelp
                 words[
                     $"Velg **{opEd.NewConsultation}**. Spør og svar som i et høringssvar. Datoen er bare et mål.",
                     $"Vel **{opEd.NewConsultation}**. Spør og svar som i eit høyringssvar. Datoen er berre eit mål.",
-                    $"Choose **{opEd.NewConsultation}**. Inviting and signing work as for a response, but the date"
-                    + " is only a target."],
+                    $"Choose **{opEd.NewConsultation}**. You invite and sign in the same way as for a response, but the date is only a target."],
                 words[
                     $"Send Word-fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
                     $"Send Word-fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",
@@ -55,8 +53,7 @@ internal static class JointTextHelp
                 words[
                     $"Åpne høringen, eller velg **{oral.NewConsultation}**. Dere må selv be om å få delta.",
                     $"Opne høyringa, eller vel **{oral.NewConsultation}**. De må sjølve be om å få delta.",
-                    $"Open the hearing, or choose **{oral.NewConsultation}**. You must register with the organiser"
-                    + " yourself."],
+                    $"Open the hearing, or choose **{oral.NewConsultation}**. You will need to register with the organiser yourself."],
                 words[
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}**. Får høringen ny tid, får alle beskjed.",
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}**. Får høyringa ny tid, får alle beskjed.",
@@ -65,7 +62,7 @@ internal static class JointTextHelp
                 words[
                     $"Send fila selv, og trykk på **{oral.IsSent}**. Først da blir notatet offentlig.",
                     $"Send fila sjølve, og trykk på **{oral.IsSent}**. Først då blir notatet offentleg.",
-                    $"Send the file yourself, and then press **{oral.IsSent}** to publish the notes."]),
+                    $"Send the file yourself, then press **{oral.IsSent}** to publish the notes."]),
         ];
     }
 }

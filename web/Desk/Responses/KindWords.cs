@@ -23,7 +23,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Skal dere i en muntlig høring? Bli enige om hva dere sier, og hvem som har ordet.",
             "Skal de i ei munnleg høyring? Bli samde om kva de seier, og kven som har ordet.",
-            "Agree on what to say at an oral hearing, and who will speak."]);
+            "Agree on what to say at an oral hearing and who will speak."]);
 
     public string CorrectConsultation => PickByKind(
         words.CorrectConsultation,
@@ -56,11 +56,11 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Bruk teksten for dem som har signert",
             "Bruk teksten for dei som har signert",
-            "Publish it in the signers’ names"],
+            "Publish it on behalf of the signatories"],
         words[
             "Bruk notatet for dem som har signert",
             "Bruk notatet for dei som har signert",
-            "Use the notes in the signers’ names"]);
+            "Use the notes on behalf of the signatories"]);
 
     public string DoNotSend => PickByKind(
         words.DoNotSend,
@@ -109,7 +109,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Dere kan vente på flere, eller avslutte signeringen nå. Kronikken nevner bare dem som har signert.",
             "De kan vente på fleire, eller avslutte signeringa no. Kronikken nemner berre dei som har signert.",
-            "You can wait for more answers, or close signing now. The op-ed names only its signers."],
+            "You can wait for more answers or close signing now. Only the signatories will be named."],
         words.EnoughSigned);
 
     public string SubmittingMeans => PickByKind(
@@ -117,7 +117,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Send filen til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
             "Send fila til avisa sjølve. Kom tilbake og sei frå når kronikken står på trykk. Då blir han offentleg her òg.",
-            "Send the file to the newspaper yourself. When it appears, mark it as printed to publish it here too."],
+            "Send the file to the newspaper yourself. Once it has appeared, mark it as printed to publish it here too."],
         words.SubmittingMeans);
 
     public string IsSent => PickIfOral(
@@ -130,7 +130,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Hvem kan de spørre? Det står i notatet, som blir offentlig",
             "Kven kan dei spørje? Det står i notatet, som blir offentleg",
-            "Contact person, published in the notes"]);
+            "Contact person (published in the notes)"]);
 
     public string Submit => PickByKind(
         words.Submit,
@@ -208,7 +208,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
 
     /// <summary>The titles of the sections that a text without questions begins with.</summary>
     public ImmutableArray<string> FirstSections => kind == JointTextKind.OralHearing
-        ? [DraftTitle.Of(kind, words.Language), words["Dette ber vi om", "Dette ber vi om", "What we ask for"]]
+        ? [DraftTitle.Of(kind, words.Language), words["Dette ber vi om", "Dette ber vi om", "What we are asking for"]]
         : [DraftTitle.Of(kind, words.Language)];
 
     public string DescribeResponseState(ResponseView response) => (kind, response.State) switch
@@ -217,7 +217,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         (JointTextKind.OpEd, ResponseState.Ready) => words[
             "Kronikken kan sendes til avisen.",
             "Kronikken kan sendast til avisa.",
-            "The op-ed can be sent to the newspaper."],
+            "The op-ed is ready to send to the newspaper."],
         (JointTextKind.OpEd, ResponseState.Submitted) => words[
             "Kronikken er trykt og offentlig.",
             "Kronikken er trykt og offentleg.",
@@ -233,7 +233,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         (JointTextKind.OralHearing, ResponseState.Submitted) => words[
             "Notatet er ferdig og offentlig.",
             "Notatet er ferdig og offentleg.",
-            "The notes are published"],
+            "The notes have been published"],
         (JointTextKind.OralHearing, ResponseState.Abandoned) => words[
             "Det blir ikke noe felles notat.",
             "Det blir ikkje noko felles notat.",

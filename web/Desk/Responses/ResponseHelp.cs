@@ -30,15 +30,14 @@ internal static class ResponseHelp
                 words[
                     $"Vil dere ikke svare? **{words.WeDoNotAnswer}** gjelder bare senteret deres.",
                     $"Vil de ikkje svare? **{words.WeDoNotAnswer}** gjeld berre senteret dykkar.",
-                    $"Not responding? **{words.WeDoNotAnswer}** applies only to your centre."]),
+                    $"Not responding? **{words.WeDoNotAnswer}** only applies to your centre."]),
             new(words["Lese og svare", "Lese og svare", "Read and answer"],
                 words[
                     $"En leder velger **{words.AnswerYes}**, **{words.AnswerWithReservation}** eller "
                     + $"**{words.AnswerNo}**, og trykker på **{words.GiveAnswer}**.",
                     $"Ein leiar vel **{words.AnswerYes}**, **{words.AnswerWithReservation}** eller "
                     + $"**{words.AnswerNo}**, og trykkjer på **{words.GiveAnswer}**.",
-                    $"A leader chooses **{words.AnswerYes}**, **{words.AnswerWithReservation}** or "
-                    + $"**{words.AnswerNo}**, and presses **{words.GiveAnswer}**."],
+                    $"A leader chooses **{words.AnswerYes}**, **{words.AnswerWithReservation}** or **{words.AnswerNo}**, then presses **{words.GiveAnswer}**."],
                 words[
                     $"Dere kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
                     $"De kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
@@ -48,14 +47,13 @@ internal static class ResponseHelp
                 words[
                     $"Senteret som leder, godtar eller avviser hvert forslag under avsnittet det gjelder, eller velger **{words.EditJointText}**.",
                     $"Senteret som leier, godtek eller avviser kvart forslag under avsnittet det gjeld, eller vel **{words.EditJointText}**.",
-                    $"The lead accepts or rejects each suggestion under its paragraph, or chooses **{words.EditJointText}**."],
+                    $"The lead can accept or reject each suggestion below its paragraph, or choose **{words.EditJointText}**."],
                 words[
                     "Alle som har svart, ser endringen og svarer på nytt. Et ja som ikke blir gitt igjen, kommer "
                     + "ikke med.",
                     "Alle som har svara, ser endringa og svarer på nytt. Eit ja som ikkje blir gitt igjen, kjem "
                     + "ikkje med.",
-                    "Everyone who has answered sees the change and answers again. A signature that is not renewed"
-                    + " is left out."]),
+                    "Everyone who has already answered is shown the change and asked again. Signatures that are not confirmed are left out."]),
             new(words["Sende svaret", "Sende svaret", "Send the response"],
                 words[
                     $"**{words.Submit}** lager fila. Finner dere en feil, velger dere **{words.OpenTextAgain}**.",
@@ -69,7 +67,7 @@ internal static class ResponseHelp
                 words[
                     $"Må et navn bort etterpå? Åpne **{words.MoreChoices}**, og så **{words.MustSomethingGo}**",
                     $"Må eit namn bort etterpå? Opne **{words.MoreChoices}**, og så **{words.MustSomethingGo}**",
-                    $"To remove a name later, open **{words.MoreChoices}** and then **{words.MustSomethingGo}**."]),
+                    $"To remove a name later, open **{words.MoreChoices}**, then **{words.MustSomethingGo}**."]),
         ];
     }
 }

@@ -9,19 +9,31 @@ internal sealed class ResponseMessages : IDeskMessages
         "ute-av-teksten",
         "Dere har trukket dere. De andre får beskjed.",
         "De har trekt dykk. Dei andre får beskjed.",
-        "You have left this text. The others will be notified.");
+        "You have left this joint text. The others will be notified.");
 
     public static DeskMessage Asked { get; } = new(
         "tekst-spurt",
         "De andre er spurt. Husk å svare selv også.",
         "Dei andre er spurde. Hugs å svare sjølve òg.",
-        "Answers requested. Remember to submit your own.");
+        "Signatures requested. Remember to submit your own answer too.");
 
     public static DeskMessage Corrected { get; } = new(
         "tekst-rettet",
         "Teksten er rettet. De som svarte på en annen tekst, må svare på nytt.",
         "Teksten er retta. Dei som svara på ein annan tekst, må svare på nytt.",
-        "Text saved. Anyone who answered the earlier version must answer again.");
+        "Text saved. Anyone who answered before this change will need to answer again.");
+
+    public static DeskMessage CommentErased { get; } = new(
+        "tekstkommentar-slettet",
+        "Kommentaren er slettet for godt.",
+        "Kommentaren er sletta for godt.",
+        "Comment erased permanently.");
+
+    public static DeskMessage EarlierVersionsErased { get; } = new(
+        "tekstversjoner-slettet",
+        "De tidligere versjonene er slettet for godt.",
+        "Dei tidlegare versjonane er sletta for godt.",
+        "Earlier versions erased permanently.");
 
     public static DeskMessage PartErased { get; } = new(
         "tekstdel-slettet",
@@ -33,13 +45,13 @@ internal sealed class ResponseMessages : IDeskMessages
         "uttalelse-slettet",
         "Ordene deres er slettet for godt. Teksten, og om de sa ja eller nei, står igjen.",
         "Orda deira er sletta for godt. Teksten, og om dei sa ja eller nei, står att.",
-        "Their statement was erased permanently. The text and their answer remain.");
+        "Their statement has been erased permanently. The text and their answer have not changed.");
 
     public static DeskMessage HeadlineErased { get; } = new(
         "overskrift-slettet",
         "Overskriften er slettet for godt. Teksten står igjen.",
         "Overskrifta er sletta for godt. Teksten står att.",
-        "Headline erased permanently. The text remains.");
+        "Headline erased permanently. The text has not changed.");
 
     public static DeskMessage Answered { get; } =
         new("svart", "Svaret er gitt.", "Svaret er gitt.", "Answer submitted.");
@@ -135,7 +147,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "tekst-likevel",
         "Dere står ikke over lenger.",
         "De står ikkje over lenger.",
-        "You are no longer listed as opting out.");
+        "You have opted back in.");
 
     public static DeskMessage Locked { get; } = new(
         "tekst-last",
@@ -171,7 +183,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "tekst-overlatt",
         "Dere har gitt fra dere ledelsen.",
         "De har gitt frå dykk leiinga.",
-        "Lead handed over.");
+        "You have handed over the lead.");
 
     public static DeskMessage SpeakersSaved { get; } = new(
         "tekst-ordet",
@@ -202,40 +214,39 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.file_fixed",
             "Fila er ferdig og skal sendes. Senteret som leder, må åpne teksten igjen først.",
             "Fila er ferdig og skal sendast. Senteret som leier, må opne teksten att først.",
-            "The file is finished and about to be sent. The lead must reopen the text first."),
+            "The file is finished and about to be sent. The lead needs to reopen the text first."),
         new(
             "submission.file_discarded",
             "Teksten er åpnet igjen siden du hentet fila, så den fila gjelder ikke lenger. Se over teksten, og send den nye fila.",
             "Teksten er opna att sidan du henta fila, så den fila gjeld ikkje lenger. Sjå over teksten, og send den nye fila.",
-            "The text has been reopened since you downloaded that file. Check the text, and send the new file."),
+            "The text has been reopened since you downloaded that file. Check the text and send the new file."),
         new(
             "response.lead_cannot_leave",
             "Dere leder arbeidet. Gi fra dere ledelsen først.",
             "De leier arbeidet. Gi frå dykk leiinga først.",
-            "You are the lead. Hand over to another centre first."),
+            "You are the lead. Hand over to another centre before you leave."),
         new(
             "consultation.not_your_network",
             "Dere er ikke med i dette nettverket, eller det er avsluttet.",
             "De er ikkje med i dette nettverket, eller det er avslutta.",
-            "You are not in this network, or it has ended."),
+            "You are not a member of this network, or it has ended."),
         new(
             "consultation.deadline_after_hearing",
             "Fristen for å be om å delta må være før høringen. Rett den, eller la feltet stå tomt.",
             "Fristen for å be om å delta må vere før høyringa. Rett han, eller lat feltet stå tomt.",
-            "The registration deadline must be before the hearing. Change it, or leave it empty."),
+            "The registration deadline must be before the hearing. Change it or leave it blank."),
         new("consultation.deadline_past", "Fristen har gått ut.", "Fristen har gått ut.", "The deadline has passed."),
         new(
             "consultation.plan_out_of_order",
             "Datoene må komme i rekkefølge: først låses teksten, så er det siste dag for forslag og kommentarer, så siste dag for å signere, og til slutt fristen.",
             "Datoane må kome i rekkjefølgje: først blir teksten låst, så er det siste dag for forslag og kommentarar, så siste dag for å signere, og til slutt fristen.",
-            "The dates must be in order: first the text is locked, then comes the last day for suggestions and "
-            + "comments, then the last day to sign, and finally the deadline."),
+            "The dates must be in this order: text locked, last day for suggestions and comments, last day to sign, deadline."),
         new(
             "consultation.no_title",
             "Skriv hva det er høring om.",
             "Skriv kva det er høyring om.",
-            "Enter what the consultation is about."),
-        new("consultation.no_issuer", "Skriv hvem som spør.", "Skriv kven som spør.", "Enter who the consultation is from."),
+            "Enter the subject of the consultation."),
+        new("consultation.no_issuer", "Skriv hvem som spør.", "Skriv kven som spør.", "Enter who issued the consultation."),
         new(
             "consultation.document",
             "Adressen må begynne med https://.",
@@ -250,12 +261,12 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.findings_open",
             "Se først på det som kan være personopplysninger.",
             "Sjå først på det som kan vere personopplysningar.",
-            "Review the possible personal data first."),
+            "Review the flagged personal data first."),
         new(
             "response.not_discussed",
             "Teksten tar ikke imot forslag og kommentarer nå. Det du skrev, står her fortsatt.",
             "Teksten tek ikkje imot forslag og kommentarar no. Det du skreiv, står her framleis.",
-            "The text is closed to suggestions and comments. What you wrote is still here."),
+            "Suggestions and comments are now closed. What you wrote is still here."),
         new(
             "response.not_signing",
             "Dere kan ikke signere nå. Se på svaret hvorfor.",
@@ -275,7 +286,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_under_way",
             "Arbeidet med teksten er avsluttet.",
             "Arbeidet med teksten er avslutta.",
-            "Work on the text has ended."),
+            "Work on this text has stopped."),
         new(
             "response.not_your_party",
             "Bare de som leder arbeidet, kan ta ut andre. De som har svart eller skrevet noe, må trekke seg selv.",
@@ -301,7 +312,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "consultation.being_signed",
             "Sentrene signerer nå, så dette kan ikke endres. Dere kan fortsatt endre fristen.",
             "Sentera signerer no, så dette kan ikkje endrast. De kan framleis endre fristen.",
-            "This cannot be changed during signing. You can still change the deadline."),
+            "You cannot change this while signing is open, but you can still change the deadline."),
         new(
             "comment.no_open_thread",
             "Noen har avsluttet samtalen. Skriv en ny kommentar.",
@@ -338,7 +349,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "verdict.text_changed",
             "Teksten er endret mens du leste. Les den igjen, og svar så.",
             "Teksten er endra medan du las. Les han att, og svar så.",
-            "The text changed while you were reading. Read it again, and then answer."),
+            "The text changed while you were reading it. Read it again before you answer."),
         new(
             "verdict.no_exception",
             "Skriv hva forbeholdet er.",
@@ -358,12 +369,12 @@ internal sealed class ResponseMessages : IDeskMessages
             "finding.person_required",
             "Dette må en person se på. Logg inn med din egen lenke.",
             "Dette må ein person sjå på. Logg inn med di eiga lenke.",
-            "A person needs to look at this. Sign in with your own link."),
+            "This needs to be reviewed by a person. Sign in with your own link."),
         new(
             "finding.others_words",
             "Det står i ordene til et annet senter. De ser på det selv.",
             "Det står i orda til eit anna senter. Dei ser på det sjølve.",
-            "This is in another centre’s statement, so they have to review it."),
+            "This is part of another centre’s statement, so they need to review it."),
         new(
             "section.too_long",
             "Teksten er for lang. Del den i to.",
@@ -403,7 +414,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "submission.changed_meanwhile",
             "Svarene, forslagene eller teksten er endret mens du leste. Se over hvem som er med, og prøv igjen.",
             "Svara, forslaga eller teksten er endra medan du las. Sjå over kven som er med, og prøv igjen.",
-            "The answers, suggestions or text changed while you were reading. Check the summary, and try again."),
+            "The answers, suggestions or text changed while you were reading. Check the summary and try again."),
         new("verdict.none", "Velg hva dere sier.", "Vel kva de seier.", "Choose your answer."),
         new(
             "submission.no_outcome",

@@ -17,7 +17,7 @@ internal static class ResponseWords
         public string ClosedWithoutResponse => words[
             "Det kan ikke skrives noen felles tekst her nå.",
             "Det kan ikkje skrivast nokon felles tekst her no.",
-            "It is no longer possible to start a joint text here."];
+            "You can no longer start a joint text here."];
         public string AddressedTo(string issuer) => words[$"Til {issuer}", $"Til {issuer}", $"To {issuer}"];
         public string ReferenceLabel(string reference) => words[
             $"Saksnummer {reference}",
@@ -29,11 +29,11 @@ internal static class ResponseWords
         public string SendFileYourselvesNotice(string issuer) => words[
             $"Fila er ikke sendt ennå. Send den til {issuer}, og trykk når det er gjort.",
             $"Fila er ikkje send enno. Send ho til {issuer}, og trykk når det er gjort.",
-            $"Send the file to {issuer} yourself, and then mark it as sent."];
+            $"Send the file to {issuer} yourself, then mark it as sent."];
         public string OtherAnswersLabel(int count) => words[
             $"Andre som har svart ({count})",
             $"Andre som har svara ({count})",
-            $"Others who have answered ({count})"];
+            $"Other answers ({count})"];
         public KindWords ForKind(JointTextKind kind) => new(words, kind);
         public string WhenIsHearing => words["Når er høringen?", "Når er høyringa?", "When is the hearing?"];
         public string HourOfDeadline => words[
@@ -47,11 +47,11 @@ internal static class ResponseWords
         public string GiveDayAndHour => words[
             "Velg en dato og et klokkeslett som 08:00, eller la klokkeslettet stå tomt.",
             "Vel ein dato og eit klokkeslett som 08:00, eller la klokkeslettet stå tomt.",
-            "Choose a date and a time such as 08:00, or leave the time empty."];
+            "Enter a date and a time such as 08:00, or leave the time blank."];
         public string GiveTimeOrDeadline => words[
             "Skriv når høringen er, eller fristen for å be om å delta.",
             "Skriv når høyringa er, eller fristen for å be om å delta.",
-            "Enter the time of the hearing, or its registration deadline."];
+            "Enter the time of the hearing or its registration deadline."];
         public string CharactersWithSpaces => words["tegn med mellomrom", "teikn med mellomrom", "characters including spaces"];
         public string ResumeWork => words["Ta opp arbeidet igjen", "Ta opp att arbeidet", "Reopen text"];
         public string OnlyPartiesSee => words[
@@ -62,7 +62,7 @@ internal static class ResponseWords
         public string TheConsultation => words["Høringen", "Høyringa", "The consultation"];
         public string WhatIsItAbout => words[
             "Hva er det høring om?", "Kva er det høyring om?", "What is the consultation about?"];
-        public string WhoAsks => words["Hvem spør?", "Kven spør?", "Who is it from?"];
+        public string WhoAsks => words["Hvem spør?", "Kven spør?", "Who issued it?"];
         public string TheirReference => words[
             "Saksnummer hos avsenderen, hvis det finnes",
             "Saksnummer hos avsendaren, om det finst",
@@ -73,26 +73,26 @@ internal static class ResponseWords
             "Kva spørsmål blir stilte? Eitt på kvar linje",
             "Questions, one per line"];
         public string GiveDate => words[
-            "Skriv fristen som en dato.", "Skriv fristen som ein dato.", "Enter the deadline as a date."];
+            "Skriv fristen som en dato.", "Skriv fristen som ein dato.", "Enter a valid date for the deadline."];
         public string OthersHaveAnswered => words[
             "Andre sentre har gjort en felles tekst ferdig.",
             "Andre senter har gjort ein felles tekst ferdig.",
             "Other centres have finished a joint text."];
         public string AnswerTogether => words["Svar sammen", "Svar saman", "Respond together"];
         public string OtherOrganisations => words["Andre organisasjoner", "Andre organisasjonar", "Other organisations"];
-        public string HowManySign => words["Hvor mange må signere?", "Kor mange må signere?", "How many must sign?"];
+        public string HowManySign => words["Hvor mange må signere?", "Kor mange må signere?", "How many signatures do you need?"];
         public string HalfSigns => words["Minst halvparten", "Minst halvparten", "At least half"];
         public string AllSign => words["Alle", "Alle", "All"];
-        public string OneSigns => words["Ett senter er nok", "Eitt senter er nok", "One centre is enough"];
-        public string IfTooFew => words["Hvis for få signerer", "Om for få signerer", "If too few sign"];
+        public string OneSigns => words["Ett senter er nok", "Eitt senter er nok", "At least one centre"];
+        public string IfTooFew => words["Hvis for få signerer", "Om for få signerer", "If there are not enough signatures"];
         public string SendForSigners => words[
             "Send svaret for dem som har signert",
             "Send svaret for dei som har signert",
-            "Send it in the signers’ names"];
+            "Send it on behalf of the signatories"];
         public string DoNotSend => words["Ikke send svaret", "Ikkje send svaret", "Do not send the response"];
         public string WrittenIn => words["Språk", "Språk", "Language"];
         public string BeginResponse => words["Begynn å skrive", "Start å skrive", "Start writing"];
-        public string TextIsLocked => words["Teksten låses", "Teksten blir låst", "Text locks"];
+        public string TextIsLocked => words["Teksten låses", "Teksten blir låst", "Text locked on"];
         public string CommentsEnd => words[
             "Siste dag for forslag og kommentarer",
             "Siste dag for forslag og kommentarar",
@@ -101,8 +101,8 @@ internal static class ResponseWords
         public string LeadersSign => words[
             "En leder må signere for senteret.",
             "Ein leiar må signere for senteret.",
-            "A leader must sign for the centre."];
-        public string ChangeAnswer => words["Endre svaret vårt", "Endre svaret vårt", "Change our answer"];
+            "Only a leader can sign on behalf of the centre."];
+        public string ChangeAnswer => words["Endre svaret vårt", "Endre svaret vårt", "Change answer"];
         public string CentresSignNow => words[
             "Sentrene signerer nå. Når alle har svart, kan svaret sendes.",
             "Sentera signerer no. Når alle har svart, kan svaret sendast.",
@@ -110,29 +110,28 @@ internal static class ResponseWords
         public string EnoughSigned => words[
             "Nok har signert, men noen har ikke svart. Dere kan vente på dem, eller avslutte signeringen nå. Da kan de ikke signere lenger.",
             "Nok har signert, men nokon har ikkje svart. De kan vente på dei, eller avslutte signeringa no. Då kan dei ikkje signere lenger.",
-            "You have enough signatures. You can wait for the rest, or close signing now, after which no one else"
-            + " can sign."];
+            "You have enough signatures. You can wait for the rest or close signing now. Once it is closed, no one else can sign."];
         public string EndSigning => words["Avslutt signeringen", "Avslutt signeringa", "Close signing"];
         public string EmptySectionsAreLeftOut(string titles) =>
             $"{words["Disse delene er tomme og kommer ikke med:", "Desse delane er tomme og kjem ikkje med:", "These sections are empty and will be left out:"]} {titles}";
         public string OthersWaitForAnswer(string titles) => words[
             $"Noen venter på svar i {titles}. Svar først: det går ikke når signeringen har begynt.",
             $"Nokon ventar på svar i {titles}. Svar først: det går ikkje når signeringa har byrja.",
-            $"Someone is waiting for a reply in {titles}. Reply now, because comments close when signing starts."];
+            $"Someone is waiting for a reply in {titles}. Reply now, as comments close when signing starts."];
         public string LeadHasSent(string lead) =>
             $"{lead} {words["har sendt det til dem som spurte.", "har sendt det til dei som spurde.", "has sent the response."]}";
         public string PrintFromMenu => words[
             "Skriv ut, eller lagre som PDF, fra menyen i nettleseren.",
             "Skriv ut, eller lagre som PDF, frå menyen i nettlesaren.",
-            "Print, or save as a PDF, from your browser’s menu."];
+            "Use your browser’s menu to print this or save it as a PDF."];
         public string WhomToAsk => words[
             "Hvem kan de spørre? Det står i brevet, som blir offentlig",
             "Kven kan dei spørje? Det står i brevet, som blir offentleg",
-            "Contact person, published in the letter"];
+            "Contact person (published in the letter)"];
         public string NoAddress => words[
             "Brevet mangler adressen deres. Skriv den i",
             "Brevet manglar adressa dykkar. Skriv ho i",
-            "The letter needs your address. Add it under"];
+            "Your address is missing from the letter. Add it under"];
         public string CorrectConsultation => words["Rett høringen", "Rett høyringa", "Edit consultation"];
         public string NewSection => words["Ny del", "Ny del", "Add section"];
         public string PersonalData => words[
@@ -140,8 +139,8 @@ internal static class ResponseWords
         public string PersonalDataLead => words[
             "Teksten blir offentlig. Se på hver av disse. Rett teksten, eller si at det kan stå.",
             "Teksten blir offentleg. Sjå på kvar av desse. Rett teksten, eller sei at det kan stå.",
-            "The text will be public. For each passage, edit the text or confirm that it can be published."];
-        public string MayBePublished => words["Dette kan stå", "Dette kan stå", "Fine to publish"];
+            "This text will be made public. Edit each passage, or confirm that it can be published."];
+        public string MayBePublished => words["Dette kan stå", "Dette kan stå", "OK to publish"];
         public string HasAnswered => words["har svart", "har svart", "has answered"];
         public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "no answer"];
         public string MissingAnswersLabel(int count) => words[
@@ -151,7 +150,7 @@ internal static class ResponseWords
         public string LockingMeans => words[
             "Når teksten er låst, endres den bare med forslag som dere godtar.",
             "Når teksten er låst, blir han berre endra med forslag som de godtek.",
-            "Once locked, the text changes only through suggestions that you accept."];
+            "Once the text is locked, it can only be changed by accepting suggestions."];
         public string LockText => words["Lås teksten", "Lås teksten", "Lock text"];
         public string SigningMeans => words[
             "Sentrene får beskjed om at de kan lese og signere. Da kan ikke teksten endres lenger.",
@@ -168,7 +167,7 @@ internal static class ResponseWords
         public string SubmittingMeans => words[
             "Når du trykker, får du en fil med navnene på dem som har signert. Les den, og send den til dem som spør. Ingenting blir offentlig før dere sier at den er sendt.",
             "Når du trykkjer, får du ei fil med namna på dei som har signert. Les ho, og send ho til dei som spør. Ingenting blir offentleg før de seier at ho er send.",
-            "You get a file to send. Nothing is public until you mark it as sent."];
+            "You will get a file to send. Nothing is made public until you mark it as sent."];
         public string Submit => words["Lag det ferdige svaret", "Lag det ferdige svaret", "Finish the response"];
         public string FileToSend => words[
             "Last ned filen som skal sendes", "Last ned fila som skal sendast", "Download file"];
@@ -181,7 +180,7 @@ internal static class ResponseWords
         public string WhatTheyAnswered => words["Hva svarte de?", "Kva svarte dei?", "Their reply"];
         public string PublishedAt => words[
             "Adressen der de viser svaret", "Adressa der dei viser svaret", "Link to the response on their website"];
-        public string WhatWeAskedFor => words["Hva ba vi om?", "Kva bad vi om?", "What did we ask for?"];
+        public string WhatWeAskedFor => words["Hva ba vi om?", "Kva bad vi om?", "What did you ask for?"];
         public string WhoWrites => words[
             "Hvem skriver denne delen?", "Kven skriv denne delen?", "Who can edit this section?"];
 
@@ -197,7 +196,7 @@ internal static class ResponseWords
             ResponseState.Submitted => words[
                 "Svaret er ferdig og offentlig.",
                 "Svaret er ferdig og offentleg.",
-                "The response is published"],
+                "The response has been published"],
             ResponseState.Abandoned => words[
                 "Det blir ikke noe svar.", "Det blir ikkje noko svar.", "This response was abandoned"],
             _ => "",

@@ -3,8 +3,6 @@ namespace NetworkBackend.Web.Desk.Words;
 /// <summary>What the desk says about what several concepts do.</summary>
 internal sealed class SharedMessages : IDeskMessages
 {
-    public static DeskMessage Deleted { get; } = new("slettet", "Slettet.", "Sletta.", "Deleted.");
-
     public static DeskMessage Discarded { get; } = new(
         "kastet",
         "Teksten er kastet. Du kan hente den tilbake i 30 dager.",

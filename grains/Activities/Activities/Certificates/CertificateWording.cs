@@ -11,8 +11,8 @@ internal sealed class CertificateWording(string language)
     public string ParticipantLabel => _say["Deltaker", "Deltakar", "Participant"];
     public string ActivityLabel => _say["Aktivitet", "Activity"];
     public string DateLabel => _say["Dato", "Date"];
-    public string AttendanceLabel => _say["Til stede", "Til stades", "Present"];
-    public string PlaceLabel => _say["Sted", "Stad", "Place"];
+    public string AttendanceLabel => _say["Til stede", "Til stades", "Attendance"];
+    public string PlaceLabel => _say["Sted", "Stad", "Location"];
     public string OnlinePlaceText => _say["Digitalt", "Online"];
     public string DurationLabel => _say["Varighet", "Lengd", "Duration"];
     public string OrganiserLabel => _say["Arrangør", "Organiser"];

@@ -9,7 +9,7 @@ internal sealed class ReportWording(string language)
 {
     private readonly PhraseSelector _say = new(language);
 
-    public string KindLabel => _say["Hva slags", "Kva slag", "Kind"];
+    public string KindLabel => _say["Hva slags", "Kva slag", "Type"];
     public string WhenLabel => _say["Når", "When"];
     public string WhereLabel => _say["Hvor", "Kvar", "Where"];
     public string WhatLabel => _say["Hva", "Kva", "What"];
@@ -20,19 +20,19 @@ internal sealed class ReportWording(string language)
     public string AboutHeading => _say["Om arrangementet", "About"];
     public string ProgrammeHeading => _say["Program", "Programme"];
     public string AttendanceHeading => _say["Deltakelse", "Deltaking", "Attendance"];
-    public string AttendanceModeLabel => _say["Hvordan", "Korleis", "How"];
-    public string SeatsLabel => _say["Plasser", "Plassar", "Seats"];
-    public string UnlimitedSeatsText => _say["så mange som kom", "as many as came"];
-    public string RegisteredLabel => _say["Påmeldt", "Påmelde", "Registered"];
+    public string AttendanceModeLabel => _say["Hvordan", "Korleis", "Format"];
+    public string SeatsLabel => _say["Plasser", "Plassar", "Places"];
+    public string UnlimitedSeatsText => _say["så mange som kom", "no limit"];
+    public string RegisteredLabel => _say["Påmeldt", "Påmelde", "Signed up"];
     public string AttendedLabel => _say["Møtte", "Attended"];
     public string NotCountedText => _say["ikke talt", "ikkje talt", "not counted"];
-    public string ChangesHeading => _say["Endringer underveis", "Endringar undervegs", "Changes on the way"];
+    public string ChangesHeading => _say["Endringer underveis", "Endringar undervegs", "Changes to the plan"];
     public string GroupWorkHeading => _say["Gruppearbeid", "Group work"];
     public string EvaluationHeading => _say["Evaluering", "Evaluation"];
     public string QuestionLabel => _say["Spørsmål", "Question"];
     public string AnswersLabel => _say["Svar", "Answers"];
-    public string MeanScoreLabel => _say["Snitt", "Mean"];
-    public string AnswerDistributionLabel => _say["Fordeling", "Spread"];
+    public string MeanScoreLabel => _say["Snitt", "Average"];
+    public string AnswerDistributionLabel => _say["Fordeling", "Distribution"];
 
     /// <summary>The number of participants who agree to the minutes.</summary>
     public string AgreedCountSentence(int number) =>
@@ -40,24 +40,24 @@ internal sealed class ReportWording(string language)
             ? _say[
                 "Én som deltok, slutter seg til referatet.",
                 "Éin som deltok, sluttar seg til referatet.",
-                "One of those who took part agrees to the minutes."
+                "One participant has approved the minutes."
             ]
             : _say[
                 $"{number} som deltok, slutter seg til referatet.",
                 $"{number} som deltok, sluttar seg til referatet.",
-                $"{number} of those who took part agree to the minutes."
+                $"{number} participants have approved the minutes."
             ];
 
     /// <summary>The number of people who answered.</summary>
     public string AnsweredCountSentence(int number) =>
-        _say[$"{number} svarte.", $"{number} svara.", $"{number} answered."];
+        _say[$"{number} svarte.", $"{number} svara.", $"Responses: {number}."];
 
     /// <summary>The notice that fewer people answered than the given number.</summary>
     public string TooFewAnswersNotice(int number) =>
         _say[
             $"Vises ikke: færre enn {number} svarte.",
             $"Vert ikkje vist: færre enn {number} svara.",
-            $"Not shown: fewer than {number} answered."
+            $"Results are hidden because fewer than {number} people responded."
         ];
 
     /// <summary>A mean with one or two decimals, independent of the cultures installed on the server.</summary>
@@ -71,7 +71,7 @@ internal sealed class ReportWording(string language)
             ActivityKind.Conference => _say["Konferanse", "Conference"],
             ActivityKind.Course => _say["Kurs", "Course"],
             ActivityKind.Seminar => _say["Fagdag", "Seminar"],
-            ActivityKind.Dialogue => _say["Dialogmøte", "Dialogue"],
+            ActivityKind.Dialogue => _say["Dialogmøte", "Dialogue meeting"],
             _ => _say["Debatt", "Debate"],
         };
 
@@ -92,7 +92,7 @@ internal sealed class ReportWording(string language)
             PartnerRole.CoOrganiser => _say["medarrangør", "co-organiser"],
             PartnerRole.Funder => _say["bidrar med midler", "funder"],
             PartnerRole.Speaker => _say["innleder", "speaker"],
-            PartnerRole.Commissioner => _say["ba om dette", "bad om dette", "asked for it"],
+            PartnerRole.Commissioner => _say["ba om dette", "bad om dette", "commissioner"],
             _ => _say["støtter", "supporter"],
         };
 
@@ -109,7 +109,7 @@ internal sealed class ReportWording(string language)
         shape switch
         {
             ActivityShape.Physical => ActivityFormatName(ActivityFormat.Physical),
-            ActivityShape.Digital => _say["Gjort digitalt", "Made an online event"],
+            ActivityShape.Digital => _say["Gjort digitalt", "Moved online"],
             ActivityShape.Hybrid => ActivityFormatName(ActivityFormat.Hybrid),
             ActivityShape.Postponed => _say["Utsatt", "Utsett", "Postponed"],
             _ => _say["Avlyst", "Cancelled"],

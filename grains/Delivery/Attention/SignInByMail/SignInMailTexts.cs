@@ -25,7 +25,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var limits = say[
             "Lenken virker én gang, i 15 minutter, og bare i nettleseren der du ba om den.",
             "Lenka verkar éin gong, i 15 minutt, og berre i nettlesaren der du bad om henne.",
-            "The link can be used once, within 15 minutes, and only in the browser where you requested it."
+            "The link works once, expires after 15 minutes and must be opened in the browser you requested it from."
         ];
         var warning = say[
             "Har du ikke bedt om den? Da skal du ikke sende den videre til noen.",
@@ -78,7 +78,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var fact = say[
             $"Du kan ikke lenger logge inn hos {organisation} med denne adressen, fordi en annen adresse er bekreftet.",
             $"Du kan ikkje lenger logge inn hos {organisation} med denne adressa, fordi ei anna adresse er stadfesta.",
-            $"You can no longer sign in at {organisation} with this address, because another address has been confirmed."
+            $"You can no longer use this address to sign in to {organisation}, because a new address has been confirmed."
         ];
         var advice = say[
             "Var det ikke deg? Be straks en leder eller den som drifter nettstedet, om å fjerne den nye adressen her:",
@@ -91,7 +91,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
 
     private string LinkParagraph(string organisation, KeyView link, PhraseSelector say)
     {
-        var heading = say[$"Logg inn hos {organisation}:", $"Sign in at {organisation}:"];
+        var heading = say[$"Logg inn hos {organisation}:", $"Sign in to {organisation}:"];
         var url = $"{post.SiteUrl}/logg-inn?sprak={say.Language}&kode={link.Secret}";
         var end = MailDates.FormatTime(link.Request.Expires!.Value, say);
         var limit = say[

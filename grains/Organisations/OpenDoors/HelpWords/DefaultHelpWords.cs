@@ -7,11 +7,11 @@ internal static class DefaultHelpWords
 {
     private static readonly HelpTarget danger = new(
         HelpKind.Telephone, "113", "Fare for liv", "Ring med en gang.", null, "Ring med ein gong.",
-        "A life is in danger", "Ring straight away.");
+        "A life is in danger", "Call straight away.");
 
     private static readonly HelpTarget emergencyRoom = new(
         HelpKind.Telephone, "116 117", "Legevakta der du er", "Når det haster, og ikke kan vente til i morgen.", null, "Når det hastar, og ikkje kan vente til i morgon.",
-        "Your local out-of-hours doctor", "When it is urgent, and cannot wait until tomorrow.");
+        "Your local out-of-hours doctor", "For urgent problems that cannot wait until tomorrow.");
 
     private static readonly HelpTarget talk = new(
         HelpKind.Telephone, "116 123", "Noen å snakke med", "Mental Helse svarer hele døgnet. Du trenger ikke si hvem du er.", "Nokon å snakke med",
@@ -21,7 +21,7 @@ internal static class DefaultHelpWords
     private static readonly HelpTarget children = new(
         HelpKind.Telephone, "116 111", "Alarmtelefonen for barn og unge", "Hele døgnet, også for voksne som er bekymret.", null,
         "Heile døgnet, også for vaksne som er uroa.",
-        "The emergency line for children and young people", "Day and night, also for adults who are worried.");
+        "The emergency line for children and young people", "Open 24 hours. Worried adults can call too.");
 
     private static readonly HelpTarget centres = new(
         HelpKind.Page, "/sentre", "Finn et sted å gå", "Folk som har vært der selv, tar imot deg.", "Finn ein stad å gå", "Folk som har vore der sjølve, tek imot deg.",

@@ -110,7 +110,7 @@ public class TheUpdateOnAnActivity
     [InlineData(
         "en",
         "Postponed: ",
-        "It is postponed, and there is no new date yet.\n\nReason: ",
+        "This activity has been postponed until further notice.\n\nReason: ",
         "Where: Gardermoen.\n\nOrganisers: Sagatun and KBT.",
         "Registration is open until it begins.",
         "When: 15 September 2026, 09:00–16:00 (Norwegian time)."

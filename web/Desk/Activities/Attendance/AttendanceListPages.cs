@@ -6,7 +6,6 @@ using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Versions;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -374,7 +373,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             or AttendanceButtons.UndoTick
             or AttendanceButtons.MakeDoorLink
             or AttendanceButtons.WithdrawDoorLink => null,
-            AttendanceButtons.Erase => SharedMessages.Deleted,
+            AttendanceButtons.Erase => ActivityMessages.ParticipantErased,
             AttendanceButtons.SendMessage => ActivityMessages.MessageSent,
             AttendanceButtons.Add => ActivityMessages.PersonAdded,
             AttendanceButtons.Remove => ActivityMessages.PersonRemoved,

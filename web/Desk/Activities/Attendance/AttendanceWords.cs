@@ -32,12 +32,12 @@ internal static class AttendanceWords
         public string IsOffered => words[
             "Tilbudt plass. Ring, eller vent på svar til",
             "Tilboden plass. Ring, eller vent på svar til",
-            "Offered a place. Call them, or wait for their reply until"];
+            "Has been offered a place. Call them, or wait for a reply until"];
         public string AddSomebody => words[
             "Kom noen uten å være påmeldt?", "Kom nokon utan å vere påmeld?", "Did anyone come without signing up?"];
         public string MessageToAll => words[
             "Beskjed til alle som har plass", "Beskjed til alle som har plass", "Message all participants"];
-        public string MessageMeans => words["De får den på e-post.", "Dei får ho på e-post.", "It is sent by e-mail to everyone with a place."];
+        public string MessageMeans => words["De får den på e-post.", "Dei får ho på e-post.", "Your message will be e-mailed to everyone with a place."];
         public string NoMailServer => words[
             "Dette nettstedet sender ikke e-post.",
             "Denne nettstaden sender ikkje e-post.",
@@ -45,33 +45,33 @@ internal static class AttendanceWords
         public string WriteYourselves => words[
             "Dette nettstedet sender ikke e-post, så skriv fra din egen. Alle står i blindkopi. Da ser ingen hvem de andre er.",
             "Denne nettstaden sender ikkje e-post, så skriv frå din eigen. Alle står i blindkopi. Då ser ingen kven dei andre er.",
-            "This site does not send e-mail, so use your own. The addresses go in Bcc, so nobody sees who else is coming."];
+            "This site does not send e-mail, so you will need to use your own. The addresses go in Bcc, so no one can see who else is coming."];
         public string OpenOwnMail => words["Skriv e-post til alle", "Skriv e-post til alle", "E-mail everyone"];
         public string BlindCopy => words[
             "Eller lim inn adressene i feltet «Blindkopi», aldri i «Til»",
             "Eller lim inn adressene i feltet «Blindkopi», aldri i «Til»",
-            "Or paste the addresses into ‘Bcc’, never into ‘To’"];
+            "Or paste the addresses into the ‘Bcc’ field (never ‘To’)"];
         public string HasNotConfirmed => words[
             "Har ikke svart på endringen. Svar innen",
             "Har ikkje svara på endringa. Svar innan",
-            "Has not replied to the change. Reply due by"];
+            "Has not responded to the change. Reply due by"];
         public string SaysYes => words["Svar ja for personen", "Svar ja for personen", "Accept on their behalf"];
         public string ShowPrivateLink => words[
             "Vis personens egen lenke", "Vis personen si eiga lenke", "Show their private link"];
         public string GivePrivateLink => words[
             "Med lenken kan personen svare, melde seg av og hente bevis med navn. Den viser ikke resten av det som står her. Send den bare til personen selv.",
             "Med lenka kan personen svare, melde seg av og hente bevis med namn. Ho viser ikkje resten av det som står her. Send ho berre til personen sjølv.",
-            "This link lets them reply, cancel and download their certificate. It shows none of their other details. Send it only to them."];
+            "This link lets them reply, cancel and download their certificate. It does not show their other details. Do not send it to anyone else."];
         public string OthersHaveTheirLink => words[
-            "Har andre fått lenken?", "Har andre fått lenka?", "Has someone else got their link?"];
+            "Har andre fått lenken?", "Har andre fått lenka?", "Does someone else have their link?"];
         public string ReplacingMeans => words[
             "Lag en ny. Da virker ingen av de gamle lenkene. Personen får den nye på e-post, eller av dere.",
             "Lag ei ny. Då verkar ingen av dei gamle lenkene. Personen får den nye på e-post, eller av dykk.",
-            "A new link replaces all their old ones. They get it by e-mail, or you can pass it on."];
+            "A new link replaces all their old ones. We will e-mail it to them, or you can pass it on."];
         public string TheyReadIt => words[
             "Den som får e-post til denne adressen, kan lese det som står her. Retter du e-post eller telefon, får personen ny lenke.",
             "Den som får e-post til denne adressa, kan lese det som står her. Rettar du e-post eller telefon, får personen ny lenke.",
-            "Anyone with access to this e-mail address can read these details. Changing the e-mail or phone number gives them a new link."];
+            "Anyone with access to this e-mail address can read these details. If you change the e-mail address or phone number, they will get a new link."];
         public string SignUpIsLeftOver => words[
             "Har en påmelding til, som ikke holder av noen plass. Spør om personen kommer likevel:",
             "Har ei påmelding til, som ikkje held av nokon plass. Spør om personen kjem likevel:",
@@ -83,21 +83,21 @@ internal static class AttendanceWords
             ? words[
                 "1 har ikke svart på endringen ennå.",
                 "1 har ikkje svara på endringa enno.",
-                "1 person has not replied to the change yet."]
-            : $"{people} {words["har ikke svart på endringen ennå.", "har ikkje svara på endringa enno.", "people have not replied to the change yet."]}";
+                "1 person has not responded to the change yet."]
+            : $"{people} {words["har ikke svart på endringen ennå.", "har ikkje svara på endringa enno.", "people have not responded to the change yet."]}";
         public string Message => words["Hva vil dere si?", "Kva vil de seie?", "Your message"];
         public string SendToAll => words["Send til alle", "Send til alle", "Send message"];
         public string AddingMeans => words[
-            "Den du legger til, har møtt.", "Den du legg til, har møtt.", "Anyone you add now is checked in."];
+            "Den du legger til, har møtt.", "Den du legg til, har møtt.", "Anyone you add now will be checked in."];
         public string SignSomebodyUp => words["Meld på noen", "Meld på nokon", "Sign someone up"];
         public string AddAPerson => words["Legg til noen", "Legg til nokon", "Add someone"];
         public string UndoAdding => words["Fjern fra lista", "Fjern frå lista", "Remove"];
-        public string ListIsEmpty => words["Ingen står på lista.", "Ingen står på lista.", "Nobody is on the list."];
+        public string ListIsEmpty => words["Ingen står på lista.", "Ingen står på lista.", "No one is on the list yet."];
         public string FindByName => words["Finn på navn", "Finn på namn", "Search by name"];
         public string PrintTheList => words[
             "Skriv ut denne siden, så får du en liste til å krysse av på.",
             "Skriv ut denne sida, så får du ei liste til å krysse av på.",
-            "Print this page for a paper check-in list."];
+            "Print this page to check people in on paper."];
         public string OpenInExcel => words[
             "Last ned lista til Excel", "Last ned lista til Excel", "Download for Excel"];
         public string ChangeTheSeats => words[
@@ -114,13 +114,13 @@ internal static class AttendanceWords
             { IsCancelled: true } => words[
                 "Meldte seg på en gang til, og av igjen. Spør om plassen skal bli ledig.",
                 "Melde seg på ein gong til, og av igjen. Spør om plassen skal bli ledig.",
-                "Signed up twice and cancelled the second time. Ask whether they still want their place."],
+                "Signed up twice, then cancelled the second sign-up. Ask whether they still want their place."],
             _ when again.Party != party => words["Meldte seg på en gang til, da for", "Melde seg på ein gong til, då for", "Signed up again, this time for"]
                 + $" {words.PeopleCountLabel(again.Party)}.",
             _ => words[
                 "Meldte seg på en gang til, og har én plass.",
                 "Melde seg på ein gong til, og har éin plass.",
-                "Signed up twice, but has only one place."],
+                "Signed up twice but only has one place."],
         };
 
         public string IsNotHere => words["Angre", "Angre", "Undo"];
@@ -137,7 +137,7 @@ internal static class AttendanceWords
             "Signed up before you became an organiser. You will see their name on the day."];
 
         public string MailReachedNot => words[
-            "Disse har ikke fått e-post:", "Desse har ikkje fått e-post:", "E-mail did not reach:"];
+            "Disse har ikke fått e-post:", "Desse har ikkje fått e-post:", "We could not reach these people by e-mail:"];
 
         /// <summary>What the organisers do about an e-mail that a participant may not have.</summary>
         public string UndeliveredMailAdvice(string address, MailTrouble trouble, bool hasPhone) => (trouble, hasPhone) switch
@@ -157,12 +157,12 @@ internal static class AttendanceWords
             _ => words[
                 $"E-posten til {address} kom ikke fram, og dere har ikke noe telefonnummer. Er adressen feil, så rett den her. Da sender vi e-posten på nytt.",
                 $"E-posten til {address} kom ikkje fram, og de har ikkje noko telefonnummer. Er adressa feil, så rett ho her. Då sender vi e-posten på nytt.",
-                $"The e-mail to {address} could not be delivered, and you have no phone number. If the address is wrong, correct it here and we will resend it."],
+                $"The e-mail to {address} could not be delivered, and there is no phone number. If the address is wrong, correct it here and we will resend it."],
         };
 
         public string OwnerSeesDetailsNotice(string owner) => words[
             $"{owner} ser også navnet og kontaktopplysningene. Si det til den du melder på.",
             $"{owner} ser òg namnet og kontaktopplysningane. Sei det til den du melder på.",
-            $"{owner} will also see their name and contact details. Let them know."];
+            $"{owner} will also see this person’s name and contact details, so let them know."];
     }
 }

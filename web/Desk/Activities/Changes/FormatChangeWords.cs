@@ -43,7 +43,7 @@ internal static class FormatChangeWords
             $"Ingenting er lagret. Gjør endringen under «{words.ChangeShape}» på denne siden.",
             $"Ingenting er lagra. Gjer endringa under «{words.ChangeShape}» på denne sida.",
             $"Nothing was saved. Make the change under ‘{words.ChangeShape}’ on this page."];
-        public string NobodyYet => words["Ingen er påmeldt ennå.", "Ingen er påmelde enno.", "Nobody has signed up yet."];
+        public string NobodyYet => words["Ingen er påmeldt ennå.", "Ingen er påmelde enno.", "No one has signed up yet."];
         public string StayAsTheyAre => words[
             "beholder plassen som nå", "beheld plassen som no", "will keep their place"];
         public string LoseTheirSeats => words[
@@ -53,36 +53,36 @@ internal static class FormatChangeWords
         public string NotCancelledYet => words[
             "Ingenting er avlyst ennå.",
             "Ingenting er avlyst enno.",
-            "The activity is not cancelled yet."];
+            "The activity has not been cancelled yet."];
         public string NotPostponedYet => words[
             "Ingenting er utsatt ennå.",
             "Ingenting er utsett enno.",
-            "The activity is not postponed yet."];
+            "The activity has not been postponed yet."];
         public string NotResumedYet => words[
             "Du har ikke angret ennå.",
             "Du har ikkje angra enno.",
-            "The activity is not back on yet."];
+            "The activity has not been reinstated yet."];
         public string OnlySave => words["Bare lagre endringene", "Berre lagre endringane", "Just save my edits"];
         public string EarlierTextsAreErased => words[
             "Det som sto før, er slettet for godt.",
             "Det som stod før, er sletta for godt.",
             "Earlier versions were permanently erased."];
-        public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "must choose again by"];
+        public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "will need to choose again by"];
         public string IsPostponed => words[
             "Den blir utsatt, uten ny dato ennå",
             "Han blir utsett, utan ny dato enno",
-            "Postpone without a new date"];
+            "Postpone until further notice"];
         public string IsCancelled => words["Den blir avlyst", "Den blir avlyst", "Cancel this activity?"];
         public string WhyTold => words[
             "Hvorfor? Alle kan lese dette. Skriv ikke om noens helse",
             "Kvifor? Alle kan lese dette. Skriv ikkje om helsa til nokon",
-            "Reason (public, so do not mention anyone’s health)"];
+            "Reason (shown publicly, so do not mention anyone’s health)"];
         public string DoIt => words["Gjør endringen", "Gjer endringa", "Confirm change"];
         public string CancelActivity => words["Avlys aktiviteten", "Avlys aktiviteten", "Confirm cancellation"];
         public string IsCancelledForAll => words[
             "Aktiviteten blir avlyst for alle som er påmeldt:",
             "Aktiviteten blir avlyst for alle som er påmelde:",
-            "Sign-ups that this will cancel:"];
+            "These sign-ups will be cancelled:"];
         public string TellThese => words[
             "Dette nettstedet sender ikke e-post. Disse må dere gi beskjed selv:",
             "Denne nettstaden sender ikkje e-post. Desse må de gi beskjed sjølve:",
@@ -90,7 +90,7 @@ internal static class FormatChangeWords
         public string OtherwiseTheyKeep => words[
             "Uten svar beholder de plassen.",
             "Utan svar beheld dei plassen.",
-            "If they do not reply, they keep their place."];
+            "If they do not reply, they will keep their place."];
         public string RingThese => words[
             "Disse får ikke e-post. Dem må dere ringe:",
             "Desse får ikkje e-post. Dei må de ringje:",

@@ -23,7 +23,7 @@ internal static class NotifyingWords
         public string NotSavedYetChanges => words[
             "Ingenting er lagret ennå. Dette blir endret for dem:",
             "Ingenting er lagra enno. Dette blir endra for dei:",
-            "Nothing is saved yet. This will change:"];
+            "Nothing has been saved yet. You are about to change:"];
         public string TheseGetMail => words["Disse får e-post:", "Desse får e-post:", "We will e-mail:"];
         public string SaveAndTell => words["Lagre og gi beskjed", "Lagre og gi beskjed", "Save and notify"];
         public string OnlyNewSpelling => words[
@@ -39,7 +39,7 @@ internal static class NotifyingWords
         public string MayBeDuplicate => words[
             "Kan være påmeldt flere ganger. Snakk med personen før dere melder av noen: hvem som helst kan skrive et navn.",
             "Kan vere påmeld fleire gonger. Snakk med personen før de melder av nokon: kven som helst kan skrive eit namn.",
-            "May have signed up more than once. Talk to them before you cancel either entry: anyone can type a name."];
+            "May have signed up more than once. Talk to them before you cancel either sign-up, as anyone could have entered their name."];
         public string WasRepeatWithoutSeat => words[
             "Denne påmeldingen ble før regnet som en gjentakelse, og teller nå for seg. Si fra om personen har plass eller venter.",
             "Denne påmeldinga vart før rekna som ei gjentaking, og tel no for seg. Sei frå om personen har plass eller ventar.",
@@ -57,13 +57,13 @@ internal static class NotifyingWords
         public string ActivityIsNotCancelled => words[
             "På en stengt eller avlyst dag ber vi de påmeldte ringe først. Blir aktiviteten ikke noe av, må arrangøren avlyse den også.",
             "På ein stengd eller avlyst dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
-            "On a closed or cancelled day, participants are asked to call first. If the activity is off, its organiser must also cancel it."];
+            "If the centre is closed or the date is cancelled, participants are asked to call first. If the activity is not going ahead, its organiser needs to cancel it too."];
 
         public string SignUpHasClosed => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];
         public string SignUpDayHasPassed => words[
             "Siste dag for påmelding har vært. Se på årstallet, og velg i dag eller senere.",
             "Siste dag for påmelding har vore. Sjå på årstalet, og vel i dag eller seinare.",
-            "That sign-up deadline has passed. Check the year, and choose today or later."];
+            "That sign-up deadline has passed. Check the year, and choose today or a later date."];
         public string EnterScheduleAgain => words[
             "Legg inn tid og sted på nytt",
             "Legg inn tid og stad på nytt",
@@ -71,13 +71,13 @@ internal static class NotifyingWords
         public string ScheduleWasLost => words[
             "En endring gikk tapt ved en teknisk feil. Skriv både tid og sted, også det som er som før.",
             "Ei endring gjekk tapt ved ein teknisk feil. Skriv både tid og stad, også det som er som før.",
-            "A technical fault lost a recent change. Enter both the time and the location, even if one of them is unchanged."];
+            "A recent change was lost because of a technical problem. Enter both the time and the location, even if only one has changed."];
 
         /// <summary>For example "4 får e-post. 2 må ringes."; empty for nobody.</summary>
         public string MailAndCallCountsText(int mails, int calls)
         {
             var byMail = words[$"{mails} får e-post.", $"{mails} får e-post.", $"{mails} will get an e-mail."];
-            var byPhone = words[$"{calls} må ringes.", $"{calls} må ringjast.", $"{calls} will need a call."];
+            var byPhone = words[$"{calls} må ringes.", $"{calls} må ringjast.", $"{calls} will need a phone call."];
             return $"{(mails > 0 ? byMail : "")} {(calls > 0 ? byPhone : "")}".Trim();
         }
 

@@ -11,12 +11,12 @@ internal static class DoorLinkWords
         public string DoorLinkMeans => words[
             "Gi en lenke til dem som tar imot folk. Med den ser de navnene, og krysser av hvem som har møtt. De ser ikke noe annet, og trenger ikke å logge inn.",
             "Gi ei lenke til dei som tek imot folk. Med lenka ser dei namna, og kryssar av kven som har møtt. Dei ser ikkje noko anna, og treng ikkje å logge inn.",
-            "A link lets volunteers see names and check people in. They see nothing else, and do not need to sign in."];
+            "Volunteers can use a link to see names and check people in. They cannot see anything else and do not need to sign in."];
         public string MakeDoorLink => words["Lag en lenke", "Lag ei lenke", "Create link"];
         public string GiveDoorLink => words[
             "Gi lenken bare til dem som tar imot folk. Flere kan bruke den samtidig. Navnene kommer tre timer før aktiviteten.",
             "Gi lenka berre til dei som tek imot folk. Fleire kan bruke ho samtidig. Namna kjem tre timar før aktiviteten.",
-            "Share this link only with the volunteers at the door. Several can use it at once. Names appear three hours before the start."];
+            "Only share this link with the volunteers at the door. More than one person can use it at a time. Names appear three hours before the start."];
         public string DoorLinkWaits => words[
             "Den virker igjen når aktiviteten får ny dato.",
             "Ho verkar igjen når aktiviteten får ny dato.",
@@ -34,7 +34,7 @@ internal static class DoorLinkWords
         public string ListComesLater => words[
             "Lista kommer her tre timer før aktiviteten begynner.",
             "Lista kjem her tre timar før aktiviteten byrjar.",
-            "The list appears here three hours before the activity starts."];
+            "The list will appear here three hours before the activity starts."];
         public string AskWhoGaveTheLink => words[
             "Spør den som ga deg lenken. Du kan ikke legge til noen selv.",
             "Spør den som gav deg lenka. Du kan ikkje leggje til nokon sjølv.",

@@ -18,22 +18,22 @@ internal static class ActivityFormWords
         public string LaterDaysFollow => words[
             "Når jeg endrer en dag, skal dagene etter endres på samme måte",
             "Når eg endrar ein dag, skal dagane etter endrast på same måten",
-            "Apply my change to all later days too"];
+            "Apply this change to all later dates too"];
         public string DateOfDay => words["Dato", "Dato", "Date"];
         public string DaysThatAreOver => words["Dager som har vært", "Dagar som har vore", "Past dates"];
         public string HoursOfAddedDay => words[
             "Uten klokkeslett blir det som siste gang",
             "Utan klokkeslett blir det som siste gongen",
-            "Leave the times empty to copy those of the last session"];
+            "Leave the times blank to use the same ones as the last session"];
         public string UnnumberedDay => words["Samling", "Samling", "Session"];
         public string HowToRemoveDay => words[
             "Tøm datoen for å ta bort en dag.",
             "Tøm datoen for å ta bort ein dag.",
-            "Clear the date to remove a day."];
+            "To remove a session, clear its date."];
         public string HowToCancelDay => words[
             $"Skal dagen utgå, så la den stå og trykk «{words.CallItOff}».",
             $"Skal dagen gå ut, så la han stå og trykk «{words.CallItOff}».",
-            $"To cancel this day, leave it unchanged and press ‘{words.CallItOff}’."];
+            $"To cancel this session, leave it as it is and press ‘{words.CallItOff}’."];
         public string MeetsOnHolidaysWarning(string days) => words[
             $"Dere møtes når mange har fri eller holder stengt: {days}.",
             $"De møtest når mange har fri eller held stengt: {days}.",
@@ -43,15 +43,15 @@ internal static class ActivityFormWords
         public string EmptyEndFollows => words[
             "Tom slutt betyr to timer",
             "Tom slutt tyder to timar",
-            "If I leave the end empty, make it two hours long"];
+            "If there is no end time, make it two hours long"];
         public string UnchangedEndFollows => words[
             "Flytt slutten med, hvis jeg ikke endrer den",
             "Flytt slutten med, om eg ikkje endrar han",
-            "Move the end along with the start, unless I change it"];
+            "Move the end time to match the new start, unless I change it"];
         public string OrSecondDate => words[
             "Eller velg datoene selv: 2. gang",
             "Eller vel datoane sjølv: 2. gong",
-            "Or pick each date yourself: session 2"];
+            "Or choose the dates yourself, starting with session 2"];
         public string OneMoreDate => words["Én dato til", "Éin dato til", "Add another date"];
         public string AtAnotherCentre => words["Hos et annet senter", "Hos eit anna senter", "At another centre"];
         public string InACentresHouse => words["Hos et senter", "Hos eit senter", "At a centre"];
@@ -61,7 +61,7 @@ internal static class ActivityFormWords
             "Kan folk være med på nett?",
             "Kan folk vere med på nett?",
             "Can people join online?"];
-        public string OnlineToo => words["Ja, også på nett", "Ja, òg på nett", "Yes, online too"];
+        public string OnlineToo => words["Ja, også på nett", "Ja, òg på nett", "Yes, also online"];
         public string BothWays => words[
             "Både i et lokale og på nett",
             "Både i eit lokale og på nett",
@@ -78,7 +78,7 @@ internal static class ActivityFormWords
         public string OnlyNameMembers => words[
             "De som ikke er sentre, skal bare nevnes som samarbeidspartnere",
             "Dei som ikkje er senter, skal berre nemnast som samarbeidspartnarar",
-            "List organisations that are not centres as partners only"];
+            "List organisations other than centres as partners only"];
         public string PartnerOnlyLabel(string member) => words[
             $"{member} skal bare nevnes som samarbeidspartner",
             $"{member} skal berre nemnast som samarbeidspartnar",
@@ -86,7 +86,7 @@ internal static class ActivityFormWords
         public string SayWhen => words[
             "Skriv når den begynner og slutter.",
             "Skriv når han byrjar og sluttar.",
-            "Enter when it starts and ends."];
+            "Enter a start and end time."];
         public string SayDateAndHours => words[
             "Skriv dato og klokkeslett.",
             "Skriv dato og klokkeslett.",
@@ -94,12 +94,12 @@ internal static class ActivityFormWords
         public string DaysChangedMeanwhile => words[
             "Ingenting er lagret, for lista over dager er endret. Se over den, og skriv den nye tiden igjen.",
             "Ingenting er lagra, for lista over dagar er endra. Sjå over ho, og skriv den nye tida igjen.",
-            "Nothing was saved, because someone has changed the list of days. Check it, and enter the new time again."];
+            "Nothing was saved because someone else has changed the dates. Check them and enter the new time again."];
         public string SayWhere => words["Velg hvor det er.", "Vel kvar det er.", "Choose a location."];
         public string SayTown => words[
             "Hvilken by eller kommune er det i? Skriv den sist, slik: Biblioteket, Hamar.",
             "Kva by eller kommune er det i? Skriv namnet sist, slik: Biblioteket, Hamar.",
-            "Which town or municipality is it in? Put it last, like this: The library, Hamar."];
+            "Which town or municipality is it in? Add it at the end, for example: The library, Hamar."];
         public string PlaceIsOutsideHouse => words[
             $"Adressen er ikke senterets. Velg «{words.AtAnotherPlace}», eller skriv bare rommet.",
             $"Adressa er ikkje senteret si. Vel «{words.AtAnotherPlace}», eller skriv berre rommet.",
@@ -119,7 +119,7 @@ internal static class ActivityFormWords
         public string SignUpStaysOpen => words[
             "Noen har allerede meldt seg på. Påmeldingene gjelder fortsatt, og andre kan også melde seg på.",
             "Nokon har alt meldt seg på. Påmeldingane gjeld framleis, og andre kan òg melde seg på.",
-            "Some people have already signed up. Their sign-ups still count, and others can sign up too."];
+            "Some people have already signed up. Their sign-ups are still valid, and others can sign up too."];
         public string PublishedMeanwhile => words[
             "Aktiviteten er publisert i mellomtiden, med et annet tidspunkt. Lagrer du nå, flytter du den.",
             "Aktiviteten er publisert i mellomtida, med eit anna tidspunkt. Lagrar du no, flyttar du han.",
@@ -129,10 +129,10 @@ internal static class ActivityFormWords
         public string TimeIsOver => words[
             "Starten har allerede vært, så ingen kan melde seg på.",
             "Starten har alt vore, så ingen kan melde seg på.",
-            "The start time has already passed, so nobody can sign up."];
+            "The start time has already passed, so no one can sign up."];
         public string UnknownTownWarning(string place) => words[
             $"Vi kjenner ingen norsk by i «{place}». Folk som søker på sted, finner ikke aktiviteten.",
             $"Vi kjenner ingen norsk by i «{place}». Folk som søkjer på stad, finn ikkje aktiviteten.",
-            $"We do not recognise a Norwegian town in ‘{place}’, so people who search by location will not find the activity."];
+            $"We could not find a Norwegian town in ‘{place}’, so the activity will not appear when people search by location."];
     }
 }

@@ -3,7 +3,6 @@ using NetworkBackend.Evaluations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Evaluations;
@@ -120,7 +119,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 refusal = redacted.Refusal;
             }
 
-            var done = request.PressedButton == DeskButtons.Erase ? SharedMessages.Deleted : null;
+            var done = request.PressedButton == DeskButtons.Erase ? ActivityMessages.EvaluationAnswerErased : null;
             return refusal is null
                 ? DeskResponse.Redirect(request.Path, done)
                 : await RenderOrganiserPage(request.WithError(refusal), activity, [], cancellation);

@@ -10,31 +10,31 @@ internal static class EvaluationWords
         public string EvaluationLead => words[
             "Lag lapper med en kode på hver, og del dem ut. Hver lapp gir ett svar, og ingen ser hvem som svarte hva.",
             "Lag lappar med ein kode på kvar, og del dei ut. Kvar lapp gir eitt svar, og ingen ser kven som svara kva.",
-            "Print slips and hand them out. Each has a code for one anonymous response."];
+            "Print some slips and hand them out. Each slip has a code for one anonymous response."];
         public string Answered => words["Har svart:", "Har svara:", "Responses:"];
         public string HowManySlips => words["Hvor mange lapper?", "Kor mange lappar?", "Number of slips"];
         public string MakeSlips => words["Lag lapper", "Lag lappar", "Create slips"];
         public string CloseAndSee => words[
-            "Avslutt, og se svarene", "Avslutt, og sjå svara", "Close and see results"];
+            "Avslutt, og se svarene", "Avslutt, og sjå svara", "Close and view results"];
         public string PrintThem => words[
             "Skriv ut denne siden, og klipp. Kodene vises bare nå. Uten skriver kan du skrive dem av, eller lage nye senere.",
             "Skriv ut denne sida, og klipp. Kodane er berre her no. Utan skrivar kan du skrive dei av, eller lage nye seinare.",
-            "Print this page and cut out the slips. The codes are shown only once. If you have no printer, copy them by hand or create new ones later."];
-        public string RemoveWords => words["Fjern ord", "Fjern ord", "Remove words"];
+            "Print this page and cut out the slips. The codes are only shown once. If you do not have a printer, copy them by hand or create new ones later."];
+        public string RemoveWords => words["Fjern ord", "Fjern ord", "Redact words"];
         public string WordsToRemove => words[
             "Navn eller ord som skal bort, med komma mellom",
             "Namn eller ord som skal bort, med komma mellom",
-            "Names or words to remove, separated by commas"];
+            "Names or words to redact, separated by commas"];
         public string RemovedWordsShow => words[
             "Skriv hver form av et navn, også den med -s. Svaret viser […] der ordene sto.",
             "Skriv kvar form av eit namn, også den med -s. Svaret viser […] der orda stod.",
-            "Include every form of a name, such as the possessive. Removed words are shown as […]."];
-        public string RemoveWordsNow => words["Fjern ordene for godt", "Fjern orda for godt", "Remove words permanently"];
+            "Include every form of a name, such as the possessive. Redacted words are shown as […]."];
+        public string RemoveWordsNow => words["Fjern ordene for godt", "Fjern orda for godt", "Redact permanently"];
         public string HowWasIt => words["Hvordan var det?", "Korleis var det?", "How was it?"];
         public string TooFewAnswers => words[
             "For få har svart til at svarene kan vises.",
             "For få har svara til at svara kan visast.",
-            "Too few people have responded to show the results."];
+            "There are not enough responses to show the results."];
         public string ShownFrom => words[
             "Svarene kan vises når det er minst",
             "Svara kan visast når det er minst",
@@ -55,6 +55,6 @@ internal static class EvaluationWords
         public string ThanksLead => words[
             "Svarene hjelper oss å gjøre det bedre neste gang.",
             "Svara hjelper oss å gjere det betre neste gong.",
-            "Your answers help us to do better next time."];
+            "Your feedback will help us do better next time."];
     }
 }

@@ -8,11 +8,11 @@ internal static class ServiceEvaluationWords
     extension(DeskWords words)
     {
         public string UsersEvaluate => words[
-            "La brukere evaluere en tjeneste", "La brukarar evaluere ei teneste", "Let users evaluate a service"];
+            "La brukere evaluere en tjeneste", "La brukarar evaluere ei teneste", "Run a user-led evaluation"];
         public string UsersEvaluateLead => words[
             "Brukerne snakker sammen i en gruppe, og dere leder samtalen.",
             "Brukarane snakkar saman i ei gruppe, og de leier samtalen.",
-            "Users share their experiences in a group discussion that you lead."];
+            "People who have used the service share their experiences in a group discussion, led by you."];
         public string OnlyInvited => words[
             "Bare de som får lenka, finner samtalen.",
             "Berre dei som får lenkja, finn samtalen.",
@@ -20,18 +20,17 @@ internal static class ServiceEvaluationWords
         public string ServiceSeesNobody => words[
             "Tjenesten får aldri vite hvem som deltar.",
             "Tenesta får aldri vite kven som deltek.",
-            "The service never learns who takes part."];
+            "The service is never told who takes part."];
         public string ReportAfterwards => words[
             "Skriv en sak med rapporten etterpå, og velg «Rapport» under «Er dette noe folk kan bruke lenge?». Når den er publisert, gir dere anbefalinger nederst på siden.",
             "Skriv ei sak med rapporten etterpå, og vel «Rapport» under «Er dette noko folk kan bruke lenge?». Når ho er publisert, gir de tilrådingar nedst på sida.",
-            "Afterwards, write an update with the report, and choose ‘Report’ under ‘Will people use this for a long "
-            + "time?’ Once it is published, add recommendations at the bottom of its page."];
+            "Afterwards, write up the report as an update and choose ‘Report’ under ‘Is this a lasting resource?’ Once it is published, you can add recommendations at the bottom of the page."];
         public string FiveAnswers => words[
             "Svar på spørreskjema vises først når minst fem har svart.",
             "Svar på spørjeskjema blir viste først når minst fem har svara.",
-            "Questionnaire results are shown only once at least five people have responded."];
+            "Questionnaire results are only shown once at least five people have responded."];
         public string WhichServiceAsked => words[
-            "Hvilken tjeneste gjelder det?", "Kva teneste gjeld det?", "Which service will be evaluated?"];
+            "Hvilken tjeneste gjelder det?", "Kva teneste gjeld det?", "Which service are you evaluating?"];
         public string ServiceIsMissing => words[
             "Står ikke tjenesten her? Be dem som driver nettstedet, legge den til.",
             "Står ikkje tenesta her? Be dei som driv nettstaden, leggje ho til.",
@@ -41,6 +40,6 @@ internal static class ServiceEvaluationWords
         public string GroupInterviewSummary => words[
             "Hva er bra, og hva bør bli bedre? Fortell det til andre som har brukt tjenesten.",
             "Kva er bra, og kva bør bli betre? Fortel det til andre som har brukt tenesta.",
-            "What works well, and what could be better? Talk it over with others who have used the service."];
+            "What works well, and what could be better? Talk it through with others who have used the service."];
     }
 }

@@ -10,8 +10,8 @@ internal static class LocationWords
         public string UnclearMeans => words[
             "Åpne hver av disse. Si hvor det er, med by, og hvordan folk blir med. Til da kan de være vanskelige å finne.",
             "Opne kvar av desse. Sei kvar det er, med by, og korleis folk blir med. Til då kan dei vere vanskelege å finne.",
-            "Open each one, and add its location, its town and how people join. Until then, they may be hard to find."];
-        public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not chosen"];
+            "Open each one and add the location, the town and how to join. Until you do, they may be hard to find."];
+        public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not set"];
         public string InOurHouse => words["Hos oss", "Hos oss", "At our centre"];
         public string AtCentreLabel(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
         public string AtAnotherPlace => words["Et annet sted", "Ein annan stad", "Somewhere else"];
@@ -23,7 +23,7 @@ internal static class LocationWords
         public string SignUpUntil => words[
             "Siste dag for påmelding. Tomt betyr til det begynner",
             "Siste dag for påmelding. Tomt tyder til det byrjar",
-            "Sign-up deadline (leave empty to stay open until the start)"];
+            "Sign-up deadline (leave blank to keep it open until the start)"];
         public string SignUpOnOtherSite => words[
             "Nettadresse, hvis påmeldingen er et annet sted",
             "Nettadresse, om påmeldinga er ein annan stad",

@@ -120,7 +120,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             var saved = await grains
                 .Proceedings(activity)
                 .Write(request.CreateCommand(), found.EditedPartId, (int)edit.ExpectedVersion, text, cancellation);
-            return saved.Select(_ => DeskResponse.Redirect(request.Path, ActivityMessages.ChangesSaved));
+            return saved.Select(_ => DeskResponse.Redirect(request.Path, ActivityMessages.ProceedingsSaved));
         }
 
         var drafted = await grains

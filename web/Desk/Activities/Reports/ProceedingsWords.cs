@@ -12,16 +12,16 @@ internal static class ProceedingsWords
         public string ReportingMeans => words[
             "Alle kan lese rapporten, med gruppearbeid og resultatet av evalueringen. Skriv ikke navn på deltakere. Bilder legger du i en sak etterpå.",
             "Alle kan lese rapporten, med gruppearbeid og resultatet av evalueringa. Skriv ikkje namn på deltakarar. Bilete legg du i ei sak etterpå.",
-            "Anyone can read the report, with any group work and evaluation results. Do not name participants. Photos go in an update afterwards."];
+            "Anyone can read the report, including any group work and evaluation results. Do not name participants. You can share photos in an update afterwards."];
         public string PublishedReport => words["Rapporten", "Rapporten", "Published report"];
         public string PublishedReportMeans => words[
             "Alle kan lese dette på nettstedet. Skriv ikke navn på deltakere.",
             "Alle kan lese dette på nettstaden. Skriv ikkje namn på deltakarar.",
             "Anyone can read this on the site. Do not name participants."];
-        public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many came?"];
+        public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many people came?"];
         public string HeadCountLabel(AttendanceMode mode) => mode == AttendanceMode.Physical
-            ? words["Hvor mange møtte opp?", "Kor mange møtte opp?", "How many came in person?"]
-            : words["Hvor mange var med på nett?", "Kor mange var med på nett?", "How many joined online?"];
+            ? words["Hvor mange møtte opp?", "Kor mange møtte opp?", "How many people came in person?"]
+            : words["Hvor mange var med på nett?", "Kor mange var med på nett?", "How many people joined online?"];
         public string WhatHappened => words["Hva skjedde?", "Kva skjedde?", "What happened?"];
         public string PublishingEndsIt => words[
             "Aktiviteten pågår. Publiserer du nå, står det på nettstedet at den er over.",
@@ -38,7 +38,7 @@ internal static class ProceedingsWords
         public string NewsFromReportMeans => words[
             "Du får et utkast med teksten fra rapporten. Rapporten lenker til saken når den er publisert.",
             "Du får eit utkast med teksten frå rapporten. Rapporten lenkjer til saka når ho er publisert.",
-            "Start an update from the report’s text. Once you publish the update, the report links to it."];
+            "Turn the report into an update. Once the update is published, the report will link to it."];
         public string MakeNewsWithPhotos => words[
             "Lag en sak med bilder", "Lag ei sak med bilete", "Create an update with photos"];
         public string ContinueNewsDraft => words["Fortsett på saken", "Hald fram med saka", "Continue your draft"];
@@ -48,24 +48,24 @@ internal static class ProceedingsWords
         public string GroupWorkLead => words[
             "Lag et spørsmål, og skriv ned hva hvert bord sier. Det virker på telefon.",
             "Lag eit spørsmål, og skriv ned kva kvart bord seier. Det verkar på telefon.",
-            "Add a question, then note what each table says."];
+            "Add a question, then record what each table says."];
         public string ParticipantsReadThis => words[
             "Når aktiviteten har begynt, kan alle som har plass, lese det dere lagrer her. Alle andre kan lese det når rapporten er publisert.",
             "Når aktiviteten har byrja, kan alle som har plass, lese det de lagrar her. Alle andre kan lese det når rapporten er publisert.",
-            "Participants can read this once the activity has started, and anyone can once the report is published."];
+            "Participants can read this once the activity has started. It becomes public when the report is published."];
         public string EverybodyReadsThis => words[
             "Rapporten er publisert. Alle kan lese det dere lagrer her.",
             "Rapporten er publisert. Alle kan lese det de lagrar her.",
-            "The report is published, so anyone can read what you save here."];
+            "The report has been published, so anyone can read what you save here."];
         public string NameNoParticipants => words[
             "Skriv ikke navn på deltakere.", "Skriv ikkje namn på deltakarar.", "Do not name participants."];
         public string NewQuestion => words["Nytt spørsmål", "Nytt spørsmål", "Add question"];
         public string NewTable => words["Nytt bord", "Nytt bord", "Add table"];
         public string MakeUpdateOfIt => words[
-            "Lag en sak av teksten", "Lag ei sak av teksten", "Create an update from this"];
+            "Lag en sak av teksten", "Lag ei sak av teksten", "Turn this into an update"];
         public string GroupWorkFollows => words[
             "Saken blir et utkast med referatet og gruppearbeidet. Blir det for langt, får den bare referatet.",
             "Saka blir eit utkast med referatet og gruppearbeidet. Blir det for langt, får ho berre referatet.",
-            "The draft will include the minutes and the group work, or just the minutes if both would be too long."];
+            "The draft will include the minutes and the group work. If that is too long, it will only include the minutes."];
     }
 }

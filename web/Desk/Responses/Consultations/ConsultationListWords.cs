@@ -15,14 +15,14 @@ internal static class ConsultationListWords
         public string NewConsultationLead => words[
             "Har dere funnet en høring dere vil svare på? Skriv den inn her, så kan sentrene svare sammen.",
             "Har de funne ei høyring de vil svare på? Skriv ho inn her, så kan sentera svare saman.",
-            "Add a consultation, so that the centres can respond to it together."];
+            "Add a consultation so that the centres can respond to it together."];
         public string IsItThisOne => words["Er det denne?", "Er det denne?", "Is this the same consultation?"];
         public string AnswerThereInstead => words[
             "Høringen er her allerede. Åpne den, så svarer dere på den samme som de andre.",
             "Høyringa er her alt. Opne ho, så svarer de på den same som dei andre.",
             "Someone has already added it. Open it to join the same response."];
         public string ItIsAnother => words[
-            "Nei, lagre en ny høring", "Nei, lagre ei ny høyring", "No, add it as new"];
+            "Nei, lagre en ny høring", "Nei, lagre ei ny høyring", "No, add a new one"];
         public string WeDoNotAnswer => words[
             "Vi svarer ikke på denne", "Vi svarer ikkje på denne", "Opt out of this consultation"];
         public string OthersStillCan => words[
@@ -44,7 +44,7 @@ internal static class ConsultationListWords
         public string AskToBegin => words[
             "Vil dere være med på et svar? Et av disse sentrene kan begynne:",
             "Vil de vere med på eit svar? Eitt av desse sentera kan byrje:",
-            "To join a response, ask one of these centres to start it:"];
+            "To take part, ask one of these centres to start a response:"];
         public string ChangeDates => words["Endre datoene", "Endre datoane", "Change dates"];
         public string NetworkOfText => words[
             "Hvilket nettverk skriver dere for?", "Kva nettverk skriv de for?", "Which network are you writing for?"];

@@ -14,7 +14,7 @@ internal static class TextErasureWords
         public string NoTextHasThat => words[
             "Ingen av tekstene deres har disse ordene.",
             "Ingen av tekstane dykkar har desse orda.",
-            "None of your texts contains these words."];
+            "No matches in your texts."];
         public string MustSomethingGo => words[
             "Må noe i teksten bort?",
             "Må noko i teksten bort?",
@@ -28,11 +28,11 @@ internal static class TextErasureWords
         public string ErasingPartMeans => words[
             "Det forsvinner for godt, med tidligere versjoner og endringsforslag. Du kan ikke angre.",
             "Det forsvinn for godt, med tidlegare versjonar og endringsforslag. Du kan ikkje angre.",
-            "It will be erased permanently, with its earlier versions and suggestions. This cannot be undone."];
+            "It will be erased permanently, along with its earlier versions and suggestions. This cannot be undone."];
         public string FileGoesToo => words[
             "Står det i den ferdige filen, blir filen også slettet.",
             "Står det i den ferdige fila, blir fila òg sletta.",
-            "If the final file contains it, the file is erased too."];
+            "If it appears in the final file, the file will be erased too."];
         public string EraseChosenPart => words["Slett dette for godt", "Slett dette for godt", "Erase selected part"];
         public string SectionIsErased => words[
             "Denne delen er slettet.",
@@ -41,11 +41,11 @@ internal static class TextErasureWords
         public string FileIsErased => words[
             "Den ferdige filen er slettet her. Mottakeren har fortsatt det dere sendte.",
             "Den ferdige fila er sletta her. Mottakaren har framleis det de sende.",
-            "The final file has been erased here. The recipient still has the copy you sent."];
+            "The final file has been erased from this site. The recipient still has the copy you sent."];
         public string SeeWhatIsPublic => words[
             "Se hva som er offentlig nå",
             "Sjå kva som er offentleg no",
-            "See what is public now"];
+            "View the public version"];
 
         public string NameOfPart(TextPart part, SiteContext site)
         {
@@ -61,22 +61,22 @@ internal static class TextErasureWords
                 TextPartKind.Contact => words[
                     "Kontaktpersonen, med telefon og adresser",
                     "Kontaktpersonen, med telefon og adresser",
-                    "The contact person, with telephone and addresses"],
+                    "The contact person’s name, phone number and addresses"],
                 TextPartKind.Statement => words[
-                    $"Det {party} skrev i svaret sitt", $"Det {party} skreiv i svaret sitt", $"What {party} wrote in its answer"],
+                    $"Det {party} skrev i svaret sitt", $"Det {party} skreiv i svaret sitt", $"The statement from {party}"],
                 TextPartKind.EarlierStatements => words[
                     $"Det {party} skrev i tidligere svar",
                     $"Det {party} skreiv i tidlegare svar",
-                    $"What {party} wrote in earlier answers"],
+                    $"Earlier statements from {party}"],
                 TextPartKind.Amendment => $"{words["Forslag", "Forslag", "Suggestion"]} {part.Number}: {excerpt}",
                 TextPartKind.Comment => $"{words["Kommentar", "Kommentar", "Comment"]} {part.Number}: {excerpt}",
                 TextPartKind.Reasons => words[
                     "Begrunnelsene for å gi opp eller åpne igjen",
                     "Grunngivingane for å gi opp eller opne igjen",
-                    "The reasons for abandoning or reopening"],
+                    "Reasons for abandoning or reopening"],
                 TextPartKind.Receipt => words[
-                    "Kvitteringen eller resultatet", "Kvitteringa eller resultatet", "The receipt or the outcome"],
-                _ => words["Tittelen eller beskrivelsen", "Tittelen eller skildringa", "The title or the description"],
+                    "Kvitteringen eller resultatet", "Kvitteringa eller resultatet", "Receipt or outcome"],
+                _ => words["Tittelen eller beskrivelsen", "Tittelen eller skildringa", "Title or description"],
             };
         }
     }

@@ -15,13 +15,12 @@ internal static class SendingWords
         public string SendingPublishes => words[
             "Da blir teksten offentlig på nettstedet, og kan ikke rettes mer.",
             "Då blir teksten offentleg på nettstaden, og kan ikkje rettast meir.",
-            "It then becomes public on the site, and can no longer be edited."];
+            "It will then be published on the site and can no longer be edited."];
 
         public string OpeningAgainMeans => words[
             "Fant dere en feil, eller vil flere svare? Åpner dere teksten igjen, må dere lage en ny fil. Svarene står til dere retter noe.",
             "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de lage ei ny fil. Svara står til de rettar noko.",
-            "To fix a mistake or collect more answers, reopen the text. You will need a new file. Answers still "
-            + "count unless you edit the text."];
+            "To fix a mistake or collect more signatures, reopen the text. You will need to create a new file. Existing answers stay valid unless you edit the text."];
 
         public string CorrectingNeedsLaterDeadline => words[
             "Fristen er ute. For å arbeide videre må dere legge inn en senere frist.",
@@ -47,7 +46,7 @@ internal static class SendingWords
         public string ErasingDiscardsFile => words[
             "Sletter dere noe nå, forsvinner den ferdige fila også. Har dere sendt den, så si fra om det først.",
             "Slettar de noko no, forsvinn den ferdige fila òg. Har de sendt ho, så sei frå om det først.",
-            "Erasing anything now also discards the finished file. If you have sent it, mark it as sent first."];
+            "If you erase anything now, the finished file will be discarded too. If you have already sent it, mark it as sent first."];
 
         public string AskLeadToReopen(string lead) => words[
             $"{lead} skal sende fila. Vil dere svare, endre noe eller trekke dere? Be {lead} åpne teksten igjen.",

@@ -12,7 +12,7 @@ internal static class PartyWords
         public string OnlyAddedAreTold => words[
             "De nye får lese teksten. Bare de får beskjed.",
             "Dei nye får lese teksten. Berre dei får beskjed.",
-            "They will be able to read the text. No one else is notified."];
+            "They will be able to read the text. No one else will be notified."];
         public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "is the lead"];
         public string DescribeLead(string centre, bool hasGivenUp) => hasGivenUp
             ? words[
@@ -30,11 +30,11 @@ internal static class PartyWords
         public string AskToResume => words[
             "Vil dere svare likevel? Spør om de kan ta opp arbeidet igjen, og ta dere med.",
             "Vil de svare likevel? Spør om dei kan ta opp att arbeidet, og ta dykk med.",
-            "If you still want to respond, ask them to reopen it and invite you."];
+            "If you would still like to respond, ask them to reopen it and invite you."];
         public string YouHaveNoPart => words[
             "Dere er ikke med på noe svar på denne høringen.",
             "De er ikkje med på noko svar på denne høyringa.",
-            "You have not been invited to a response to this consultation."];
+            "You have not been invited to join a response to this consultation."];
         public string AskOneOfThese => words[
             "Vil dere være med? Spør et av disse sentrene:",
             "Vil de vere med? Spør eitt av desse sentera:",
@@ -65,16 +65,15 @@ internal static class PartyWords
         public string TakingOffMeans => words[
             "Dere kan ta ut dem som ikke har svart eller skrevet noe. Da ser de ikke teksten lenger.",
             "De kan ta ut dei som ikkje har svart eller skrive noko. Då ser dei ikkje teksten lenger.",
-            "You can remove an organisation that has not answered or written anything. It then loses access to "
-            + "the text."];
+            "You can remove an organisation that has not answered or written anything. It will lose access to the text."];
         public string RemovalMissesQuorum(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tar dere ut noen, blir dere for få til det.",
             $"De har avtalt minst {count} signaturar. Tek de ut nokon, blir de for få til det.",
-            $"You agreed on at least {count} signatures. Removing anyone leaves too few organisations for that."];
+            $"You agreed on at least {count} signatures. If you remove anyone, there will not be enough organisations left."];
         public string TheseMustSign(string names) => words[
             $"Dere har avtalt at {names} må signere. Det gjelder også om dere tar dem ut.",
             $"De har avtalt at {names} må signere. Det gjeld òg om de tek dei ut.",
-            $"You agreed that {names} must sign. That still applies if you remove them."];
+            $"You agreed that {names} must sign. This will still apply if you remove them."];
         public string WhomToTakeOff => words["Hvem skal ikke være med?", "Kven skal ikkje vere med?", "Organisation to remove"];
         public string TakeOff => words["Ta dem ut", "Ta dei ut", "Remove"];
         public string WhoLeadsInstead => words[
@@ -82,12 +81,11 @@ internal static class PartyWords
             "Skal eit anna senter leie arbeidet?",
             "New lead"];
         public string HandOverLead => words["Gi fra oss ledelsen", "Gi frå oss leiinga", "Hand over the lead"];
-        public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Leave this text"];
+        public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Leave this joint text"];
         public string LeavingTextMeans => words[
             "Da gjelder ikke signaturen deres, og dere ser ikke teksten lenger. Det dere har skrevet, blir stående.",
             "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
-            "Your signature will no longer count, and you will lose access to the text. Anything you have written"
-            + " stays."];
+            "Your signature will no longer count, and you will lose access to the text. Anything you have written will be kept."];
         public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "Leave"];
         public string ReadTheirAnswer => words["Les hva de svarte", "Les kva dei svarte", "Read their reply"];
         public string WeHaveSeenIt => words["Vi har sett det", "Vi har sett det", "Dismiss"];
@@ -95,7 +93,7 @@ internal static class PartyWords
         public string OnlySignersSpeak => words[
             "Notatet nevner bare dem som har signert.",
             "Notatet nemner berre dei som har signert.",
-            "The notes name only speakers who have signed."];
+            "Speakers are only named in the notes if they have signed."];
         public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save speakers"];
         public string RequiredSignaturesNotice(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tallet er det samme om noen kommer til eller trekker seg.",
@@ -104,8 +102,7 @@ internal static class PartyWords
         public string QuorumIsOutOfReach => words[
             "Noen er ikke med lenger, så dere kan ikke få alle signaturene dere ble enige om. De som leder arbeidet, kan ta med flere.",
             "Nokon er ikkje med lenger, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
-            "Someone has left, so you can no longer reach the signatures you agreed on. The lead can invite more "
-            + "organisations."];
+            "Someone has left, so you can no longer get the number of signatures you agreed on. The lead can invite more organisations."];
 
         public string DescribePartyChange(PartyChangeKind change, string name) => change switch
         {

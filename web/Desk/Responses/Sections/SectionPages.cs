@@ -4,7 +4,6 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Updates;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -181,9 +180,11 @@ internal sealed class SectionPages(
                 new ResponseRedaction(part, number, Version: null, Centre: null, request.Context.Words.ErasedByCentre),
                 cancellation
             );
-        var next = part == ResponsePart.Comment ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
+        var isComment = part == ResponsePart.Comment;
+        var next = isComment ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
+        var done = isComment ? ResponseMessages.CommentErased : ResponseMessages.EarlierVersionsErased;
         return erased.Succeeded
-            ? DeskResponse.Redirect(next, SharedMessages.Deleted)
+            ? DeskResponse.Redirect(next, done)
             : await RenderPage(request.Context.WithError(erased.Refusal), shown);
     }
 

@@ -16,7 +16,7 @@ internal static class SectionWords
         public string SuggestLead => words[
             "Skriv teksten slik du mener den bør være. Hvert avsnitt du endrer, blir et eget forslag som alle kan se.",
             "Skriv teksten slik du meiner han bør vere. Kvart avsnitt du endrar, blir eit eige forslag som alle kan sjå.",
-            "Edit the text as you would like it to read. Each paragraph you change becomes a suggestion that everyone can see."];
+            "Edit the text to read the way you want. Each paragraph you change becomes a suggestion that everyone can see."];
         public string SendSuggestion => words["Foreslå endring", "Føreslå endring", "Send suggestions"];
         public string Suggests => words["foreslår", "føreslår", "suggests"];
         public string HadSuggested => words["foreslo", "føreslo", "suggested"];
@@ -27,11 +27,11 @@ internal static class SectionWords
         public string NotInTextUntilAccepted(string lead) => words[
             $"Dette er ikke en del av teksten før {lead} godtar det.",
             $"Dette er ikkje ein del av teksten før {lead} godtek det.",
-            $"This is not part of the text unless {lead} accepts it."];
+            $"This will only become part of the text if {lead} accepts it."];
         public string AcceptingAsksAgain => words[
             "Godtar du, må alle svare på nytt.",
             "Godtek du, må alle svare på nytt.",
-            "If you accept, everyone answers again."];
+            "If you accept, everyone will need to answer again."];
         public string OptionalReason => words[
             "Begrunnelse, hvis du vil",
             "Grunngiving, om du vil",
@@ -49,7 +49,7 @@ internal static class SectionWords
         public string WritesHereNow => words[
             "åpnet denne delen nettopp, og skriver kanskje.",
             "opna denne delen nettopp, og skriv kanskje.",
-            "recently opened this section, and may be editing it."];
+            "opened this section recently and may be editing it."];
         public string MoveOrDelete => words[
             "Flytt eller slett deler", "Flytt eller slett delar", "Move or delete sections"];
         public string MoveUp => words["Opp", "Opp", "Move up"];
@@ -65,12 +65,12 @@ internal static class SectionWords
         public string OnTheNewText => words[
             "Slik blir forslaget deres i den nye teksten:",
             "Slik blir forslaget dykkar i den nye teksten:",
-            "This is how your suggestion fits the new text:"];
+            "Here is your suggestion applied to the new text:"];
         public string RejectedSuggestion => words["Avvist forslag", "Avvist forslag", "Rejected"];
         public string AuthorCanRenew => words[
             "De som foreslo det, kan foreslå det på nytt i den nye teksten.",
             "Dei som føreslo det, kan føreslå det på nytt i den nye teksten.",
-            "Its author can update the suggestion."];
+            "The author can update their suggestion."];
         public string Accept => words["Godta", "Godta", "Accept"];
         public string Reject => words["Avvis", "Avvis", "Reject"];
         public string NothingChanged => words[

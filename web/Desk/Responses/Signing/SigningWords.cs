@@ -35,32 +35,30 @@ internal static class SigningWords
             + "Svarer dere ikke, blir dere ikke nevnt.",
             "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten. "
             + "Svarer de ikkje, blir de ikkje nemnde.",
-            "Your organisation’s name, its answer and any statement are published with the text. If you do not "
-            + "answer, you are not named."];
+            "Your organisation’s name, answer and any statement will be published with the text. If you do not answer, you will not be named."];
         public string WordlessNoIsPrinted => words[
             "Et nei uten ord står som «Signerer ikke».",
             "Eit nei utan ord står som «Signerer ikkje».",
-            "If you decline without a reason, the letter says ‘Does not sign’."];
+            "If you decline without giving a reason, the letter will say ‘Does not sign’."];
         public string WordlessNoAbstains => words[
             "Er dere uenige, må dere skrive hvorfor. Et nei uten ord står som «Avstår», under «Uten standpunkt».",
             "Er de usamde, må de skrive kvifor. Eit nei utan ord står som «Avstår», under «Utan standpunkt».",
-            "To object, give a reason. Without one, the letter says ‘Abstains’, under ‘Without a position’."];
+            "To object, give a reason. Otherwise the letter will say ‘Abstains’, under ‘Without a position’."];
         public string NoIsLeftOutBelowQuorum => words[
             "Mangler noen av signaturene dere ble enige om, nevner teksten bare dem som sa ja.",
             "Manglar nokre av signaturane de vart samde om, nemner teksten berre dei som sa ja.",
-            "If there are fewer signatures than agreed, the text names only its signers."];
+            "If there are fewer signatures than agreed, only the signatories will be named."];
         public string WhatAnOpEdShows => words[
             "Sier dere ja, blir navnet på organisasjonen og forbeholdet offentlig sammen med kronikken. Et nei "
             + "ser bare de som er med.",
             "Seier de ja, blir namnet på organisasjonen og atterhaldet offentleg saman med kronikken. Eit nei ser"
             + " berre dei som er med.",
-            "If you sign, your organisation’s name and any reservation are published with the op-ed. If you "
-            + "decline, only the invited organisations see that."];
+            "If you sign, your organisation’s name and any reservation will be published with the op-ed. If you decline, only the invited organisations will know."];
         public string ExceptWholeSections => words[
             "Forbehold om hele deler",
             "Atterhald om heile delar",
             "Exclude whole sections"];
-        public string NotBehind => words["Vi står ikke bak:", "Vi står ikkje bak:", "We do not sign:"];
+        public string NotBehind => words["Vi står ikke bak:", "Vi står ikkje bak:", "Exclude:"];
         public string GiveAnswer => words["Gi svar", "Gi svar", "Submit answer"];
     }
 }

@@ -31,7 +31,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
 
         Assert.Equal("2099-01-19T20:00", Typist.ValueOf(staff, "til"));
         await staff.Press("Lagre", ("pris", "50 kroner"));
-        Says("Lagret");
+        Says("Aktiviteten er oppdatert.");
     }
 
     [Theory]
@@ -89,7 +89,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
         await Publish(("program", "18.00–19.00 Te"), ("format", "Hybrid"), ("nettplasser", "40"));
         await staff.Press("Lagre", ("fra", "2099-04-02T10:00"));
 
-        Says("Lagret");
+        Says("Aktiviteten er oppdatert.");
         Shows(("til", "2099-04-02T12:00"), ("program", "10.00–11.00 Te"), ("nettplasser", "40"));
         await staff.Press("Lagre", ("fra", "2099-04-02T09:30"), ("slutt-folger", null));
         Shows(("fra", "2099-04-02T09:30"), ("til", "2099-04-02T12:00"), ("program", "10.00–11.00 Te"));
@@ -190,7 +190,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
         await staff.Press("Lagre utkastet", ("tittel", "Te"), ("fra", "2099-01-19T18:00"), ("program", "18–19 Te"));
         await staff.Press("Lagre utkastet", ("fra", "2099-01-20T10:00"), ("format", "Hybrid"), ("nettplasser", "5"));
 
-        Says("Lagret");
+        Says("Utkastet er lagret.");
         Shows(("program", "10.00–11.00 Te"), ("nettplasser", "5"));
     }
 

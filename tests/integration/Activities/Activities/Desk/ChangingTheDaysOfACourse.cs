@@ -41,7 +41,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
 
         await staff.Press("Lagre", Fields(typed));
 
-        Says("Lagret");
+        Says("Aktiviteten er oppdatert.");
         Assert.Equal(days, await Agenda());
     }
 
@@ -75,7 +75,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         foreach (var typed in saves)
         {
             await staff.Press("Lagre", Fields(typed));
-            Says("Lagret");
+            Says("Aktiviteten er oppdatert.");
         }
 
         await staff.Follow("Vis på nettstedet");
@@ -174,7 +174,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Theory]
-    [InlineData("start-2099-03-19=17:00", "Lagret", "19.3 17-20, 27.3 18-20, 2.4 18-20")]
+    [InlineData("start-2099-03-19=17:00", "Aktiviteten er oppdatert.", "19.3 17-20, 27.3 18-20, 2.4 18-20")]
     [InlineData("start-2099-03-26=17:00", "lista over dager er endret", "19.3 18-20, 27.3 18-20, 2.4 18-20")]
     public async Task an_outdated_form_keeps_a_colleagues_move_and_drops_no_input_silently(
         string typed,

@@ -213,7 +213,7 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Press("Lagre", ("plasser", "12"));
         await colleague.Press("Lagre", ("tittel", "Kaffe og prat"));
 
-        colleague.Shows("Lagret");
+        colleague.Shows("Aktiviteten er oppdatert.");
         Assert.Equal(
             ("12", "Kaffe og prat"),
             (

@@ -36,7 +36,11 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     [InlineData("postpone to Easter", $"Flyttet til ny tid. {Counts}", "13. april 2099|Snøstorm|DTSTART:20990413")]
     [InlineData("cancel a day", $"Én dag er avlyst. {Counts}", "Snøstorm|Snøstorm|!CONFIRMED\r\nDTSTART:20990126")]
     [InlineData("undo", $"Den blir noe av likevel. {Counts}", "Meld deg på|!Avlyst|!STATUS:CANCELLED")]
-    [InlineData("erase", "Lagret. Det som sto før, er slettet for godt.", "!Torunn|!Torunn|=STATUS:CANCELLED")]
+    [InlineData(
+        "erase",
+        "Aktiviteten er oppdatert. Det som sto før, er slettet for godt.",
+        "!Torunn|!Torunn|=STATUS:CANCELLED"
+    )]
     [InlineData("leave", "Dere står ikke som arrangør, og vi ber folk ringe", "ikke avklart|Ring først|TENTATIVE")]
     public async Task cancelling_postponing_and_undoing_reach_page_feed_and_calendar_after_all_confirmations(
         string action,

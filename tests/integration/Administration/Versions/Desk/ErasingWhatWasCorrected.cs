@@ -159,7 +159,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
 
         await writer.Press("Lagre", ("tekst-tekst", "En deltaker fortalte."), ("slett-gammelt", "on"));
 
-        writer.Shows("Lagret");
+        writer.Shows("Teksten er lagret.");
         var versions = (await gateway.Operator.Get($"/v1/activities/{activity}/minutes/versions")).Items;
         Assert.Equal([true, false], versions.Select(it => it.TryGetProperty("redacted", out _)));
         Assert.Equal(
