@@ -32,6 +32,28 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
         }
     }
 
+    [Theory, InlineData(""), InlineData("/saker"), InlineData("/saker/ny"), InlineData("/aktiviteter/ny")]
+    [InlineData("/hjelp")]
+    public async Task a_first_visit_to_a_desk_page_downloads_at_most_70_kilobytes(string page)
+    {
+        var centre = await gateway.Centre();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        using HttpClient browser = new(new SocketsHttpHandler(), disposeHandler: true);
+        browser.BaseAddress = gateway.Public.Http.BaseAddress;
+        browser.DefaultRequestHeaders.Add("Cookie", leader.Cookies);
+        browser.DefaultRequestHeaders.Add("Sec-Fetch-Site", "same-origin");
+        browser.DefaultRequestHeaders.Add("Accept-Encoding", "gzip"); // it compresses less than Brotli
+        await leader.Open($"/desk/{centre}{page}");
+
+        var linked = leader.Page.QuerySelectorAll("link, [src]");
+        var files = linked.Select(it => it.GetAttribute("href") ?? it.GetAttribute("src")!).ToList();
+        var styles = await gateway.Public.Http.GetStringAsync("/site/desk.css");
+        files.AddRange(styles.Split("url(").Skip(1).Select(it => $"/site/{it.Split(')')[0]}"));
+        var downloads = await Task.WhenAll(files.Append(leader.Path).Distinct().Select(browser.GetByteArrayAsync));
+
+        Assert.InRange(downloads.Sum(it => it.Length), 20_000, 70_000);
+    }
+
     [Fact]
     public async Task only_the_public_page_of_an_update_offers_its_largest_picture()
     {
