@@ -79,11 +79,25 @@ internal sealed partial record Consultation
             .WithFallbackRefusal(ProposedAmendmentFields.All.Check(request));
     }
 
-    /// <param name="amendments">The parts of the edit that are not proposed yet.</param>
-    public Decision<ConsultationEvent> ProposeEdit(ResponseWorkContext work, IEnumerable<OpenAmendment> amendments) =>
-        DecideEach(Response.CheckCanDiscuss(work), amendments, (response, amendment) =>
-            response.ProposeAmendment(work, amendment)
-        );
+    /// <summary>
+    /// Proposes the parts of an edit, except those that the caller's organisation has open or has had accepted.
+    /// </summary>
+    /// <param name="earlier">All amendments so far, because the state has neither their authors nor their texts.</param>
+    public Decision<ConsultationEvent> ProposeEdit(
+        ResponseWorkContext work,
+        ImmutableArray<EditPart> parts,
+        ImmutableArray<AmendmentView> earlier
+    )
+    {
+        var own = earlier.Where(it => it.Organisation == work.By.Organisation && it.State != AmendmentState.Rejected);
+        var added = parts.RemoveAll(part => own.Any(part.Repeats));
+
+        // The same form can arrive twice at once, so an amendment that came after the list was read may be a repeat.
+        var unread = Response.OpenAmendments.ExceptBy(earlier.Select(it => it.Id), it => it.Id).ToArray();
+        var mayRepeatUnread = added.Any(part => unread.Any(part.HasRangeOf));
+        var refusal = Response.CheckCanDiscuss(work) ?? (mayRepeatUnread ? ConsultationRefusals.WrittenMeanwhile : null);
+        return DecideEach(refusal, added, (response, part) => response.ProposeAmendment(work, part.ToOpenAmendment()));
+    }
 
     /// <param name="stored">The normalised text.</param>
     public Decision<ConsultationEvent> AddComment(

@@ -54,19 +54,18 @@ internal sealed partial class ConsultationGrain
             return split;
         }
 
-        var open = await discussion.ListAmendments(Id, AmendmentState.Open, after: 0, int.MaxValue, cancellation);
-        var own = open.Where(it => it.Section == edit.Section && it.Organisation == command.By.Organisation);
-        var added = split.Value.Except(own.Select(it => it.Amendment)).ToArray();
-        var stored = added.Select(it => StoredTextFactory.ToSalted(it.Text)).ToImmutableArray();
-        var amendments = added.Zip(stored, (range, text) =>
-            new OpenAmendment(Id: 0, edit.Section, edit.BasedOn, range.From, range.To, text.Hash)
-        );
-        var outcome = await Record(
-            command,
-            it => it.ProposeEdit(WorkContextFor(it, command), amendments),
-            ExtrasWithTexts(stored),
-            cancellation
-        );
+        var parts = split.Value.Select(it => EditPart.Of(edit.Section, it)).ToImmutableArray();
+        var outcome = await OptimisticWrite.RetryWhileOutdated(async () =>
+        {
+            var earlier = await discussion.ListAmendments(Id, state: null, after: 0, int.MaxValue, cancellation);
+            var proposed = await Record(
+                command,
+                it => it.ProposeEdit(WorkContextFor(it, command), parts, earlier),
+                ExtrasWithTexts([.. parts.Select(it => it.Text)]),
+                cancellation
+            );
+            return proposed.ToAttemptOutdatedOnConflict(ConsultationRefusals.WrittenMeanwhile);
+        });
         return outcome.Select(_ => split.Value);
     }
 

@@ -7,13 +7,14 @@ namespace NetworkBackend.Shared.Texts;
 /// </remarks>
 internal static class ParagraphAmendments
 {
-    /// <summary>An edit that changes more paragraphs is a rewrite, and stays one amendment.</summary>
-    private const int MostChanges = 60;
+    /// <summary>Each open amendment is read and merged whenever a party opens the text's page.</summary>
+    private const int MostChanges = 200;
 
-    /// <summary>Each amendment is tried on the whole text, so a very long text is split into fewer.</summary>
+    /// <summary>Each amendment is tried on the whole text. This allows for every paragraph of fifteen pages.</summary>
     private const int MostComparedCharacters = 4_000_000;
 
     /// <summary>The amendments in the text's order; none if only the empty lines between paragraphs differ.</summary>
+    /// <remarks>An edit beyond the limits above stays one amendment.</remarks>
     /// <param name="before">A stored text, which is normalised.</param>
     public static ImmutableArray<Replacement> SplitEditIntoAmendments(string before, NormalisedText after)
     {

@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Texts;
 internal static partial class ParagraphDifference
 {
     /// <summary>In a changed passage with more pairs of paragraphs than this, none are paired by their words.</summary>
-    private const int MostPairs = 10_000;
+    private const int MostPairs = 40_000;
 
     /// <summary>The changes in order. Their ranges refer to the first text <see cref="WithFinalEmptyLine"/>.</summary>
     public static List<ParagraphChange> ChangesBetween(string before, string after)

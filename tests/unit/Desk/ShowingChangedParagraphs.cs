@@ -31,6 +31,20 @@ public class ShowingChangedParagraphs
         Assert.Equal(shown, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
     }
 
+    [Theory]
+    [InlineData("En.\n\nTo.\n\nTre {0}.\n\nFire.\n", "Tre ny.\n")]
+    [InlineData("En.\n\n## To {0}\n\n## Tre\n", "## To ny\n")]
+    [InlineData("En.\n\nVi vil:\n\n1. to\n\n2. {0}\n\n3. fire\n\nFem.\n", "Vi vil:\n\n1. to\n\n2. ny\n\n3. fire\n")]
+    [InlineData("Én {0}.\n\nTo.\n\nTre {0}.\n\nFire.\n", "Én ny.\n\nTo.\n\nTre ny.\n")]
+    public void markdown_is_cut_to_the_changed_paragraphs_and_a_list_stays_whole(string text, string rendered)
+    {
+        var runs = ChangedParagraphs.TrimToMarkdownBlocks(Difference.RunsBetween(With("gammel"), With("ny")));
+
+        Assert.Equal(rendered, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
+
+        string With(string word) => text.Replace("{0}", word, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void a_changed_cell_is_shown_with_its_row()
     {

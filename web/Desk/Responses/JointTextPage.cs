@@ -156,7 +156,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var readable = shown with
         {
             Runs = ChangedParagraphs.TrimToSentences(changes),
-            IfRenewed = await ToReadableDifference(shown.IfRenewed, cancellation),
+            IfRenewed = ChangedParagraphs.TrimToSentences(await ToReadableDifference(shown.IfRenewed, cancellation)),
         };
         return new(readable, PlacedAmendment.FindOffset(shown));
     }
@@ -179,10 +179,16 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     private async Task<ImmutableArray<DifferenceRun>> ToReadableDifference(
         ImmutableArray<DifferenceRun> runs,
         CancellationToken cancellation
-    ) =>
-        runs.IsEmpty
-            ? []
-            : ChangedParagraphs.Extract(await grains.VersionQueries.ToReadableChanges(runs, cancellation));
+    )
+    {
+        if (runs.IsEmpty)
+        {
+            return [];
+        }
+
+        var nearChanges = ChangedParagraphs.TrimToMarkdownBlocks(runs);
+        return ChangedParagraphs.Extract(await grains.VersionQueries.ToReadableChanges(nearChanges, cancellation));
+    }
 
     private async Task<ResponseContact> SuggestContact(DeskRequest request, CancellationToken cancellation)
     {

@@ -71,6 +71,12 @@ internal sealed class ResponseMessages : IDeskMessages
         "Forslaget er sendt. Alle som er med, kan lese det.",
         "Suggestion sent. Everyone working on the text can see it.");
 
+    public static DeskMessage SuggestedAsOne { get; } = new(
+        "foreslatt-samlet",
+        "Forslaget er sendt. Endringene ble ett forslag, fordi de hører sammen eller er svært mange.",
+        "Forslaget er sendt. Endringane vart eitt forslag, fordi dei høyrer saman eller er svært mange.",
+        "Your changes were sent as one suggestion, because they belong together or are too many to split.");
+
     public static DeskMessage SuggestedSeveral { get; } = new(
         "foreslatt-flere",
         "Forslagene er sendt, ett for hvert avsnitt du endret.",

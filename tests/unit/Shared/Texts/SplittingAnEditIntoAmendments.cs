@@ -1,4 +1,5 @@
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Texts;
 
@@ -54,10 +55,19 @@ public class SplittingAnEditIntoAmendments
         Assert.Equal([Text($"{B}/{C}/{New}/{A}"), Text($"{A}/{B}/{C2}/{New}")], proposals);
     }
 
+    [Theory, InlineData(61, 0, 61), InlineData(110, 1, 111), InlineData(201, 0, 1)]
+    public void an_edit_of_every_paragraph_is_split_into_at_most_200_amendments(int changed, int added, int count)
+    {
+        var paragraphs = Enumerable.Range(0, changed).Select(it => $"Nr{it} er ord{it}").ToArray();
+        var edited = paragraphs.Select(it => $"{it} nå").Concat(Enumerable.Repeat(New, added));
+
+        Assert.Equal(count, Split(Text(string.Join('/', paragraphs)), Text(string.Join('/', edited))).Length);
+    }
+
     [Fact]
     public void accepting_all_amendments_of_a_random_edit_in_any_order_gives_the_typed_text()
     {
-        for (var seed = 0; seed < 200; seed++)
+        foreach (var seed in Enumerable.Range(Trials.Seed, Trials.Size(200, 2000, 10_000)))
         {
             Random random = new(seed);
             var paragraphs = Enumerable.Range(0, random.Next(2, 12)).Select(_ => RandomParagraph(random)).ToArray();

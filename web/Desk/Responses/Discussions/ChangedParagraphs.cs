@@ -34,19 +34,29 @@ internal static partial class ChangedParagraphs
     }
 
     /// <summary>
+    /// Cuts the Markdown that is far from the changes off a difference, so that a long text is not rendered once for
+    /// each suggestion. It cuts only before a paragraph or heading, which keeps lists and tables whole.
+    /// </summary>
+    public static ImmutableArray<DifferenceRun> TrimToMarkdownBlocks(ImmutableArray<DifferenceRun> runs) =>
+        TrimUnchangedEnds(runs, MarkdownBlockGapPattern());
+
+    /// <summary>
     /// Leaves out the sentences before the first change and after the last, for a page that has the text.
     /// </summary>
-    public static ImmutableArray<DifferenceRun> TrimToSentences(ImmutableArray<DifferenceRun> runs)
+    public static ImmutableArray<DifferenceRun> TrimToSentences(ImmutableArray<DifferenceRun> runs) =>
+        TrimUnchangedEnds(runs, SentenceEndPattern());
+
+    private static ImmutableArray<DifferenceRun> TrimUnchangedEnds(ImmutableArray<DifferenceRun> runs, Regex boundary)
     {
         var trimmed = runs.Where(it => it.Text.Length > 0).ToList();
         if (trimmed is [{ Kind: RunKind.Kept } first, _, ..])
         {
-            trimmed[0] = first with { Text = SentenceEndPattern().Split(first.Text)[^1] };
+            trimmed[0] = first with { Text = boundary.Split(first.Text)[^1] };
         }
 
         if (trimmed is [.., _, { Kind: RunKind.Kept } last])
         {
-            trimmed[^1] = last with { Text = SentenceEndPattern().Split(last.Text)[0] };
+            trimmed[^1] = last with { Text = boundary.Split(last.Text)[0] };
         }
 
         return [.. trimmed];
@@ -75,4 +85,7 @@ internal static partial class ChangedParagraphs
 
     [GeneratedRegex(@"(?<=[.!?]) (?=\p{Lu})")]
     private static partial Regex SentenceEndPattern();
+
+    [GeneratedRegex(@"(?<=\n)\n(?=[\p{L}#])")]
+    private static partial Regex MarkdownBlockGapPattern();
 }

@@ -226,9 +226,16 @@ internal sealed class SectionPages(
             return await RenderPage(request.Context.WithError(request.Context.Words.NothingChanged), shown);
         }
 
-        var done = proposed.Value.Length == 1 ? ResponseMessages.Suggested : ResponseMessages.SuggestedSeveral;
+        var done = proposed.Value switch
+        {
+            [var only] when HasSeveralParagraphs(only.Text) => ResponseMessages.SuggestedAsOne,
+            [_] => ResponseMessages.Suggested,
+            _ => ResponseMessages.SuggestedSeveral,
+        };
         return DeskResponse.Redirect(request.Context.Links.Response(shown.Consultation.Id), done);
     }
+
+    private static bool HasSeveralParagraphs(string text) => text.Trim().Contains("\n\n", StringComparison.Ordinal);
 
     private async Task<SectionModel?> LoadModel(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<ConsultationId>() is { } id && request.RouteNumber("del") is > 0 and var number
