@@ -80,6 +80,10 @@ internal static class AskingWords
             $"Disse står bak teksten nå: {parties}.",
             $"Desse står bak teksten no: {parties}.",
             $"Signed by {parties}."];
+        public string SignersHeading(int count) => words[
+            $"Disse {count} står bak teksten nå:",
+            $"Desse {count} står bak teksten no:",
+            $"Signed by {count} organisations:"];
         public string TheseAreLeftOut(string parties) => words[
             $"Disse kommer ikke med: {parties}.",
             $"Desse kjem ikkje med: {parties}.",

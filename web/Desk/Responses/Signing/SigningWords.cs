@@ -31,11 +31,17 @@ internal static class SigningWords
             "Atterhaldet, eller kvifor de seier nei",
             "Your reservation or reason"];
         public string WhatALetterShows => words[
-            "Navnet på organisasjonen, svaret og det dere skriver her, blir offentlig sammen med teksten. "
-            + "Svarer dere ikke, blir dere ikke nevnt.",
-            "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten. "
-            + "Svarer de ikkje, blir de ikkje nemnde.",
-            "Your organisation’s name, answer and any statement will be published with the text. If you do not answer, you will not be named."];
+            "Navnet på organisasjonen, svaret og det dere skriver her, blir offentlig sammen med teksten.",
+            "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten.",
+            "Your organisation’s name, answer and any statement will be published with the text."];
+        public string SilentPartyIsNotNamed => words[
+            "Svarer dere ikke, blir dere ikke nevnt.",
+            "Svarer de ikkje, blir de ikkje nemnde.",
+            "If you do not answer, you will not be named."];
+        public string EarlierAnswerStands => words[
+            "Svaret dere har gitt, står til dere endrer det.",
+            "Svaret de har gitt, står til de endrar det.",
+            "Your earlier answer stands until you change it."];
         public string WordlessNoIsPrinted => words[
             "Et nei uten ord står som «Signerer ikke».",
             "Eit nei utan ord står som «Signerer ikkje».",
