@@ -82,7 +82,9 @@ internal sealed partial record Consultation
     /// <summary>
     /// Proposes the parts of an edit, except those that the caller's organisation has open or has had accepted.
     /// </summary>
-    /// <param name="earlier">All amendments so far, because the state has neither their authors nor their texts.</param>
+    /// <param name="earlier">
+    /// All amendments so far, because the state has neither their authors nor their texts.
+    /// </param>
     public Decision<ConsultationEvent> ProposeEdit(
         ResponseWorkContext work,
         ImmutableArray<EditPart> parts,
@@ -95,7 +97,8 @@ internal sealed partial record Consultation
         // The same form can arrive twice at once, so an amendment that came after the list was read may be a repeat.
         var unread = Response.OpenAmendments.ExceptBy(earlier.Select(it => it.Id), it => it.Id).ToArray();
         var mayRepeatUnread = added.Any(part => unread.Any(part.HasRangeOf));
-        var refusal = Response.CheckCanDiscuss(work) ?? (mayRepeatUnread ? ConsultationRefusals.WrittenMeanwhile : null);
+        var refusal = Response.CheckCanDiscuss(work)
+            ?? (mayRepeatUnread ? ConsultationRefusals.WrittenMeanwhile : null);
         return DecideEach(refusal, added, (response, part) => response.ProposeAmendment(work, part.ToOpenAmendment()));
     }
 

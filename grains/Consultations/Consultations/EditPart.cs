@@ -11,7 +11,8 @@ internal sealed record EditPart(int Section, ProposedAmendment Amendment, Stored
     public bool Repeats(AmendmentView earlier) => earlier.Section == Section && earlier.Amendment == Amendment;
 
     public bool HasRangeOf(OpenAmendment other) =>
-        (other.Section, other.BasedOn, other.From, other.To) == (Section, Amendment.BasedOn, Amendment.From, Amendment.To);
+        (other.Section, other.BasedOn, other.From, other.To)
+        == (Section, Amendment.BasedOn, Amendment.From, Amendment.To);
 
     public OpenAmendment ToOpenAmendment() =>
         new(Id: 0, Section, Amendment.BasedOn, Amendment.From, Amendment.To, Text.Hash);

@@ -20,7 +20,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await using var browser = await playwright.Chromium.LaunchAsync(
             new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] }
         );
-        var lead = await SignIn(browser);
+        var lead = await Phone.SignIn(browser, server, centres[0]);
         var onDetour = new Phone(lead.Page, lead.Home);
 
         await AskEverybody(lead);
@@ -120,21 +120,5 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
             .Operator.Put("/v1/networks/landet", new { kind = "national", name = "Landsnettverket" }, ifNew)
             .IsStatus(201);
         await server.Operator.Put("/v1/networks/landet/members:sync", new { members }).IsStatus(200);
-    }
-
-    private async Task<Phone> SignIn(IBrowser browser)
-    {
-        var context = await browser.NewContextAsync(
-            new()
-            {
-                Locale = "nb-NO",
-                ViewportSize = new() { Width = 390, Height = 844 },
-            }
-        );
-        var page = await context.NewPageAsync();
-        var site = server.Public.Http.BaseAddress;
-        await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, centres[0], "leader")}");
-        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
-        return new(page, $"{site}desk/{centres[0]}");
     }
 }

@@ -16,7 +16,6 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
 {
     private const string Title = "Ny lov om ettervern";
     private const string Sentence = "Folk trenger et sted å gå når behandlingen er over. ";
-    private const int Width = 390;
 
     private static readonly string draft =
         "<p class=MsoNormal>Vi ber om fire uker</p><p class=MsoNormal>Det haster veldig</p>"
@@ -97,12 +96,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await lead.Press("Lagre");
         await lead.Examine();
         await lead.Tap(lead.Editor);
-        await lead.Page.EvaluateAsync(
-            "html => navigator.clipboard.write("
-                + "[new ClipboardItem({ 'text/html': new Blob([html], { type: 'text/html' }) })])",
-            draft
-        );
-        await lead.Page.Keyboard.PressAsync("Control+V");
+        await lead.Paste(draft);
         await lead.Editor.GetByText("Tema 6").WaitForAsync();
         await lead.Press("Be om svar");
         Assert.Equal(150, (await lead.Text()).AsSpan().Count(Sentence.Trim()));
@@ -176,20 +170,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         var id = name.ToLowerInvariant();
         var profile = new { kind = "regional", name };
         await server.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
-        var context = await browser.NewContextAsync(
-            new()
-            {
-                Locale = "nb-NO",
-                ViewportSize = new() { Width = Width, Height = 844 },
-                Permissions = ["clipboard-read", "clipboard-write"],
-                JavaScriptEnabled = hasScripts,
-            }
-        );
-        var page = await context.NewPageAsync();
-        var site = server.Public.Http.BaseAddress;
-        await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, id, "leader")}");
-        await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
-        return new(page, $"{site}desk/{id}");
+        return await Phone.SignIn(browser, server, id, hasScripts: hasScripts);
     }
 
     /// <summary>Its clock begins at five in the afternoon.</summary>
@@ -214,6 +195,30 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         public int Taps { get; private set; }
 
         public ILocator Editor => Page.Locator("[contenteditable=true]");
+
+        public static async Task<Phone> SignIn(
+            IBrowser browser,
+            RunningGateway server,
+            string centre,
+            int width = 390,
+            bool hasScripts = true
+        )
+        {
+            var context = await browser.NewContextAsync(
+                new()
+                {
+                    Locale = "nb-NO",
+                    ViewportSize = new() { Width = width, Height = 844 },
+                    Permissions = ["clipboard-read", "clipboard-write"],
+                    JavaScriptEnabled = hasScripts,
+                }
+            );
+            var page = await context.NewPageAsync();
+            var site = server.Public.Http.BaseAddress;
+            await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, centre, "leader")}");
+            await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
+            return new(page, $"{site}desk/{centre}");
+        }
 
         public Task<string> Text() => Page.InnerTextAsync("main");
 
@@ -256,6 +261,16 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
             await Press("Gi svar");
         }
 
+        public async Task Paste(string html)
+        {
+            await Page.EvaluateAsync(
+                "html => navigator.clipboard.write("
+                    + "[new ClipboardItem({ 'text/html': new Blob([html], { type: 'text/html' }) })])",
+                html
+            );
+            await Page.Keyboard.PressAsync("Control+V");
+        }
+
         public async Task ReplaceLastWord(string paragraph, string word)
         {
             await Tap(Editor.GetByText(paragraph));
@@ -267,7 +282,10 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         public async Task Examine()
         {
             Assert.Empty(await Axe.Violations(Page));
-            Assert.Equal(Width, await Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+            Assert.Equal(
+                Page.ViewportSize!.Width,
+                await Page.EvaluateAsync<int>("document.documentElement.scrollWidth")
+            );
         }
     }
 }

@@ -117,6 +117,94 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task an_old_form_does_not_suggest_an_accepted_change_again()
+    {
+        await Ask();
+        await party.Open($"/desk/{partyId}/svar/{id}/del/1");
+        var oldForm = party.Page;
+        await Suggest(Edited);
+        await Reload();
+        await lead.Press("Godta");
+
+        party.Page = oldForm;
+        await party.Press("Foreslå endring", ("tekst-del", $"{Edited}\n\nTakk."));
+
+        Assert.Equal(3, (await gateway.Operator.Get($"{Response}/amendments")).Items.Count());
+    }
+
+    [Fact]
+    public async Task two_colleagues_who_send_the_same_changes_at_once_double_no_suggestion()
+    {
+        await Ask();
+        using var colleague = await Visitor.For(gateway, partyId);
+        Visitor[] both = [party, colleague];
+        await Task.WhenAll(both.Select(it => it.Open($"/desk/{partyId}/svar/{id}/del/1")));
+
+        await Task.WhenAll(both.Select(it => it.Press("Foreslå endring", ("tekst-del", Edited))));
+
+        Assert.All(both, it => it.Shows("Forslagene er sendt"));
+        Assert.Equal(2, (await gateway.Operator.Get($"{Response}/amendments")).Items.Count());
+    }
+
+    [Fact]
+    public async Task the_author_of_a_moved_paragraph_is_told_that_it_became_one_suggestion()
+    {
+        await Ask();
+
+        await Suggest("Døra må stå åpen. Alle kan komme.\n\nGi kommunene to år.\n\nVi støtter forslagget.");
+
+        party.Shows("Endringene ble ett forslag");
+    }
+
+    [Theory, InlineData(Finish), InlineData(Finish, "Vi har sendt svaret"), InlineData("Ikke svar likevel")]
+    public async Task a_suggestion_that_comes_too_late_is_refused_and_stays_on_the_page(params string[] steps)
+    {
+        await Ask();
+        await lead.Press("Gi svar", ("svar", "Sign"));
+        await party.Open($"/desk/{partyId}/svar/{id}/del/1");
+        foreach (var step in steps)
+        {
+            await lead.Press(step, step == "Ikke svar likevel" ? [("grunn", "Vi rekker det ikke.")] : []);
+        }
+
+        await party.Press("Foreslå endring", ("tekst-del", Edited));
+
+        Assert.Contains(Edited, party.Page.QuerySelector("textarea")!.TextContent, StringComparison.Ordinal);
+        Assert.Empty((await gateway.Operator.Get($"{Response}/amendments")).Items);
+    }
+
+    [Theory]
+    [InlineData("Sign", null, "blir dere ikke nevnt"), InlineData("SignExcept", "Nesten.", "blir dere ikke nevnt")]
+    [InlineData("Dissent", null, "står til dere endrer det"), InlineData("Dissent", "Nei.", "står til dere endrer det")]
+    public async Task a_party_that_is_asked_again_is_told_whether_its_earlier_answer_stands(
+        string answer,
+        string? statement,
+        string notice
+    )
+    {
+        await Ask();
+        await Reload();
+        await party.Press("Gi svar", ("svar", answer), ("ord", statement));
+        await lead.Follow("Rett teksten");
+        await lead.Press("Lagre", ("tekst-del", Edited));
+
+        await Reload();
+
+        party.Shows(notice);
+    }
+
+    [Fact]
+    public async Task open_suggestions_come_before_the_leads_own_answer()
+    {
+        await Ask();
+        await Suggest(Edited);
+
+        await Reload();
+
+        Assert.Equal(["neste", "svar"], lead.Page.QuerySelectorAll("aside > .panel").Select(it => it.Id));
+    }
+
+    [Fact]
     public async Task a_form_without_a_change_is_refused()
     {
         await Ask();
@@ -170,6 +258,18 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Contains("response.joined", await TasksOf(added[0]));
         Assert.DoesNotContain("response.parties_changed", await TasksOf(added[0]));
         Assert.Equal(["response.signature"], await TasksOf(partyId));
+    }
+
+    [Fact]
+    public async Task asking_more_without_choosing_anybody_says_what_to_do()
+    {
+        await Ask();
+        await gateway.Centre();
+        await Reload();
+
+        await lead.Press("Ta med");
+
+        Assert.StartsWith("Velg", lead.Page.QuerySelector(".trouble")!.TextContent.Trim(), StringComparison.Ordinal);
     }
 
     [Fact]
