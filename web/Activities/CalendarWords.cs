@@ -15,7 +15,7 @@ internal static class CalendarWords
             "Anything marked ‘Drop in’ needs no booking."];
         public string SeeWhatIsOpen => words[
             "Se hvilke sentre som har åpent", "Sjå kva senter som har ope", "See which centres are open"];
-        public string HereItIs => words["Her er det", "Her er det", "Where it is"];
+        public string HereItIs => words["Her er det", "Her er det", "Location"];
         public string WhenYouCome => words["Når du kommer", "Når du kjem", "When you arrive"];
         public string TheCentreIsAt => words["Senteret holder til i", "Senteret held til i", "The centre is at"];
         public string WhatHappens => words["Hva skjer?", "Kva skjer?", "What to expect"];
@@ -23,7 +23,7 @@ internal static class CalendarWords
         public string OnlyAppointment => words[
             "Der står det bare «Avtale» og stedet, så andre kan se kalenderen din.",
             "Der står det berre «Avtale» og staden, så andre kan sjå kalenderen din.",
-            "The entry shows only ‘Appointment’ and the location, in case others can see your calendar."];
+            "The entry only shows ‘Appointment’ and the location, in case anyone else can see your calendar."];
         public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Call us."];
         public string ThisIsOver => words["Dette er over", "Dette er over", "This activity has ended"];
         public string HowItWent => words["Slik gikk det", "Slik gjekk det", "How it went"];
@@ -43,9 +43,9 @@ internal static class CalendarWords
         public string NoActivities => words[
             "Ingen kurs eller treff her nå.",
             "Ingen kurs eller treff her no.",
-            "There are no courses or gatherings here at the moment."];
+            "There are no courses or gatherings at the moment."];
         public string CalendarFeed => words[
-            "Aktiviteter i kalenderen din", "Aktivitetar i kalenderen din", "Activities in your calendar"];
+            "Aktiviteter i kalenderen din", "Aktivitetar i kalenderen din", "Add activities to your calendar"];
         public string Where => words["Hvor", "Kvar", "Where"];
         public string InCooperationWith => words["I samarbeid med", "I samarbeid med", "In partnership with"];
 
@@ -59,14 +59,14 @@ internal static class CalendarWords
         public string HeldForOthers => words[
             "holdt av til folk fra arrangørene",
             "haldne av til folk frå arrangørane",
-            "reserved for the organisers’ own groups"];
+            "reserved for people from the organising centres"];
         public string WaitingList => words["på venteliste", "på venteliste", "on the waiting list"];
-        public string AsManyAsCome => words["plass til alle", "plass til alle", "room for everyone"];
+        public string AsManyAsCome => words["plass til alle", "plass til alle", "no limit"];
         public string Subscribe => words["Abonner i kalenderen", "Abonner i kalenderen", "Subscribe in your calendar"];
         public string SubscriptionMeans => words[
             "Et abonnement får med endringer, men kan ligge et døgn etter.",
             "Eit abonnement får med endringar, men kan liggje eit døgn etter.",
-            "A subscription updates itself, but changes can take a day to appear."];
+            "Subscriptions update automatically, but changes can take up to a day to appear."];
         public string OtherWaysToCalendar => words[
             "På Android, eller som fil", "På Android, eller som fil", "Android and other options"];
         public string SubscribeOnComputer => words[
@@ -77,13 +77,13 @@ internal static class CalendarWords
         public string FileIsNotUpdated => words[
             "En fil blir ikke oppdatert hvis noe blir flyttet eller avlyst.",
             "Ei fil blir ikkje oppdatert om noko blir flytta eller avlyst.",
-            "A file is not updated if something is moved or cancelled."];
+            "A downloaded file will not update if something is moved or cancelled."];
         public string LastDayToSignUp => words["Påmeldingsfrist", "Påmeldingsfrist", "Sign-up deadline"];
         public string SignUpAt => words["Meld deg på hos", "Meld deg på hos", "Sign up at"];
         public string LostYourLink => words["Mistet lenken?", "Mista lenka?", "Lost your link?"];
         public string AlreadySignedUp => words["Allerede påmeldt", "Alt påmeld", "Already signed up"];
-        public string MoreAbout => words["Mer om dette hos", "Meir om dette hos", "More about this at"];
-        public string SignUpIfYouLike => words["Meld deg på hvis du vil", "Meld deg på om du vil", "Sign up if you like"];
+        public string MoreAbout => words["Mer om dette hos", "Meir om dette hos", "Find out more at"];
+        public string SignUpIfYouLike => words["Meld deg på hvis du vil", "Meld deg på om du vil", "Sign up (optional)"];
         public string SignUpHere => words["Meld deg på", "Meld deg på", "Sign up"];
         public string Online => words["på nett", "på nett", "online"];
         public string AlsoOnline => words["også på nett", "òg på nett", "also online"];
@@ -119,7 +119,7 @@ internal static class CalendarWords
                 "Fullt, men du kan stå på venteliste",
                 "Fullt, men du kan stå på venteliste",
                 "Full, but you can join the waiting list"],
-            ActivityState.Held or ActivityState.Reported => words["Gjennomført", "Gjennomført", "Held"],
+            ActivityState.Held or ActivityState.Reported => words["Gjennomført", "Gjennomført", "Completed"],
             ActivityState.Postponed => words["Utsatt", "Utsett", "Postponed"],
             ActivityState.Cancelled => words["Avlyst", "Avlyst", "Cancelled"],
             _ => null,

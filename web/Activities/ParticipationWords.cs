@@ -11,7 +11,7 @@ internal static class ParticipationWords
     extension(SiteWords words)
     {
         public string DropInLabel => words["Bare kom", "Berre kom", "Drop in"];
-        public string WhereYouAre => words["Der du er, på nett", "Der du er, på nett", "Online, wherever you are"];
+        public string WhereYouAre => words["Der du er, på nett", "Der du er, på nett", "Online, from anywhere"];
         public string UnderWayLabel => words["pågår", "i gang", "in progress"];
         public string Until => words["til", "til", "until"];
 

@@ -25,7 +25,7 @@ internal static class CentreWords
         public string MorePages => words["Flere sider", "Fleire sider", "More pages"];
         public string NewFromHere => words["Nytt herfra", "Nytt herifrå", "Latest news"];
         public string SendingSomebody => words[
-            "Skal du sende noen hit?", "Skal du sende nokon hit?", "Suggesting us to someone?"];
+            "Skal du sende noen hit?", "Skal du sende nokon hit?", "Recommending us to someone?"];
         public string NoReferral => words[
             "Fastleger, kommuner og pårørende: Ingen trenger henvisning.",
             "Fastlegar, kommunar og pårørande: Ingen treng tilvising.",
@@ -37,7 +37,7 @@ internal static class CentreWords
         public string OneSheet => words[
             "Denne siden kan skrives ut på ett ark.",
             "Denne sida kan skrivast ut på eitt ark.",
-            "This page prints on one sheet."];
+            "This page prints on a single sheet."];
         public string NoNumber => words[
             "Vi har ikke telefonnummeret til senteret ennå.",
             "Vi har ikkje telefonnummeret til senteret enno.",

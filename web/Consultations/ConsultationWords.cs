@@ -20,9 +20,9 @@ internal static class ConsultationWords
             "Her er det ikkje noko svar å lese enno. Sender sentera eit felles svar, legg vi det ut her.",
             "There is no response to read yet. If the centres send one, it will appear here."];
         public string OfEarlierDraft => words[
-            "gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "answered an earlier draft"];
+            "gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "applies to an earlier draft"];
         public string Asks => words["spør.", "spør.", "is asking for views."];
-        public string InShort => words["Kort sagt", "Kort sagt", "In short"];
+        public string InShort => words["Kort sagt", "Kort sagt", "Summary"];
         public string DownloadAnswer => words["Last ned svaret", "Last ned svaret", "Download the response"];
         public string AskUs => words[
             "Vil du spørre oss om dette?",
@@ -32,18 +32,18 @@ internal static class ConsultationWords
         public string NoResponses => words[
             "Det er ingen høringer her ennå.",
             "Det er ingen høyringar her enno.",
-            "There are no consultations here yet."];
+            "There are no consultations yet."];
         public string GetInTouch => words["Ta kontakt", "Ta kontakt", "Get in touch"];
         public string ResponsesLead => words[
             "Når myndighetene spør, svarer sentrene sammen. Her er også kronikkene deres.",
             "Når styresmaktene spør, svarer sentera saman. Her er òg kronikkane deira.",
-            "The centres respond together to public consultations, and write op-eds."];
+            "The centres respond to public consultations together and write joint op-eds."];
         public string Deadline => words["Frist", "Frist", "Deadline"];
         public string IsReady => words["Svaret er ferdig", "Svaret er ferdig", "The response is ready"];
         public string AnsweredAt => words["Svart", "Svart", "Sent on"];
         public string ResponseText => words["Svaret", "Svaret", "The response"];
         public string HearingDocuments => words["Høringens dokumenter", "Dokumenta i høyringa", "Consultation documents"];
-        public string Questions => words["Spørsmålene i høringen", "Spørsmåla i høyringa", "The consultation’s questions"];
+        public string Questions => words["Spørsmålene i høringen", "Spørsmåla i høyringa", "Consultation questions"];
         public string WhatBecameOfIt => words[
             "Dette skjedde med forslagene", "Dette skjedde med forslaga", "What happened to our proposals"];
         public string NotYetAnswered => words[
@@ -86,7 +86,7 @@ internal static class ConsultationWords
             { Profile.IsCancelled: true } => words.HearingIsCancelled,
             { State: ConsultationState.Closed } => words.NotAnswered,
             { Response: ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready } =>
-                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
+                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are working on our response."]} {words.Deadline} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
             _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
         };
 

@@ -19,7 +19,7 @@ internal static class JointTextWords
         public string HearingIsCancelled => words["Høringen er avlyst", "Høyringa er avlyst", "The hearing has been cancelled"];
         public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
         public string OpEdInNewspaperText(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
-        public string Speaking => words["Har ordet", "Har ordet", "Speaking"];
+        public string Speaking => words["Har ordet", "Har ordet", "Speakers"];
         public string DeadlineForNotes =>
             words["Frist for skriftlig notat", "Frist for skriftleg notat", "Deadline for written notes"];
         public string DeadlineToTakePart => words[
@@ -74,7 +74,7 @@ internal static class JointTextWords
             JointTextKind.OralHearing => words[
                 $"{names} står bak et notat til muntlig høring hos {issuer}.",
                 $"{names} står bak eit notat til munnleg høyring hos {issuer}.",
-                $"{names} signed notes for an oral hearing at {issuer}."],
+                $"{names} signed notes for an oral hearing held by {issuer}."],
             _ => words.CentresHaveResponded(names, issuer),
         };
 

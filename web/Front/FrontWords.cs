@@ -17,12 +17,12 @@ internal static class FrontWords
         public string WeAnswerTogether => words[
             "Når myndighetene spør, svarer vi sammen",
             "Når styresmaktene spør, svarer vi saman",
-            "We speak up together"];
+            "Speaking up together"];
         public string MoreAboutNetwork => words["Mer om nettverket", "Meir om nettverket", "More about the network"];
         public string TheRegionalCentres => words[
             "De regionale sentrene",
             "Dei regionale sentera",
-            "The regional centres"];
+            "Regional centres"];
         public string AllResponses => words["Alle høringssvar", "Alle høyringssvar", "All responses"];
     }
 }

@@ -33,7 +33,7 @@ public static class HelpNumbers
             new(
                 "113",
                 words["fare for liv", "fare for liv", "emergency"],
-                words["Når det er fare for liv", "Når det er fare for liv", "When a life is in danger"]
+                words["Når det er fare for liv", "Når det er fare for liv", "If someone’s life is in danger"]
             ),
             new(
                 "116 117",

@@ -17,7 +17,7 @@ internal static class MaterialWords
         public string MaterialsLead => words[
             "Rapporter, hefter, kort og filmer som sentrene har laget. Bruk dem fritt.",
             "Rapportar, hefte, kort og filmar som sentera har laga. Bruk dei fritt.",
-            "Reports, booklets, cards and films made by the centres. Use them freely."];
+            "Reports, booklets, cards and films made by the centres. They are free to use."];
         public string AllKinds => words["Alt", "Alt", "Everything"];
         public string WhatKind => words["Slag", "Slag", "Type"];
         public string WhomFor => words["For hvem", "For kven", "Audience"];
@@ -25,7 +25,7 @@ internal static class MaterialWords
         public string AboutWhat => words["Tema", "Tema", "Topic"];
         public string OlderMaterials => words["Flere ressurser", "Fleire ressursar", "More materials"];
         public string NoMaterials => words[
-            "Vi har ikke noe slikt ennå.", "Vi har ikkje noko slikt enno.", "No materials match yet."];
+            "Vi har ikke noe slikt ennå.", "Vi har ikkje noko slikt enno.", "No matching materials yet."];
         public string SeeAllMaterials => words["Se alle ressursene", "Sjå alle ressursane", "See all materials"];
         public string Download => words["Last ned", "Last ned", "Download"];
         public string OlderVersions => words["Eldre versjoner", "Eldre versjonar", "Older versions"];

@@ -14,15 +14,15 @@ internal static class NetworkWords
         public string Goals => words["Mål", "Mål", "Goals"];
         public string Members => words["Hvem er med", "Kven er med", "Members"];
         public string ClosedNetwork => words[
-            "Nettverket er avsluttet.", "Nettverket er avslutta.", "The network has ended."];
+            "Nettverket er avsluttet.", "Nettverket er avslutta.", "This network has ended."];
         public string ShowAllLabel(int count) => words[$"Vis alle {count}", $"Vis alle {count}", $"Show all {count}"];
         public string FormerMembers => words["Hvem var med", "Kven var med", "Former members"];
         public string AccordingToCoordinator => words[
-            "Med ifølge koordinatoren", "Med ifølgje koordinatoren", "Taking part according to the coordinator"];
+            "Med ifølge koordinatoren", "Med ifølgje koordinatoren", "Confirmed by the coordinator"];
         public string DescribeTotalAndRecorded(int all, int recorded) => words[
             $"{all}, av dem {recorded} ifølge koordinatoren",
             $"{all}, av dei {recorded} ifølgje koordinatoren",
-            $"{all}, of which {recorded} according to the coordinator"];
+            $"{all}, including {recorded} confirmed by the coordinator"];
         public string PastActivities => words["Tidligere aktiviteter", "Tidlegare aktivitetar", "Past activities"];
         public string NetworkReport => words["Sluttrapport", "Sluttrapport", "Final report"];
         public string Organisations => words["Organisasjoner", "Organisasjonar", "Organisations"];
@@ -31,13 +31,13 @@ internal static class NetworkWords
         public string NetworkContact => words["Kontakt", "Kontakt", "Contact"];
         public string CoordinatedBy => words["Koordinert av", "Koordinert av", "Coordinated by"];
         public string AllOfItsResponses => words["Alle høringssvar", "Alle høyringssvar", "All responses"];
-        public string OnYourSite => words["Vis på eget nettsted", "Vis på eigen nettstad", "Show on your own site"];
+        public string OnYourSite => words["Vis på eget nettsted", "Vis på eigen nettstad", "Embed on your website"];
         public string MembersSite => words["Nettsted", "Nettstad", "Website"];
         public string RecoveryContacts => words["Recoverykontakter", "Recoverykontaktar", "Recovery contacts"];
         public string LookingForAPlace => words[
             "Trenger du et sted å gå?",
             "Treng du ein stad å gå?",
-            "Do you need somewhere to go?"];
+            "Need somewhere to go?"];
         public string TakesPartIn => words["Med i", "Med i", "Member of"];
         public string PartOf => words["Hører til", "Høyrer til", "Part of"];
 

@@ -75,7 +75,7 @@ internal static class OccurrenceWords
                 { Cause: OccurrenceCause.CentreClosed, LastsDays: true } => words[
                     "Senteret er stengt noen av dagene.",
                     "Senteret er stengt nokre av dagane.",
-                    "The centre is closed on some of the days."],
+                    "The centre is closed on some of these days."],
                 { Cause: OccurrenceCause.CentreClosed, Reason: { } reason } when reason.StartsWith(words.Closed, StringComparison.OrdinalIgnoreCase) => null,
                 { Cause: OccurrenceCause.CalledOff, State: OccurrenceState.RingFirst } => words[
                     "Dette kan være avlyst.", "Dette kan vere avlyst.", "This may be cancelled."],
@@ -99,7 +99,7 @@ internal static class OccurrenceWords
             OccurrenceCause.ScheduleLost => words[
                 "Vi har hatt en teknisk feil, så tid og sted kan være endret.",
                 "Vi har hatt ein teknisk feil, så tid og stad kan vere endra.",
-                "We have had a technical fault, so the time and place may have changed."],
+                "We have had a technical problem, so the time and location may have changed."],
             OccurrenceCause.HostDeclined =>
                 words["Stedet er ikke avklart.", "Staden er ikkje avklart.", "The venue is not confirmed."],
             OccurrenceCause.Unchecked => words.DoubtMeans,

@@ -22,7 +22,7 @@ internal static class OfferingWords
         public string AllThatIsOnHere => words["Alt som skjer her", "Alt som skjer her", "Everything that’s on here"];
         public string AtCentre => words["hos", "hos", "at"];
         public string GroupsInCalendar => words[
-            "Faste tilbud i kalenderen din", "Faste tilbod i kalenderen din", "Weekly offerings in your calendar"];
+            "Faste tilbud i kalenderen din", "Faste tilbod i kalenderen din", "Add weekly offerings to your calendar"];
         public string OtherWeeks => words["Andre uker", "Andre veker", "Other weeks"];
         public string HereIsEverything => words[
             "Her er alt som skjer i hele landet.",
@@ -31,7 +31,7 @@ internal static class OfferingWords
         public string LaterActivities => words[
             "Kurs, treff og konferanser senere",
             "Kurs, treff og konferansar seinare",
-            "Later courses, gatherings and conferences"];
+            "Upcoming courses, gatherings and conferences"];
         public string Near => words["nær", "nær", "near"];
         public string NothingThen => words["Ingenting på programmet.", "Ingenting på programmet.", "Nothing is planned."];
         public string EmptyWeek => words[
@@ -44,15 +44,15 @@ internal static class OfferingWords
             "The nearest centre is a long way off, and nothing is listed nearby on these days."];
         public string OnlineOrByTelephone => words["på nett eller telefon", "på nett eller telefon", "online or by phone"];
         public string FromWhereverYouAre => words["På nett og telefon", "På nett og telefon", "Online and by phone"];
-        public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "By arrangement"];
+        public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "By appointment"];
         public string WeekLabel(int number) => string.Create(CultureInfo.InvariantCulture, $"{words["Uke", "Veke", "Week"]} {number}");
 
         public string NeutralTitle => words[
             "Der står det ikke hva det heter, så andre kan se kalenderen din.",
             "Der står det ikkje kva det heiter, så andre kan sjå kalenderen din.",
-            "The name is hidden, in case others see your calendar."];
+            "The name is hidden in case anyone else can see your calendar."];
         public string AlsoOn => words["Også", "Òg", "Also on"];
-        public string When => words["Når?", "Når?", "When?"];
+        public string When => words["Når?", "Når?", "When"];
         public string NextDates => words["De neste gangene", "Dei neste gongene", "Upcoming dates"];
         public string AddressOnContact => words[
             "Du får adressen når du tar kontakt.",

@@ -20,7 +20,7 @@ internal static class CentreStatusWords
         public string WhereAreYou => words[
             "Hvor er du? Skriv sted eller postnummer",
             "Kvar er du? Skriv stad eller postnummer",
-            "Where are you? Enter a place or postcode"];
+            "Enter your town or postcode"];
         public string FindNearest => words["Finn nærmeste", "Finn nærmaste", "Find nearest"];
         public string FindNearestCentre => words[
             "Finn nærmeste senter", "Finn nærmaste senter", "Find your nearest centre"];

@@ -20,10 +20,10 @@ internal static class PlaceWords
             "Sjå tilbod på telefon og video",
             "See what you can join by phone or video"];
         public string DidYouMean => words[
-            "Mente du et annet sted?", "Meinte du ein annan stad?", "Did you mean another place?"];
+            "Mente du et annet sted?", "Meinte du ein annan stad?", "Did you mean somewhere else?"];
         public string TryAnother => words[
             "Skriv et postnummer, en by eller en kommune. Her er alle sentrene:",
             "Skriv eit postnummer, ein by eller ein kommune. Her er alle sentera:",
-            "Enter a postcode, a town or a municipality. Here are all the centres:"];
+            "Enter a postcode, town or municipality. Here are all the centres:"];
     }
 }

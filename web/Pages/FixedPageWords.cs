@@ -71,35 +71,35 @@ internal static class FixedPageWords
             Det vi slettar, er borte frå nettstaden med ein gong. Det kan bli liggjande i ein tryggingskopi til han òg blir sletta. Må vi ta i bruk ein slik kopi, slettar vi det på nytt.
             """,
             """
-            This site sets no cookies for visitors, tracks nobody and loads nothing from other websites.
+            This site does not set cookies for visitors, track anyone or load anything from other websites.
 
             ## When you sign up for something
 
-            We store your name, your e-mail address or phone number, the language that you signed up in, and what you write to us. The organisers can see these details, and so can the site’s operator. Helpers at the door see only your name. If someone else signed you up, they see the details they gave, whether you have a place, and whether you attended. Anyone who gets your link can open your page. It is erased afterwards, usually after 90 days.
+            We store your name, your e-mail address or phone number, the language you signed up in, and anything you write to us. The organisers can see these details, and so can the site’s operator. Volunteers at the door can only see your name. If someone else signed you up, they can see the details they gave us, whether you have a place and whether you attended. Anyone with your link can open your sign-up. We erase your details after the activity, usually 90 days later.
 
-            Visiting a centre may reveal something about your health. We store it only because you signed up, and only for as long as you wish. You can cancel, or ask us to erase it, at any time. The law calls this consent (GDPR Article 6(1)(a) and Article 9(2)(a)).
+            Visiting a centre may reveal something about your health. We only store this information because you signed up, and only for as long as you want us to. You can cancel or ask us to erase it at any time. Our legal basis is your consent (GDPR Article 6(1)(a) and Article 9(2)(a)).
 
             ## Activity reports
 
             The organisers may publish a report with the minutes and group work, which anyone can read. It should say how many people came, but not who they were. If it names you, you can ask the centre to erase your name.
 
-            ## When you work at a centre
+            ## If you work at a centre
 
-            We store your name, your e-mail address and what you do here. The centre needs to know who wrote and decided what (Article 6(1)(f)). When you leave, your name and address are erased after 30 days.
+            We store your name, your e-mail address and a record of what you do on this site. The centre needs to know who wrote what and who made each decision (Article 6(1)(f)). We erase your name and e-mail address 30 days after you leave.
 
             ## Who is responsible?
 
-            The centre or organisation that holds an activity is responsible for what is held about you. If several organise it, they are responsible together. [Here are all the centres](/en/kontakt).
+            The centre or organisation that runs an activity is responsible for your personal data. If there are several organisers, they are jointly responsible. [See all centres](/en/kontakt).
 
-            ## What can you ask for?
+            ## Your rights
 
-            You can see everything that a centre holds about you, and have it corrected or erased. [Contact the centre](/en/kontakt). It is free, and you get an answer within a month.
+            You can ask to see everything a centre holds about you, and to have it corrected or erased. [Contact the centre](/en/kontakt). It is free, and you will get a reply within a month.
 
-            Are you unhappy with the answer? You can complain to the [Norwegian Data Protection Authority](https://www.datatilsynet.no/).
+            If you are not happy with the reply, you can complain to the [Norwegian Data Protection Authority](https://www.datatilsynet.no/).
 
             ## Backups
 
-            What we erase is gone from the site at once. It may stay in a backup until that is deleted too. If we have to use such a backup, we erase it again.
+            Anything we erase is removed from the site straight away, but it may remain in a backup until that backup is deleted. If we ever have to restore from a backup, we erase it again.
             """];
 
         public string About => words["Om oss", "Om oss", "About us"];
@@ -123,11 +123,11 @@ internal static class FixedPageWords
             Dei regionale sentera samarbeider òg med kommunar, helseføretak og utdanningsinstitusjonar om betre tenester, og svarer saman når styresmaktene har saker på høyring.
             """,
             """
-            We are centres run by people with lived experience. You can join activities, meet people and put your experience to use. You do not need a referral.
+            Our centres are run by people with lived experience. You can join activities, meet people and put your own experience to good use. You do not need a referral.
 
-            Recovery means building a life that works for you, with or without difficulties. Five things help many people: belonging, knowing who you are, having hope, deciding for yourself and doing something meaningful.
+            Recovery means building a life that works for you, with or without difficulties. Many people find that five things help: belonging, knowing who you are, having hope, making your own decisions and doing something meaningful.
 
-            The regional centres also work with municipalities, health trusts and colleges for better services, and respond together when the authorities hold consultations.
+            The regional centres also work with municipalities, health trusts and colleges to improve services, and respond to public consultations together.
             """];
 
         public string ContactText => words[
@@ -167,20 +167,20 @@ internal static class FixedPageWords
             Er det noko som ikkje verkar for deg? [Sei frå til eit av sentera](/nn/kontakt), så rettar vi det. Hjelper ikkje det, kan du klage til [Diskrimineringsnemnda](https://www.diskrimineringsnemnda.no/).
             """,
             """
-            Everyone should be able to use this site: with a keyboard, with a screen reader, with large text and on small screens. News that has a version in easy-read Norwegian has a button for it.
+            We want everyone to be able to use this site, including with a keyboard, a screen reader, large text or a small screen. If a news item is available in easy-read Norwegian, you will see a button for that version.
 
-            The aim is the standard WCAG 2.2 at level AA. The software has automatic tests. They check most kinds of page with the tool axe and on a screen as narrow as a small phone, and the front page with text at twice the size. They do not check what the centres write, or whether everything works with a keyboard.
+            We aim to meet WCAG 2.2 level AA. Automated tests check most types of page with axe and at the width of a small phone, and check the front page with text at 200%. They do not check what the centres write, or whether everything works with a keyboard.
 
-            ## What is missing
+            ## Known limitations
 
-            - Nobody who uses a screen reader every day has tested the site for us yet.
-            - Only one page is in Sámi.
-            - Much of what the centres write is only in Norwegian.
-            - Files that the centres publish may be hard to read with a screen reader.
+            - The site has not yet been tested by anyone who uses a screen reader every day.
+            - Only one page is available in Sámi.
+            - Much of what the centres write is only available in Norwegian.
+            - Files published by the centres may be hard to read with a screen reader.
 
-            ## Tell us
+            ## Report a problem
 
-            Is something not working for you? [Tell one of the centres](/en/kontakt), and we will put it right. If that does not help, you can complain to the [Anti-Discrimination Tribunal](https://www.diskrimineringsnemnda.no/).
+            If something is not working for you, [tell one of the centres](/en/kontakt) and we will put it right. If that does not help, you can complain to the [Anti-Discrimination Tribunal](https://www.diskrimineringsnemnda.no/).
             """];
     }
 }

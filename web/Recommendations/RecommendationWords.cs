@@ -11,14 +11,14 @@ internal static class RecommendationWords
         public string Recommendations => words["Anbefalinger", "Tilrådingar", "Recommendations"];
         public string To => words["Til", "Til", "To"];
         public string NoAnswerYet => words[
-            "Tjenesten har ikke svart ennå.", "Tenesta har ikkje svara enno.", "The service has not answered yet."];
+            "Tjenesten har ikke svart ennå.", "Tenesta har ikkje svara enno.", "The service has not responded yet."];
         public string LookingAgain => words[
             "Begge ser på det igjen", "Begge ser på det att", "To be reviewed on"];
         public string RecordedBy => words[
             "Tjenesten svarte. Svaret er ført inn av",
             "Tenesta svara. Svaret er ført inn av",
-            "The service answered. The answer was recorded by"];
-        public string Earlier => words["Det som sto før", "Det som stod før", "Earlier answers"];
+            "The service’s response was recorded by"];
+        public string Earlier => words["Det som sto før", "Det som stod før", "Earlier responses"];
         public string Erased => words["Teksten er slettet.", "Teksten er sletta.", "The text has been erased."];
         public string TheService => words["tjenesten", "tenesta", "the service"];
 
@@ -32,7 +32,7 @@ internal static class RecommendationWords
         public string LabelOf(RecommendationStep step) => step switch
         {
             RecommendationStep.Written => words["Anbefalt", "Tilrådd", "Recommended"],
-            RecommendationStep.Answered => words["Svart", "Svara", "Answered"],
+            RecommendationStep.Answered => words["Svart", "Svara", "Responded"],
             _ => words["Sett på igjen", "Sett på att", "Reviewed"],
         };
     }

@@ -18,7 +18,7 @@ internal static class AccessWords
         public string AnyTimeIsLeftOut => words[
             "Noen tilbud som passer, har ingen faste tider, og er ikke med.",
             "Nokre tilbod som passar, har ingen faste tider, og er ikkje med.",
-            "Some matching offerings have no fixed times, and are left out."];
+            "Some matching offerings are not shown because they have no fixed times."];
 
         public string NameOf(ForWhom people) => OfferingWords.LabelOf(words, people);
 

@@ -11,7 +11,7 @@ internal static class NewsWords
         public string ShareIt => words[
             "Kjenner du noen som bør se dette?",
             "Kjenner du nokon som bør sjå dette?",
-            "Do you know someone who should see this?"];
+            "Know someone who should see this?"];
         public string TextMessage => words["SMS", "SMS", "Text message"];
         public string CopyLink => words["Kopier lenka", "Kopier lenkja", "Copy link"];
         public string GetTheNews => words["Få nyhetene", "Få nyheitene", "Follow our news"];
@@ -25,7 +25,7 @@ internal static class NewsWords
             "Updates co-published by several centres."];
         public string OlderNews => words["Eldre nyheter", "Eldre nyheiter", "Older news"];
         public string NoNews => words[
-            "Det er ingen nyheter her ennå.", "Det er ingen nyheiter her enno.", "There is no news here yet."];
+            "Det er ingen nyheter her ennå.", "Det er ingen nyheiter her enno.", "There is no news yet."];
         public string Changed => words["endret", "endra", "updated"];
         public string FirstPublishedAt => words["Først publisert hos", "Først publisert hos", "First published at"];
         public string PlainLanguage => words["Lettlest", "Lettlese", "Easy-read Norwegian"];

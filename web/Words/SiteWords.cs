@@ -36,11 +36,11 @@ public sealed class SiteWords(string language) : InterfaceWords(language)
     public string Examples => this[
         "Eksempelsentrene finnes ikke, og alt de tilbyr, er funnet på.",
         "Eksempelsentera finst ikkje, og alt dei tilbyr, er funne på.",
-        "The centres named ‘Eksempel…’ are made up, and so is all they offer."];
+        "Centres with names starting ‘Eksempel’ are made up, and so is everything they offer."];
     public string Sandbox => this[
         "Dette er et prøvested, ikke det ekte nettstedet. Det som står her, gjelder ikke, og ingenting sendes ut.",
         "Dette er ein prøvestad, ikkje den ekte nettstaden. Det som står her, gjeld ikkje, og ingenting blir sendt ut.",
-        "This is a practice site. Nothing here is real, and nothing is sent out."];
+        "This is a practice site. Nothing here is real, and no messages are sent."];
     public string HelpNow => this["Hjelp nå?", "Hjelp no?", "Need help now?"];
 
     /// <summary>The path prefix of pages in this language: empty, <c>/nn</c> or <c>/en</c>.</summary>

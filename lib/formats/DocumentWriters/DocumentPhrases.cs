@@ -32,7 +32,7 @@ internal sealed partial class DocumentPhrases(string language)
     public string TelephoneLabel => _say["Telefon", "Telephone"];
     public string EmailLabel => _say["E-post", "E-mail"];
     public string DeadlineLabel => _say["Høringsfrist", "Høyringsfrist", "Deadline"];
-    public string SignatoriesHeading => _say["Hvem som står bak", "Kven som står bak", "Who stands behind this"];
+    public string SignatoriesHeading => _say["Hvem som står bak", "Kven som står bak", "Signatories"];
     public string SignedByLabel => _say["Signert av", "Signed by"];
     public string NobodySigned => _say["Ingen organisasjon har signert.", "No organisation has signed."];
     public string ExceptionsHeading => _say["Unntak", "Exceptions"];
@@ -40,12 +40,11 @@ internal sealed partial class DocumentPhrases(string language)
     public string SignsWithReservation =>
         _say["Signerer med forbehold", "Signerer med atterhald", "Signs with a reservation"];
     public string EarlierDraftNote =>
-        _say["gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "concerns an earlier draft"];
+        _say["gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "applies to an earlier draft"];
     public string DissentHeading => _say["Dissens", "Dissent"];
-    public string DeclinesHeading =>
-        _say["Hvem som ikke står bak", "Kven som ikkje står bak", "Who does not stand behind this"];
+    public string DeclinesHeading => _say["Hvem som ikke står bak", "Kven som ikkje står bak", "Declined to sign"];
     public string DeclinesPosition => _say["Signerer ikke", "Signerer ikkje", "Does not sign"];
-    public string WithoutPositionHeading => _say["Uten standpunkt", "Utan standpunkt", "Without a position"];
+    public string WithoutPositionHeading => _say["Uten standpunkt", "Utan standpunkt", "No position taken"];
     public string OrganisationColumnHeading => _say["Organisasjon", "Organisation"];
     public string PositionColumnHeading => _say["Standpunkt", "Position"];
     public string DateLabel => _say["Dato", "Date"];
@@ -54,20 +53,20 @@ internal sealed partial class DocumentPhrases(string language)
     public string AbstainsPosition => _say["Avstår", "Abstains"];
     public string NoCommentPosition => _say["Ingen merknader", "No comment"];
     public string HearingTimeLabel => _say["Tid", "Time"];
-    public string SpeakersLabel => _say["Har ordet", "Speaking"];
+    public string SpeakersLabel => _say["Har ordet", "Speakers"];
     public string UnpublishedOpEdLabel => _say["Kronikk til", "Op-ed for"];
     public string PublishedOpEdLabel => _say["Kronikk i", "Op-ed in"];
     public string BylineLabel => _say["Av", "By"];
-    public string CharacterCountLabel => _say["Tegn med mellomrom", "Teikn med mellomrom", "Characters with spaces"];
-    public string OpeningSectionName => _say["innledningen", "innleiinga", "the opening"];
+    public string CharacterCountLabel =>
+        _say["Tegn med mellomrom", "Teikn med mellomrom", "Characters including spaces"];
+    public string OpeningSectionName => _say["innledningen", "innleiinga", "the introduction"];
     public string PageLabel => _say["Side", "Page"];
 
     /// <summary>The word between the page number and the number of pages.</summary>
     public string PageCountSeparator => _say["av", "of"];
 
     public string StatementIntroduction => _say["Med egne ord:", "Med eigne ord:", "In its own words:"];
-    public string NoReasonsGiven =>
-        _say["Uten nærmere begrunnelse.", "Utan nærare grunngiving.", "Without giving reasons."];
+    public string NoReasonsGiven => _say["Uten nærmere begrunnelse.", "Utan nærare grunngiving.", "No reason given."];
     public string PartsOfTheText => _say["deler av teksten", "delar av teksten", "parts of the text"];
 
     /// <summary>
@@ -120,7 +119,7 @@ internal sealed partial class DocumentPhrases(string language)
 
     /// <summary>The phrase for a signature with exceptions.</summary>
     public string SignsExceptPosition(string sections) =>
-        _say[$"Signerer med unntak for {sections}", $"Signs, except {sections}"];
+        _say[$"Signerer med unntak for {sections}", $"Signs, except for {sections}"];
 
     public string ReferenceToSection(string number) => _say[$"del {number}", $"section {number}"];
 
@@ -128,16 +127,16 @@ internal sealed partial class DocumentPhrases(string language)
         _say[$"delene {numbers}", $"delane {numbers}", $"sections {numbers}"];
 
     public string ExceptionsHeadingFor(string name) =>
-        _say[$"Unntak fra {name}", $"Unntak frå {name}", $"Exceptions of {name}"];
+        _say[$"Unntak fra {name}", $"Unntak frå {name}", $"Exceptions made by {name}"];
 
     public string ReservationHeadingFor(string name) =>
-        _say[$"Forbehold fra {name}", $"Atterhald frå {name}", $"Reservation of {name}"];
+        _say[$"Forbehold fra {name}", $"Atterhald frå {name}", $"Reservation by {name}"];
 
     public string NameWithReservation(string name) =>
         _say[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with a reservation)"];
 
     public string DissentHeadingFor(string name) =>
-        _say[$"Dissens fra {name}", $"Dissens frå {name}", $"Dissent of {name}"];
+        _say[$"Dissens fra {name}", $"Dissens frå {name}", $"Dissent by {name}"];
 
     public string FormatDate(DateOnly day) =>
         _say[

@@ -21,7 +21,7 @@ internal static class AccountHelp
                 words[
                     "Adressen til skrivebordet er nettstedets adresse med **/desk** bak.",
                     "Adressa til skrivebordet er adressa til nettstaden med **/desk** bak.",
-                    "To reach the desk, add **/desk** to the site’s address."]),
+                    "To get to the desk, add **/desk** to the end of the site’s address."]),
             new(words.SignInWithMail,
                 words[
                     $"Sender nettstedet e-post, trykker du på **{words.SetSignInAddress}** innen 12 timer etter at du logget inn.",
@@ -43,7 +43,7 @@ internal static class AccountHelp
                 words[
                     "Får telefonen innloggingslenkene dine på e-post? Bytt da passordet til e-posten først.",
                     "Får telefonen innloggingslenkene dine på e-post? Byt då passordet til e-posten først.",
-                    "If the phone receives your sign-in e-mails, change your e-mail password first."]),
+                    "If your sign-in e-mails go to that phone, change your e-mail password first."]),
             new(words.SomebodyElseInside,
                 words[
                     $"Velg **{words.SignOutEverywhere}**. En leder kan også gjøre det for deg, under **{words.Colleagues}**.",

@@ -21,7 +21,7 @@ internal static class AccountWords
         public string SignInSetUpDeadlineText(string time) => words[
             $"Velg innen {time} hvordan du vil logge inn neste gang",
             $"Vel innan {time} korleis du vil logge inn neste gong",
-            $"Set up your next sign-in by {time}"];
+            $"Choose how to sign in next time. Do this by {time}"];
         public string NeedToSignInAgain => words[
             "Må du logge inn på nytt?",
             "Må du logge inn på nytt?",
@@ -41,7 +41,7 @@ internal static class AccountWords
         public string MailDaily => words[
             "Én gang om dagen, men straks hvis dere må signere på nytt",
             "Éin gong om dagen, men straks om de må signere på nytt",
-            "Once a day, or straight away if I need to sign something again"];
+            "Once a day, or straight away if I need to re-sign something"];
         public string MailNever => words["Aldri", "Aldri", "Never"];
         public string PasskeyTitle => words[
             "Logg inn uten lenke neste gang", "Logg inn utan lenke neste gong", "Sign in without a link next time"];
@@ -60,8 +60,8 @@ internal static class AccountWords
         public string AnotherDevice => words[
             "Vil du logge inn på en annen enhet? Be en leder om en ny lenke: Kolleger, navnet ditt, Endre, Ny lenke.",
             "Vil du logge inn på ei anna eining? Be ein leiar om ei ny lenke: Kollegaer, namnet ditt, Endre, Ny lenke.",
-            "To sign in on another device, ask a leader for a new link. They can create one under Colleagues: Manage, then New link."];
-        public string Since => words["Siden", "Sidan", "Since"];
+            "To sign in on another device, ask a leader for a new link. To create one, they go to Colleagues, then Manage, then New link."];
+        public string Since => words["Siden", "Sidan", "Signed in on"];
         public string SignOutThere => words["Logg ut der", "Logg ut der", "Sign out device"];
         public string SignOut => words["Logg ut", "Logg ut", "Sign out"];
     }

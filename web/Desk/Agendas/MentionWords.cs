@@ -8,14 +8,14 @@ internal static class MentionWords
 {
     extension(DeskWords words)
     {
-        public string WhereOthersNameUs => words["Der andre nevner oss", "Der andre nemner oss", "Where we are mentioned"];
-        public string NobodyNamesUs => words["Ingen nevner dere nå.", "Ingen nemner dykk no.", "No one mentions your centre at the moment."];
+        public string WhereOthersNameUs => words["Der andre nevner oss", "Der andre nemner oss", "Mentions of your centre"];
+        public string NobodyNamesUs => words["Ingen nevner dere nå.", "Ingen nemner dykk no.", "Your centre is not mentioned anywhere at the moment."];
         public string SayingNoMeans => words[
             "Sier dere nei, står dere ikke lenger som partner. Er det i huset deres, ber vi folk ringe arrangøren først.",
             "Seier de nei, står de ikkje lenger som partnar. Er det i huset dykkar, ber vi folk ringje arrangøren først.",
             "If you decline, you will no longer be listed as a partner. If the event is at your centre, we will ask people to call first."];
         public string FineByUs => words["Det er i orden", "Det er i orden", "Accept"];
-        public string YesAfterAll => words["Vi sier ja likevel", "Vi seier ja likevel", "Accept after all"];
+        public string YesAfterAll => words["Vi sier ja likevel", "Vi seier ja likevel", "Accept instead"];
         public string WeSayNo => words["Vi sier nei", "Vi seier nei", "Decline"];
         public string PrivateEvent => words["Lukket arrangement", "Lukka arrangement", "Private event"];
         public string HostHasDeclined => words[
@@ -43,7 +43,7 @@ internal static class MentionWords
         public string EarlierNoApplies => words[
             "Dere har sagt nei før. Det gjelder til dere sier ja.",
             "De har sagt nei før. Det gjeld til de seier ja.",
-            "You declined earlier, and that stands unless you accept."];
+            "You declined earlier. That still applies unless you accept now."];
         public string HostsNoMeans => words[
             "Dette er i huset deres. Sier dere nei, ber vi de påmeldte og alle andre ringe arrangøren først.",
             "Dette er i huset dykkar. Seier de nei, ber vi dei påmelde og alle andre ringje arrangøren først.",
@@ -53,7 +53,7 @@ internal static class MentionWords
         public string OthersInOurHouse => words[
             "Andre som låner huset",
             "Andre som låner huset",
-            "Others using your centre"];
+            "Other organisers using your centre"];
         public string HasHostAgreedQuestion(string host) => words[
             $"Har {host} sagt ja?",
             $"Har {host} sagt ja?",

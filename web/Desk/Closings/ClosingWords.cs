@@ -7,7 +7,7 @@ internal static class ClosingWords
 {
     extension(DeskWords words)
     {
-        public string WhatClosingAffects => words["Dette blir berørt", "Dette blir påverka", "What is affected"];
+        public string WhatClosingAffects => words["Dette blir berørt", "Dette blir påverka", "What this affects"];
         public string ClosingLead => words[
             "Har dere stengt hele dagen, er det som er på senteret, avlyst. Ved det andre står det «Ring først». Si fra om noe går likevel.",
             "Har de stengt heile dagen, er det som er på senteret, avlyst. Ved det andre står det «Ring først». Sei frå om noko går likevel.",
@@ -15,7 +15,7 @@ internal static class ClosingWords
         public string DateHasSeats => words[
             "Denne gangen har påmelding. Endre eller avlys den der.",
             "Denne gongen har påmelding. Endre eller avlys han der.",
-            "This date takes sign-ups. Open it to edit or cancel it."];
+            "People can sign up for this date. Open it to edit or cancel it."];
         public string AffectedDateCountText(int number) => words[$"{number} ganger", $"{number} gonger", $"{number} dates"];
         public string NothingAffected => words[
             "Ingenting er planlagt som dette endrer.",
@@ -28,7 +28,7 @@ internal static class ClosingWords
             "Aktiviteter blir ikke avlyst av seg selv, for de påmeldte må få beskjed. Åpne aktiviteten for å avlyse, flytte eller holde den likevel.",
             "Aktivitetar blir ikkje avlyste av seg sjølv, for dei påmelde må få beskjed. Opne aktiviteten for å avlyse, flytte eller halde han likevel.",
             "Activities are not cancelled automatically, because participants need to be notified. Open each one to cancel it, move it or go ahead."];
-        public string SiteSays => words["Nettsiden sier", "Nettsida seier", "The site says"];
+        public string SiteSays => words["Nettsiden sier", "Nettsida seier", "The site shows"];
         public string AsPlanned => words["Står som planlagt.", "Står som planlagt.", "Shown as planned."];
         public string BackToHours => words[
             "Tilbake til åpningstidene", "Tilbake til opningstidene", "Back to opening hours"];

@@ -32,11 +32,11 @@ internal static class ColleagueHelp
                 words[
                     $"**{words.RoleLabel(Role.Reader)}**: ser også utkast.",
                     $"**{words.RoleLabel(Role.Reader)}**: ser òg utkast.",
-                    $"**{words.RoleLabel(Role.Reader)}**: sees drafts as well as published content."],
+                    $"**{words.RoleLabel(Role.Reader)}**: can see drafts as well as published content."],
                 words[
                     $"**{words.RoleLabel(Role.Editor)}**: publiserer også, og svarer andre sentre.",
                     $"**{words.RoleLabel(Role.Editor)}**: publiserer òg, og svarer andre senter.",
-                    $"**{words.RoleLabel(Role.Editor)}**: publishes, and answers invitations from other centres."],
+                    $"**{words.RoleLabel(Role.Editor)}**: can publish and respond to invitations from other centres."],
                 words[
                     $"**{words.RoleLabel(Role.Leader)}**, og signere høringssvar.",
                     $"**{words.RoleLabel(Role.Leader)}**, og signere høyringssvar.",

@@ -46,8 +46,8 @@ internal static class ColleagueWords
             "Lenka kan brukast éin gong, og må brukast innan ei veke.",
             "The link can be used once and expires after a week."];
         public string QrCode => words["Koden til lenken", "Koden til lenka", "QR code for the link"];
-        public string SendAsText => words["Send som SMS", "Send som SMS", "Send SMS"];
-        public string SendAsMail => words["Send på e-post", "Send på e-post", "Send e-mail"];
+        public string SendAsText => words["Send som SMS", "Send som SMS", "Send by text"];
+        public string SendAsMail => words["Send på e-post", "Send på e-post", "Send by e-mail"];
         public string LinkLabel => words["Innloggingslenke", "Innloggingslenke", "Sign-in link"];
 
         public string RemoveQuestion(string name) => words[$"Fjern {name}?", $"Fjern {name}?", $"Remove {name}?"];

@@ -50,7 +50,7 @@ internal static class SignOutEverywhereWords
         public string NeedsNewLinkNotice(string name) => words[
             $"{name} beholder rettighetene sine, men trenger en ny lenke for å komme inn igjen.",
             $"{name} har framleis rettane sine, men treng ei ny lenke for å kome inn att.",
-            $"{name} keeps their role, but will need a new link to sign in."];
+            $"{name} will keep their role but will need a new link to sign in."];
         public string AfterSigningOut => words[
             "Dette gjør du nå",
             "Dette gjer du no",
@@ -74,7 +74,7 @@ internal static class SignOutEverywhereWords
         public string RemoveTheUnknown => words[
             "Fjern dem du ikke kjenner. Er du i tvil, logger du også de andre kollegene ut overalt.",
             "Fjern dei du ikkje kjenner. Er du i tvil, loggar du òg dei andre kollegaene ut overalt.",
-            "Remove any you do not recognise. If in doubt, sign your other colleagues out everywhere too."];
+            "Remove any that you do not recognise. If in doubt, sign your other colleagues out everywhere too."];
         public string CheckNotificationAddress => words[
             "Adressen for varsler blir stående, og andre kan ha satt inn sin egen. Sjekk at den er din.",
             "Adressa for varsel blir ståande, og andre kan ha sett inn si eiga. Sjekk at ho er di.",

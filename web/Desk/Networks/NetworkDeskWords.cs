@@ -45,7 +45,7 @@ internal static class NetworkDeskWords
         public string WhomToContact => words[
             "Hvem kan folk kontakte?",
             "Kven kan folk kontakte?",
-            "Who can people contact?"];
+            "Who should people contact?"];
         public string LetMembersPublish => words[
             "Også de som ikke er sentre, kan legge ut saker og aktiviteter",
             "Også dei som ikkje er senter, kan leggje ut saker og aktivitetar",
@@ -69,11 +69,11 @@ internal static class NetworkDeskWords
             "Withdraw invitation"];
         public string AdmitApplicant => words["Ta dem med", "Ta dei med", "Approve"];
         public string InvitedWithoutStaff => words[
-            "Inviterte som ikke logger inn", "Inviterte som ikkje loggar inn", "Invited organisations with no account"];
+            "Inviterte som ikke logger inn", "Inviterte som ikkje loggar inn", "Invited organisations without an account"];
         public string RecordingYesMeans => words[
             "Spør dem, og trykk når de har sagt ja. Da viser nettstedet at de er med «ifølge koordinatoren». De får ingen tilgang.",
             "Spør dei, og trykk når dei har sagt ja. Då viser nettstaden at dei er med «ifølgje koordinatoren». Dei får ingen tilgang.",
-            "Ask them directly, and record it here when they accept. The site will list them ‘according to the coordinator’. This does not give them access."];
+            "Ask them directly, and record it here when they accept. The site will list them as ‘confirmed by the coordinator’. This does not give them access."];
         public string AcceptedInvitationLabel(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has accepted"];
         public string TakeBackYes => words["Ta tilbake svaret", "Ta tilbake svaret", "Undo acceptance"];
         public string DenyRecordedYes => words[
@@ -81,7 +81,7 @@ internal static class NetworkDeskWords
         public string CoordinatorNamesYou => words[
             "Koordinatoren har oppgitt at dere sa ja, så navnet deres står på nettverkets side. Sier en leder hos dere nei, fjerner vi det.",
             "Koordinatoren har oppgitt at de sa ja, så namnet dykkar står på sida til nettverket. Seier ein leiar hos dykk nei, fjernar vi det.",
-            "The coordinator has recorded that you accepted, so you are listed on the network’s page. If your leader declines, we will remove your name."];
+            "The coordinator has recorded that you accepted, so you are listed on the network’s page. If one of your leaders declines, we will remove your name."];
         public string LeaveNetwork => words["Gå ut av nettverket", "Gå ut av nettverket", "Leave network"];
         public string LeavingNetworkMeans => words[
             "Det dere har lagt ut, blir stående. Dere kan ikke legge ut mer her, eller lese saker for medlemmer.",
@@ -91,7 +91,7 @@ internal static class NetworkDeskWords
         public string LeaderAnswers => words[
             "En leder hos dere svarer på dette.",
             "Ein leiar hos dykk svarar på dette.",
-            "Only a leader can answer this."];
+            "Only a leader can respond to this."];
         public string InvitedAsLabel(string role) => words[
             $"Invitert som {role}",
             $"Invitert som {role}",
@@ -140,7 +140,7 @@ internal static class NetworkDeskWords
         public string TakingOutMeans => words[
             "Dette kan ikke angres. En sak fra et medlem, eller bare for medlemmer, trekkes tilbake hvis den ikke har flere nettverk.",
             "Dette kan ikkje angrast. Ei sak frå ein medlem, eller berre for medlemmer, blir trekt tilbake om ho ikkje har fleire nettverk.",
-            "This cannot be undone. If the update is members-only or was posted by a member, and is in no other network, it will be withdrawn."];
+            "This cannot be undone. If the update is not in any other network, and is members-only or was posted by a member, it will be withdrawn."];
         public string RemovedByCoordinatorNotice(string name) => words[
             $"Koordinatoren har tatt dette ut av {name}.",
             $"Koordinatoren har teke dette ut av {name}.",
@@ -193,7 +193,7 @@ internal static class NetworkDeskWords
         public string TakingOutActivityMeans => words[
             "Dette kan ikke angres. Aktiviteten beholder siden sin og de påmeldte.",
             "Dette kan ikkje angrast. Aktiviteten held på sida si og dei påmelde.",
-            "This cannot be undone. The activity keeps its page and its participants."];
+            "This cannot be undone. The activity’s page and sign-ups will not be affected."];
         public string OurOrganisation => words["Organisasjonen", "Organisasjonen", "Organisation"];
         public string ContactsAndReach => words[
             "Recoverykontakter, og hvordan folk når dem",

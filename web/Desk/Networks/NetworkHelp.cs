@@ -24,25 +24,25 @@ internal static class NetworkHelp
                 words[
                     "Åpne nettverket og begynn der, så er det valgt for deg.",
                     "Opne nettverket og byrj der, så er det valt for deg.",
-                    "Start from the network’s page, and the network is selected for you."],
+                    "Start from the network’s page and the network will be selected for you."],
                 words[
                     "En sak kan være bare for dem som er med. De leser den her, under nettverket.",
                     "Ei sak kan vere berre for dei som er med. Dei les ho her, under nettverket.",
-                    "You can make an update members-only. Members read it on the network’s page at the desk."],
+                    "You can make an update members-only. Members can read it on the network’s page in the desk."],
                 words[
                     "Det en kommune eller forening legger ut, vises hos den og nettverket. Forsiden viser det når et senter står bak.",
                     "Det ein kommune eller ei foreining legg ut, viser hos dei og nettverket. Framsida viser det når eit senter står bak.",
-                    "A member’s post appears on its own page and the network’s. It reaches the front page once a centre co-publishes it."]),
+                    "A member’s post appears on the member’s page and the network’s page. It only appears on the front page if a centre co-publishes it."]),
             new(
                 words["Arrangere sammen med en kommune eller forening", "Arrangere saman med ein kommune eller ei foreining", "Co-organise with a member"],
                 words[
                     "Kryss av for dem i skjemaet for aktiviteten. De står som arrangør først når de har sagt ja.",
                     "Kryss av for dei i skjemaet for aktiviteten. Dei står som arrangør først når dei har sagt ja.",
-                    "Tick them on the activity form. They are only listed as an organiser once they accept."],
+                    "Tick them on the activity form. They will be listed as an organiser once they accept."],
                 words[
                     "De ser bare dem de selv har meldt på. På sine egne aktiviteter ser de alle.",
                     "Dei ser berre dei som dei sjølve har meldt på. På sine eigne aktivitetar ser dei alle.",
-                    "They only see the people they signed up, unless it is their own activity."]),
+                    "They can only see the people they signed up, unless it is their own activity."]),
             new(
                 words["Starte og drive et nettverk", "Starte og drive eit nettverk", "Start and run a network"],
                 words[
@@ -68,7 +68,7 @@ internal static class NetworkHelp
                 words[
                     "Skal andre ta over nettverket? Gjør dem til koordinator, og gå ut etterpå.",
                     "Skal andre ta over nettverket? Gjer dei til koordinator, og gå ut etterpå.",
-                    "To hand the network over, make another organisation a coordinator, and then leave."],
+                    "To hand over the network, make another organisation a coordinator and then leave."],
                 words[
                     "Trykk *Ta ut* ved noe som ikke hører hjemme i nettverket, og skriv hvorfor.",
                     "Trykk *Ta ut* ved noko som ikkje høyrer heime i nettverket, og skriv kvifor.",
@@ -78,11 +78,11 @@ internal static class NetworkHelp
                     "Etter siste dag viser nettstaden ein sluttrapport, og koordinatoren kan framleis skrive saker. Berre den som driftar, kan opne nettverket att.",
                     "After the end date, the site shows a final report and the coordinator can still post updates. Only the operator can reopen the network."]),
             new(
-                words["Ta med noen som ikke logger inn", "Ta med nokon som ikkje loggar inn", "Include an organisation with no account"],
+                words["Ta med noen som ikke logger inn", "Ta med nokon som ikkje loggar inn", "Include an organisation without an account"],
                 words[
                     $"Kan ingen hos dem logge inn og svare, spør dere dem selv. Sier de ja, noterer dere det under **{words.InvitedWithoutStaff}**.",
                     $"Kan ingen hos dei logge inn og svare, spør de dei sjølve. Seier dei ja, noterer de det under **{words.InvitedWithoutStaff}**.",
-                    $"If nobody there can sign in and answer, ask them directly. Record their acceptance under **{words.InvitedWithoutStaff}**."],
+                    $"If no one there can sign in to respond, ask them directly. Record their acceptance under **{words.InvitedWithoutStaff}**."],
                 words[
                     $"Ble det feil? Trykk på navnet, og så **{words.TakeBackYes}**.",
                     $"Vart det feil? Trykk på namnet, og så **{words.TakeBackYes}**.",
@@ -90,7 +90,7 @@ internal static class NetworkHelp
                 words[
                     "Den som drifter, eller en leder de får senere, kan si nei, også etter siste dag. Da forsvinner navnet fra nettverkets side og sluttrapport for godt.",
                     "Den som driftar, eller ein leiar dei får seinare, kan seie nei, òg etter siste dag. Då forsvinn namnet frå sida og sluttrapporten til nettverket for godt.",
-                    "The operator, or a leader who joins it later, can still decline, even after the end date. This permanently removes its name from the network’s page and final report."]),
+                    "The operator, or a leader who joins the organisation later, can still decline, even after the end date. This permanently removes its name from the network’s page and final report."]),
         ];
 
         public ImmutableArray<HelpTopic> HelpWithMemberProfile => [new(words.ContactsAndReach, words.ProfileIsPublic)];

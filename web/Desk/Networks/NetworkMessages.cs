@@ -32,7 +32,7 @@ internal sealed class NetworkMessages : IDeskMessages
         "ikke-med-ok",
         "Dere står ikke lenger på lista til nettverket.",
         "De står ikkje lenger på lista til nettverket.",
-        "You have been taken off the network’s list.");
+        "You are no longer listed in the network.");
 
     public static DeskMessage MemberAdded { get; } = new(
         "medlem-ok",
@@ -44,7 +44,7 @@ internal sealed class NetworkMessages : IDeskMessages
         "medlem-fjernet-ok",
         "Organisasjonen står ikke lenger på lista til nettverket.",
         "Organisasjonen står ikkje lenger på lista til nettverket.",
-        "The organisation has been taken off the network’s list.");
+        "The organisation is no longer listed in the network.");
 
     public static DeskMessage MembersSaved { get; } =
         new("medlemmer-ok", "Medlemslista er oppdatert.", "Medlemslista er oppdatert.", "Member list updated.");
@@ -137,7 +137,7 @@ internal sealed class NetworkMessages : IDeskMessages
             "membership.has_staff",
             "De kan logge inn, så de må svare selv.",
             "Dei kan logge inn, så dei må svare sjølve.",
-            "They have their own account, so they need to answer themselves."),
+            "They have their own account, so they need to respond themselves."),
         new(
             "membership.has_declined",
             "De har sagt nei, så dere kan ikke svare for dem.",

@@ -23,7 +23,7 @@ internal static class OfferingEditWords
         public string CheckLastDay => words[
             "Skal det fortsette, så se på siste dag og årstallet.",
             "Skal det halde fram, så sjå på siste dag og årstalet.",
-            "If it is still running, check its last date, including the year."];
+            "If it is still running, check its end date, including the year."];
         public string NextTime => words["Neste gang", "Neste gong", "Next"];
         public string LaterTimes => words["Senere", "Seinare", "Later dates"];
         public string NextTimes => words["De neste gangene", "Dei neste gongene", "Upcoming dates"];
@@ -45,7 +45,7 @@ internal static class OfferingEditWords
             "Limit places and take sign-ups"];
         public string Undo => words["Angre", "Angre", "Undo"];
         public string ExtraDate => words["En ekstra dag", "Ein ekstra dag", "Add an extra date"];
-        public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many came?"];
+        public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many people came?"];
         public string AboutCounting => words[
             "Bare dere ser tallet for hver dag.",
             "Berre de ser talet for kvar dag.",
@@ -67,7 +67,7 @@ internal static class OfferingEditWords
             "Velger du ingenting, går vi ut fra navnet.",
             "Vel du ingenting, går vi ut frå namnet.",
             "Leave this blank and we will choose a type based on the name."];
-        public string WhatHappens => words["Hva skjer der?", "Kva skjer der?", "What happens?"];
+        public string WhatHappens => words["Hva skjer der?", "Kva skjer der?", "What does it involve?"];
         public string InAnotherLanguage => words["På et annet språk", "På eit anna språk", "Other languages"];
         public string AnotherTime => words[
             "En dag til, med annen tid", "Ein dag til, med anna tid", "Add a day with different times"];
@@ -78,9 +78,9 @@ internal static class OfferingEditWords
         public string FirstTimeOn => words[
             "Første gang, hvis det ikke har begynt",
             "Første gong, om det ikkje har byrja",
-            "First date, if it has not started yet"];
+            "Start date, if it has not started yet"];
         public string LastTimeOn => words[
-            "Siste gang, hvis det slutter", "Siste gong, om det sluttar", "Last date, if there is one"];
+            "Siste gang, hvis det slutter", "Siste gong, om det sluttar", "End date, if there is one"];
         public string AlsoOnHolidays => words["Også på helligdager", "Også på heilagdagar", "Also runs on public holidays"];
         public string ForWhomIsIt => words["Hvem er det for?", "Kven er det for?", "Who is it for?"];
         public string ForEverybody => words[
@@ -118,7 +118,7 @@ internal static class OfferingEditWords
         public string EndedButCorrectable => words[
             "Du kan rette tekstene. Det som sto før, blir slettet, og tilbudet er fortsatt avsluttet.",
             "Du kan rette tekstane. Det som stod før, blir sletta, og tilbodet er framleis avslutta.",
-            "You can still edit the text. The previous wording will be erased, and the offering will not restart."];
+            "You can still edit the text. This erases the previous wording but does not restart the offering."];
         public string TextsLostInRestore => words[
             "Tilbudet er hentet fra en sikkerhetskopi, og noe tekst mangler. Se over alt og lagre, så vises det i listene igjen.",
             "Tilbodet er henta frå ein tryggleikskopi, og noko tekst manglar. Sjå over alt og lagre, så blir det vist i listene igjen.",

@@ -38,7 +38,7 @@ internal static class OfferingHelp
                 words[
                     "Etter 90 dager spør vi om det fortsatt stemmer. Uten svar forsvinner tilbudet fra listene etter 180 dager.",
                     "Etter 90 dagar spør vi om det framleis stemmer. Utan svar forsvinn tilbodet frå listene etter 180 dagar.",
-                    "After 90 days, we ask you to check the details. If no one does, the offering is hidden from listings after 180 days."],
+                    "We will ask you to check the details after 90 days. If no one does, the offering is hidden from listings after 180 days."],
                 words[
                     $"**{words.TakeABreak}** skjuler det en stund. **{words.EndForGood}** avslutter det.",
                     $"**{words.TakeABreak}** gøymer det ei stund. **{words.EndForGood}** avsluttar det.",

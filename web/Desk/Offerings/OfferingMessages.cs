@@ -15,7 +15,7 @@ internal sealed class OfferingMessages : IDeskMessages
         "tilbud-pause",
         "Tilbudet har pause. Nettsiden sier det.",
         "Tilbodet har pause. Nettsida seier det.",
-        "Offering paused. The site now shows that it is on a break.");
+        "Offering paused. The site now shows that it is taking a break.");
 
     public static DeskMessage Ended { get; } =
         new("tilbud-avsluttet", "Tilbudet er avsluttet.", "Tilbodet er avslutta.", "Offering ended.");
@@ -54,7 +54,7 @@ internal sealed class OfferingMessages : IDeskMessages
         "datoer-ute",
         "Lagret. Datoer med egen tid som ikke passer med de nye dagene, er tatt ut. Legg dem inn igjen hvis de fortsatt gjelder.",
         "Lagra. Datoar med eiga tid som ikkje passar med dei nye dagane, er tekne ut. Legg dei inn igjen om dei framleis gjeld.",
-        "Offering saved. Some dates with their own times no longer fitted the schedule and were removed. Add them again if you still need them.");
+        "Offering saved. Some dates with special times no longer fit the schedule and have been removed. Add them again if you still need them.");
 
     public static DeskMessage Undone { get; } = new(
         "angret",
@@ -75,7 +75,7 @@ internal sealed class OfferingMessages : IDeskMessages
         "tilbud-uendret-ok",
         "Tilbudet er ikke endret.",
         "Tilbodet er ikkje endra.",
-        "The offering has not changed.");
+        "No changes were made to the offering.");
 
     public static DeskMessage TextsErased { get; } = new(
         "tilbud-slettet-ok",
@@ -167,11 +167,11 @@ internal sealed class OfferingMessages : IDeskMessages
             "weekly.period",
             "Siste gang er før første gang.",
             "Siste gong er før første gong.",
-            "The last date cannot be before the first."),
+            "The end date cannot be before the start date."),
         new(
             "weekly.no_date",
             "Det blir ingen datoer av dette. Se på dagene, og på første og siste gang.",
             "Det blir ingen datoar av dette. Sjå på dagane, og på første og siste gong.",
-            "No dates match. Check the days and the first and last dates."),
+            "No dates match. Check the days, the start date and the end date."),
     ];
 }

@@ -27,11 +27,11 @@ internal static class HoursHelp
             new(words[
                     "Holde åpent om natta eller på fridager",
                     "Halde ope om natta eller på fridagar",
-                    "Open overnight or on days you are usually closed"],
+                    "Open overnight or on days when you are usually closed"],
                 words[
                     "Er stengetiden tidligere enn åpningstiden, gjelder den neste dag. 00:00–00:00 er hele døgnet.",
                     "Er stengjetida tidlegare enn opningstida, gjeld ho neste dag. 00:00–00:00 er heile døgnet.",
-                    "A closing time earlier than the opening time means the next day. For 24 hours, enter 00:00–00:00."],
+                    "If the closing time is earlier than the opening time, it counts as the next day. For 24 hours, enter 00:00–00:00."],
                 words[
                     $"Skriv tider for en helg eller høytid under **{words.OtherDays}**, så har dere åpent da.",
                     $"Skriv tider for ei helg eller høgtid under **{words.OtherDays}**, så har de ope då.",
@@ -51,7 +51,7 @@ internal static class HoursHelp
                 words[
                     "Er noen påmeldt en aktivitet i huset, ser du hvem før du lagrer. Vi ber dem ringe først. Aktiviteten må dere avlyse eller flytte selv.",
                     "Er nokon påmeld ein aktivitet i huset, ser du kven før du lagrar. Vi ber dei ringje først. Aktiviteten må de avlyse eller flytte sjølve.",
-                    "If people have signed up for an activity at the centre, you will see who before you save. We ask them to call first, but you need to cancel or move the activity yourself."]),
+                    "If anyone has signed up for an activity at the centre, you will see their names before you save. We will ask them to call first, but you need to cancel or move the activity yourself."]),
         ];
     }
 }

@@ -9,7 +9,7 @@ internal sealed class OpenDoorsMessages : IDeskMessages
     "stengt",
     "Lagret. Nettsiden sier at dere har stengt da.",
     "Lagra. Nettsida seier at de har stengt då.",
-    "Closure added. The site now shows that you are closed then.");
+    "Closure added. The site now shows you as closed on those days.");
 
     public static DeskMessage HoursSaved { get; } =
         new("apningstider-ok", "Åpningstidene er lagret.", "Opningstidene er lagra.", "Opening hours saved.");
@@ -27,7 +27,7 @@ internal sealed class OpenDoorsMessages : IDeskMessages
         "Contact details saved.");
 
     public static DeskMessage HelpWordsSaved { get; } =
-        new("hjelpeord-ok", "Søkeordene er lagret.", "Søkjeorda er lagra.", "Search words saved.");
+        new("hjelpeord-ok", "Søkeordene er lagret.", "Søkjeorda er lagra.", "Help words saved.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

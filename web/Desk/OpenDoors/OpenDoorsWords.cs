@@ -55,7 +55,7 @@ internal static class OpenDoorsWords
         public string OtherDays => words["Dager som er annerledes", "Dagar som er annleis", "Closures and special hours"];
         public string FirstDay => words["Første dag", "Første dag", "First day"];
         public string LastDay => words[
-            "Siste dag, hvis det er flere", "Siste dag, om det er fleire", "Last day, if more than one"];
+            "Siste dag, hvis det er flere", "Siste dag, om det er fleire", "Last day (if more than one day)"];
         public string ReasonOfDay => words["Det folk skal lese", "Det folk skal lese", "Message for visitors"];
         public string ReasonExample => words["Stengt i jula", "Stengt i jula", "Closed for Christmas"];
         public string AsUsual => words["Åpent som vanlig", "Ope som vanleg", "Open as usual"];
@@ -102,12 +102,11 @@ internal static class OpenDoorsWords
         public string NoSuchDay => words[
             "Skriv hvilken dag det gjelder.", "Skriv kva dag det gjeld.", "Enter a date."];
         public string HelpWords => words[
-            "Ord som gir hjelp i søket", "Ord som gir hjelp i søket", "Search words that bring up help"];
+            "Ord som gir hjelp i søket", "Ord som gir hjelp i søket", "Help words in search"];
         public string HelpWordsLead => words[
             "Når noen søker etter et av disse ordene, ser de hjelpen først. Alle sentrene deler listen. Ord om krise gir alltid 113, 116 117 og 116 123.",
             "Når nokon søkjer etter eitt av desse orda, ser dei hjelpa først. Alle sentra deler lista. Ord om krise gir alltid 113, 116 117 og 116 123.",
-            "Anyone who searches for one of these words sees the help first. The list is shared by all centres. "
-            + "Crisis words always bring up 113, 116 117 and 116 123."];
+            "Anyone who searches for one of these words sees help at the top of the results. The list is shared by all centres. Crisis words always bring up 113, 116 117 and 116 123."];
         public string WordsToFind => words[
             "Ord (ett på hver linje)", "Ord (eitt på kvar linje)", "Words (one per line)"];
         public string LeadsTo => words[
@@ -120,7 +119,7 @@ internal static class OpenDoorsWords
         public string WordsNeedTarget => words[
             "Skriv hva ordene skal føre til. Vil du fjerne dem, tømmer du feltet med ordene.",
             "Skriv kva orda skal føre til. Vil du fjerne dei, tømmer du feltet med orda.",
-            "Enter where these words should lead. To remove them, clear the list of words."];
+            "Enter where these words should link to. To remove them, clear the list."];
         public string NoSuchTarget => words[
             "Vi fant ikke senteret. Skriv navnet som det står på nettsiden, et telefonnummer eller en adresse.",
             "Vi fann ikkje senteret. Skriv namnet som det står på nettsida, eit telefonnummer eller ei adresse.",

@@ -11,7 +11,7 @@ internal static class MaintenanceWords
         public string ClockHasJumped(string now, string trusted) => words[
             $"Klokka på serveren har hoppet fra {trusted} til {now}. Frister og automatisk sletting venter i ett døgn. Still klokka hvis den går feil.",
             $"Klokka på tenaren har hoppa frå {trusted} til {now}. Fristar og automatisk sletting ventar i eitt døgn. Still klokka om ho går feil.",
-            $"The server’s clock has jumped from {trusted} to {now}. Deadlines and automatic deletion are paused for a day. If the clock is wrong, reset it."];
+            $"The server’s clock has jumped from {trusted} to {now}. Deadlines and automatic deletion have been paused for a day. If the clock is wrong, reset it."];
         public string DiskIsFull => words[
             "Disken er full, så ingen får lagret noe. Frigjør plass før du starter serveren på nytt.",
             "Disken er full, så ingen får lagra noko. Frigjer plass før du startar tenaren på nytt.",
@@ -49,11 +49,11 @@ internal static class MaintenanceWords
         public string WeBackUpElsewhere => words[
             "Vi tar kopier på en annen måte",
             "Vi tek kopiar på ein annan måte",
-            "We back up another way"];
+            "We use another backup method"];
         public string BackupsAreElsewhere => words[
             "Dere tar sikkerhetskopier på en annen måte. Husk å kopiere erased.log også.",
             "De tek tryggingskopiar på ein annan måte. Hugs å kopiere erased.log òg.",
-            "You handle backups another way. Remember to include erased.log."];
+            "You are using another backup method. Remember to include erased.log."];
         public string WarnOfBackups => words[
             "Si fra når kopier mangler",
             "Sei frå når kopiar manglar",

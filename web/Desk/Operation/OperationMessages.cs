@@ -47,7 +47,7 @@ internal sealed class OperationMessages : IDeskMessages
             "centre.expects_people",
             "Folk ville ha kommet forgjeves. Åpne senteret, avlys aktivitetene og avslutt tilbudene. Legg det så ned.",
             "Folk ville ha kome forgjeves. Opne senteret, avlys aktivitetane og avslutt tilboda. Legg det så ned.",
-            "People are still expected at this centre. Open its desk, cancel its activities and end its offerings before you close it down."),
+            "This centre is still expecting visitors. Open its desk, cancel its activities and end its offerings before you close it down."),
         new(
             "centre.has_sources",
             "Senteret henter fortsatt nyheter. Åpne senteret og stopp kildene. Legg det så ned.",

@@ -72,7 +72,7 @@ internal static class StatusWords
         public string DescribeRespondingSilos(int active, int all) => words[
             $"{active} av {all} siloer svarer. De som svarer, tar over arbeidet.",
             $"{active} av {all} siloar svarar. Dei som svarar, tek over arbeidet.",
-            $"Silos responding: {active} of {all}. The remaining silos take over the work."];
+            $"Silos responding: {active} of {all}. The remaining silos will take over."];
 
         public string VersionAndStart(string version, string started) => words[
             $"Versjon {version}, startet {started}",
@@ -87,7 +87,7 @@ internal static class StatusWords
             : words[
                 $"{messages} meldinger venter, den eldste siden {oldest}.",
                 $"{messages} meldingar ventar, den eldste sidan {oldest}.",
-                $"{messages} messages are waiting, the oldest since {oldest}."];
+                $"{messages} messages are waiting. The oldest has been waiting since {oldest}."];
 
         public string DescribePendingErasures(long waiting) => waiting switch
         {

@@ -17,7 +17,7 @@ internal static class ProgramHelp
         public string WebhooksOutliveKeys => words[
             "Får programmet beskjed om endringer, fortsetter det til utvikleren eller den som drifter, slår det av.",
             "Får programmet melding om endringar, held det fram til utviklaren eller den som driftar, slår det av.",
-            "If the app receives webhooks, they will continue until its developer or the operator turns them off."];
+            "If the app receives webhooks, these will continue until its developer or the operator turns them off."];
 
         public ImmutableArray<HelpTopic> HelpWithPrograms =>
         [
@@ -35,7 +35,7 @@ internal static class ProgramHelp
                 words[
                     "Rett den helst på nettstedet deres. Endrer du den her, følger den ikke lenger rettinger der.",
                     "Rett henne helst på nettstaden dykkar. Endrar du henne her, følgjer ho ikkje lenger rettingar der.",
-                    "It is best to edit it on your website. If you edit it here, it will stop picking up changes from there."],
+                    "It is best to edit it on your website. If you edit it here, it will stop syncing with your website."],
                 words[
                     "Det du trekker tilbake eller sletter her, kommer ikke igjen. Husk å fjerne det fra nettstedet deres også.",
                     "Det du trekkjer tilbake eller slettar her, kjem ikkje att. Hugs å fjerne det frå nettstaden dykkar òg.",
@@ -48,7 +48,7 @@ internal static class ProgramHelp
                 words[
                     "Har andre fått tak i nøkkelen? Bytt den, og sperr den gamle. Sperr også nøkler dere ikke har laget selv.",
                     "Har andre fått tak i nøkkelen? Byt han, og sperr den gamle. Sperr òg nøklar de ikkje har laga sjølve.",
-                    "If someone else has the key, replace it and revoke the old one. Revoke any keys you do not recognise, too."]),
+                    "If someone else has the key, replace it and revoke the old one. You should also revoke any keys you do not recognise."]),
         ];
     }
 }

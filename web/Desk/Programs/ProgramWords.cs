@@ -13,7 +13,7 @@ internal static class ProgramWords
         public string ProgramsLead => words[
             "Med en nøkkel kan nettstedet deres eller et annet program gjøre en jobb her for dere.",
             "Med ein nøkkel kan nettstaden dykkar eller eit anna program gjere ein jobb her for dykk.",
-            "An API key lets your website or another app work here on your behalf."];
+            "An API key lets your website or another app act on your behalf."];
         public string ConnectProgram => words["Koble til et program", "Kople til eit program", "Connect an app"];
         public string NameOfProgram => words[
             "Navn på programmet (ikke på en person)",
@@ -67,7 +67,7 @@ internal static class ProgramWords
         public string RightsToResponses => words[
             "Kan legge inn høringer, se oppgavene deres, og lese, skrive, publisere og slette felles tekster. Kan ikke signere. Det gjør en leder her.",
             "Kan leggje inn høyringar, sjå oppgåvene dykkar, og lese, skrive, publisere og slette felles tekstar. Kan ikkje signere. Det gjer ein leiar her.",
-            "Can add consultations, see your tasks, and read, write, publish and erase joint texts. Cannot sign: a leader does that at the desk."];
+            "Can add consultations, see your tasks, and read, write, publish and erase joint texts. Cannot sign, as only a leader can do that from the desk."];
         public string RightsToActivities => words[
             "Kan publisere og avlyse aktiviteter, og si ja til å arrangere med andre. Kan også lese utkast, og publisere og slette saker.",
             "Kan publisere og avlyse aktivitetar, og seie ja til å arrangere med andre. Kan òg lese utkast, og publisere og slette saker.",

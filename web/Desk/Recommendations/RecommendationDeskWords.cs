@@ -25,8 +25,8 @@ internal static class RecommendationDeskWords
         public string AnswerMeans => words[
             "Ingen ved tjenesten kan svare her, så dere fører inn svaret. Det står på siden at dere gjorde det.",
             "Ingen ved tenesta kan svare her, så de fører inn svaret. Det står på sida at de gjorde det.",
-            "No one at the service has an account here, so record the response for them. The page will show that you recorded it."];
-        public string InWords => words["Forklar kort", "Forklar kort", "Explain briefly"];
+            "No one at the service has an account, so you can record their response for them. The page will show that you recorded it."];
+        public string InWords => words["Forklar kort", "Forklar kort", "Brief explanation"];
         public string WhenToLookAgain => words[
             "Når ser dere på det igjen?", "Når ser de på det att?", "When will you review it?"];
         public string SaveAnswer => words["Lagre svaret", "Lagre svaret", "Save response"];

@@ -9,7 +9,7 @@ internal sealed class RequestMessages : IDeskMessages
         "person-slettet",
         "Slettet. Tekster som nevner personen, er ikke endret.",
         "Sletta. Tekstar som nemner personen, er ikkje endra.",
-        "Personal details erased. Texts that mention the person have not changed.");
+        "Personal details erased. Any texts that mention this person have not been changed.");
 
     public ImmutableArray<DeskMessage> Refusals => [];
 }

@@ -10,15 +10,15 @@ internal static class RequestWords
     extension(DeskWords words)
     {
         public string InTheMenu => words["Innsyn og sletting", "Innsyn og sletting", "Access and erasure"];
-        public string WhatDoYouHave => words["Hva har dere om meg?", "Kva har de om meg?", "What do you hold about me?"];
+        public string WhatDoYouHave => words["Hva har dere om meg?", "Kva har de om meg?", "Personal data requests"];
         public string RequestsLead => words[
             "Ett søk finner påmeldinger, kolleger og tekster som nevner personen.",
             "Eitt søk finn påmeldingar, kollegaer og tekstar som nemner personen.",
-            "When someone asks, one search finds their sign-ups, their access and the texts that mention them."];
+            "Search for a person to find their sign-ups, their account and any texts that mention them."];
         public string RequestsLeadForOperator => words[
             "Her finner du påmeldinger og tilgang hos alle sentrene.",
             "Her finn du påmeldingar og tilgang hos alle sentera.",
-            "Find someone’s sign-ups and access at every centre."];
+            "Find someone’s sign-ups and accounts across all centres."];
         public string SearchHere => words[
             "Navn, e-postadresse eller telefonnummer",
             "Namn, e-postadresse eller telefonnummer",
@@ -26,16 +26,16 @@ internal static class RequestWords
         public string SearchEverywhere => words[
             "Fornavn og etternavn, e-postadresse eller telefonnummer",
             "Førenamn og etternamn, e-postadresse eller telefonnummer",
-            "First name and surname, e-mail address or phone number"];
+            "Full name, e-mail address or phone number"];
 
         public string TryEachName => words[
             "Prøv også fornavnet og etternavnet hver for seg.",
             "Prøv òg førenamnet og etternamnet kvar for seg.",
-            "Try the first name and the surname separately too."];
+            "Also try the first name and surname separately."];
         public string CompareContactDetails => words[
             "Flere kan hete det samme. Sammenlign e-postadressen eller telefonnummeret før du viser eller sletter noe.",
             "Fleire kan heite det same. Samanlikn e-postadressa eller telefonnummeret før du viser eller slettar noko.",
-            "People can share a name. Check the e-mail address or phone number before you show or erase anything."];
+            "Different people can have the same name. Check the e-mail address or phone number before you show or erase anything."];
 
         public string NotSearched => words[
             "Dette finner du ikke her",
@@ -46,15 +46,15 @@ internal static class RequestWords
             words[
                 "Folk på bilder, i filmer og i skannede dokumenter. Se gjennom dem selv.",
                 "Folk på bilete, i filmar og i skanna dokument. Sjå gjennom dei sjølv.",
-                "People in photos, films and scanned documents. Check those yourself."],
+                "People in photos, videos and scanned documents. You will need to check these yourself."],
             words[
                 "Andre organisasjoners tekster og påmeldinger, også saker som dere publiserer sammen med dem. Da må personen spørre der.",
                 "Tekstar og påmeldingar hos andre organisasjonar, òg saker som de publiserer saman med dei. Då må personen spørje der.",
-                "Other organisations’ texts and sign-ups, including their updates that you co-publish. The person needs to ask them."],
+                "Other organisations’ texts and sign-ups, including any of their updates that you co-publish. The person will need to ask them directly."],
             words[
                 "Det dere ikke får lese, som skjulte svar i en evaluering og tekst som kolleger ikke har lagret.",
                 "Det de ikkje får lese, som skjulte svar i ei evaluering og tekst som kollegaer ikkje har lagra.",
-                "Anything that you cannot read, such as hidden answers in an evaluation and colleagues’ unsaved text."],
+                "Anything you do not have access to, such as hidden evaluation answers and colleagues’ unsaved text."],
         ];
         public string NoTextsForOperator => words[
             "Navn i tekster. Dem finner du med det samme søket hos hvert senter.",
@@ -69,11 +69,11 @@ internal static class RequestWords
         public string PerhapsGone => words[
             "Påmeldinger slettes av seg selv en tid etter aktiviteten, så kanskje er de allerede borte.",
             "Påmeldingar blir sletta av seg sjølv ei tid etter aktiviteten, så kanskje er dei allereie borte.",
-            "Sign-ups are erased automatically some time after an activity, so they may already be gone."];
+            "Sign-ups are erased automatically a while after each activity, so they may already be gone."];
         public string MorePeople => words[
             "Det er flere. Skriv mer av navnet.",
             "Det er fleire. Skriv meir av namnet.",
-            "There are more people. Enter more of the name."];
+            "There are more matches. Enter more of the name to narrow the search."];
         public string Colleague => words[
             "Har eller har hatt tilgang", "Har eller har hatt tilgang", "Current or former colleague"];
         public string ShowEverything => words["Vis alt", "Vis alt", "Show details"];
@@ -82,8 +82,7 @@ internal static class RequestWords
                 + "Skriv ut siden, eller lagre den som PDF, og gi den til den som spør. Vær sikker på at det er rett person.",
             "Dette er alt du kan sjå om personen, bortsett frå tekstar som nemner personen. "
                 + "Skriv ut sida, eller lagre ho som PDF, og gi ho til den som spør. Ver sikker på at det er rett person.",
-            "This is everything that you hold about this person, apart from texts that mention them. "
-                + "Check who is asking, then print the page or save it as a PDF for them."];
+            "This is everything you hold about this person, apart from texts that mention them. Confirm their identity, then print this page or save it as a PDF for them."];
         public string Note => words["Merknad", "Merknad", "Note"];
         public string OwnNumber => words[
             "Nummer i senterets egen liste",

@@ -16,11 +16,11 @@ internal static class TextHitWords
         public string NoTextMentionsThem => words[
             "Ingen av tekstene deres har dette.",
             "Ingen av tekstane dykkar har dette.",
-            "None of your texts contains this."];
+            "No matches in your texts."];
         public string HowToEraseInTexts => words[
             $"Hvert treff åpnes i en ny fane. Fjern navnet, og kryss av for «{words.EraseOld}» hvis skjemaet har det valget. Søk igjen til slutt.",
             $"Kvart treff blir opna i ei ny fane. Fjern namnet, og kryss av for «{words.EraseOld}» om skjemaet har det valet. Søk igjen til slutt.",
-            $"Each result opens in a new tab. Remove the name, and tick ‘{words.EraseOld}’ if the form offers it. Search again when you have finished."];
+            $"Each result opens in a new tab. Remove the name and tick ‘{words.EraseOld}’ if that option is shown. Search again when you have finished."];
         public string MoreTexts => words[
             "Det er flere treff enn vi kan vise. Skriv mer av navnet, eller rett disse og søk igjen.",
             "Det er fleire treff enn vi kan vise. Skriv meir av namnet, eller rett desse og søk igjen.",
@@ -33,7 +33,7 @@ internal static class TextHitWords
         {
             TextHitKind.Draft => words["Utkast til sak", "Utkast til sak", "Draft update"],
             TextHitKind.RemovedUpdate => words["Fjernet sak", "Fjerna sak", "Removed update"],
-            TextHitKind.MergedUpdate => words["Kopi av en sak", "Kopi av ei sak", "Duplicate of an update"],
+            TextHitKind.MergedUpdate => words["Kopi av en sak", "Kopi av ei sak", "Duplicate update"],
             TextHitKind.Announcement => words["Automatisk nyhet", "Automatisk nyheit", "Automatic announcement"],
             TextHitKind.InvitationAnswer => words[
                 "Svar på en invitasjon", "Svar på ein invitasjon", "Reply to an invitation"],
@@ -50,7 +50,7 @@ internal static class TextHitWords
             TextHitKind.Proceedings when hit.ProceedingsPart?.Question is null => words["Referat", "Referat", "Minutes"],
             TextHitKind.Proceedings => words["Gruppearbeid", "Gruppearbeid", "Group work"],
             TextHitKind.EvaluationAnswer => words[
-                "Svar i en evaluering", "Svar i ei evaluering", "Answer in an evaluation"],
+                "Svar i en evaluering", "Svar i ei evaluering", "Evaluation answer"],
             TextHitKind.Offering => words["Tilbud", "Tilbod", "Offering"],
             TextHitKind.JointText => words["Felles tekst", "Felles tekst", "Joint text"],
             TextHitKind.CentreProfile => words["Om senteret", "Om senteret", "Centre profile"],
@@ -79,23 +79,23 @@ internal static class TextHitWords
             { Kind: TextHitKind.MergedUpdate } => words[
                 "Kopien blir slettet når du sletter tidligere versjoner av saken som den er slått sammen med.",
                 "Kopien blir sletta når du slettar tidlegare versjonar av saka som han er slått saman med.",
-                "To erase the duplicate, erase the earlier versions of the update that it was merged into."],
+                "To erase the duplicate, erase the earlier versions of the update it was merged into."],
             { Kind: TextHitKind.RemovedUpdate } => words[
                 "Slett saken for godt, eller rett grunnen hvis navnet står der.",
                 "Slett saka for godt, eller rett grunnen om namnet står der.",
-                "Erase the update permanently, or edit the reason if the name is there."],
+                "Erase the update permanently, or edit the reason if that is where the name appears."],
             { Kind: TextHitKind.ActivityMessage } => words[
                 "Dette blir borte når du lagrer aktiviteten og sletter det som sto før. En beskjed må være sendt først.",
                 "Dette blir borte når du lagrar aktiviteten og slettar det som stod før. Ein beskjed må vere send først.",
-                "To erase this, save the activity and erase its earlier versions. A message is kept until it has been sent."],
+                "To erase this, save the activity and erase its earlier versions. Messages are kept until they have been sent."],
             { Kind: TextHitKind.UpdateFile or TextHitKind.PageFile } => words[
                 "Fjern filen, og slett det som sto før.",
                 "Fjern fila, og slett det som stod før.",
-                "Remove the file, and erase the earlier versions."],
+                "Remove the file and erase the earlier versions."],
             { JointTextPart.Kind: TextPartKind.Description } => words[
                 "Dette kan rettes før teksten er sendt, men blir stående i loggen.",
                 "Dette kan rettast før teksten er send, men blir ståande i loggen.",
-                "You can edit this until the text is sent, but it stays in the log."],
+                "You can edit this until the text is sent, but it will stay in the log."],
             { JointTextPart.Erasure: not null } => words[
                 $"Velg «{words.MustSomethingGo}» under «{words.MoreChoices}».",
                 $"Vel «{words.MustSomethingGo}» under «{words.MoreChoices}».",

@@ -81,7 +81,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             $"Et notat til muntlig høring hos {issuer}.",
             $"Eit notat til munnleg høyring hos {issuer}.",
-            $"Notes for an oral hearing at {issuer}."]);
+            $"Notes for an oral hearing held by {issuer}."]);
 
     public string FinishHeading => PickByKind(
         words["Gjør svaret ferdig", "Gjer svaret ferdig", "Review and finish"],

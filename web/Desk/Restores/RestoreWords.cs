@@ -31,7 +31,7 @@ internal static class RestoreWords
         public string RemindersSayRingFirst => words[
             "Til dere har sjekket, står det «Ring først» i påminnelsene til deltakerne, i høyst en uke.",
             "Til de har sjekka, står det «Ring først» i påminningane til deltakarane, i høgst ei veke.",
-            "Reminders will ask participants to call first until you have checked, or for up to a week."];
+            "Until you have checked (or for up to a week), reminders will ask participants to call first."];
         public string RestoreIsChecked => words["Vi har sjekket", "Vi har sjekka", "Mark as checked"];
         public string EmptiedFieldsLead => words[
             "Noen fjernet ord fra disse feltene etter at kopien ble tatt. Det kan ha vært et navn, så feltene er tømt.",
@@ -40,7 +40,7 @@ internal static class RestoreWords
         public string UpdateIsEmptied => words[
             "Teksten er slettet, så nettstedet sier at saken er fjernet. Skriv den på nytt hvis den skal vises.",
             "Teksten er sletta, så nettstaden seier at saka er fjerna. Skriv ho på nytt om ho skal visast.",
-            "The text has been erased, so the site shows this update as removed. Write it again to bring it back."];
+            "The text has been erased, so the site shows this update as removed. Rewrite it to put it back on the site."];
         public string FieldsAreRewritten => words["Tekstene er i orden", "Tekstane er i orden", "Mark texts as checked"];
         public string RemovedContactsLead => words[
             "Disse fikk ny e-postadresse, nytt nummer eller ny lenke etter at kopien ble tatt. Det gamle er fjernet. Legg inn det som mangler, og gi dem en ny lenke.",
@@ -58,12 +58,12 @@ internal static class RestoreWords
         public string SignUpMayBeLost => words[
             "Noen påmeldinger og lenker gikk tapt ved en teknisk feil hos oss. Ring dem som arrangerer, eller meld deg på en gang til.",
             "Nokre påmeldingar og lenker gjekk tapt ved ein teknisk feil hos oss. Ring dei som arrangerer, eller meld deg på ein gong til.",
-            "A technical fault meant that we lost some sign-ups and links. Please call the organisers or sign up again."];
+            "We lost some sign-ups and links because of a technical problem. Please call the organisers or sign up again."];
         public string FindActivityAgain => words["Finn aktiviteten", "Finn aktiviteten", "Find the activity"];
         public string WhatWasRepeated => words[
             "Dette ble fjernet på nytt",
             "Dette vart fjerna på nytt",
-            "Removals applied again"];
+            "Reapplied removals"];
         public string RepeatedStepsLead => words[
             "Noen fjernet dette etter at sikkerhetskopien ble tatt. Serveren har gjort det en gang til.",
             "Nokon fjerna dette etter at tryggingskopien vart teken. Tenaren har gjort det ein gong til.",
@@ -71,7 +71,7 @@ internal static class RestoreWords
         public string IfStepsAreMissing => words[
             "Mangler det noe? Stopp serveren, legg den nyeste erased.log i datamappa, og start én gang med NETWORK_RESTORED=true.",
             "Manglar det noko? Stopp tenaren, legg den nyaste erased.log i datamappa, og start éin gong med NETWORK_RESTORED=true.",
-            "If anything is missing from this list, stop the server, copy the latest erased.log to the data folder and start it once with NETWORK_RESTORED=true."];
+            "If anything is missing from this list, stop the server, copy the latest erased.log to the data folder and start the server once with NETWORK_RESTORED=true."];
         public string NothingWasRepeated => words[
             "Ingenting er fjernet på nytt.",
             "Ingenting er fjerna på nytt.",

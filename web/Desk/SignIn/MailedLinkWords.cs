@@ -18,7 +18,7 @@ internal static class MailedLinkWords
         public string NoMailComes => words[
             "Kommer det ingen e-post?",
             "Kjem det ingen e-post?",
-            "No e-mail?"];
+            "Did not get the e-mail?"];
         public string ConfirmMyAddress => words[
             "Bekreft adressen",
             "Stadfest adressa",

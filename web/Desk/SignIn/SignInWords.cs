@@ -32,7 +32,7 @@ internal static class SignInWords
         public string WithoutPasskey => words[
             "Uten passnøkkel trenger du en ny lenke etter 12 timer for å se hvem som kommer, legge til kolleger eller lage passnøkkelen.",
             "Utan passnøkkel treng du ei ny lenke etter 12 timar for å sjå kven som kjem, leggje til kollegaer eller lage passnøkkelen.",
-            "Without a passkey, you will need a new link after 12 hours to see participants, add colleagues or create a passkey."];
+            "After 12 hours, you will need a new link to see participants, add colleagues or create a passkey, unless you already have a passkey."];
         public string SignIn => words["Logg inn", "Logg inn", "Sign in"];
         public string SignInAs(string name) => words[
             $"Logg inn som {name}",
@@ -69,9 +69,7 @@ internal static class SignInWords
         public string LinkEnded => words[
             "Lenken virker ikke. Sjekk at du fikk med hele lenken, og ikke noe mer. Ellers er den brukt, for gammel eller trukket tilbake. Be da en leder på senteret ditt om en ny. Driver du nettstedet, får du en ny når serveren starter på nytt.",
             "Lenka verkar ikkje. Sjekk at du fekk med heile lenka, og ikkje noko meir. Elles er ho brukt, for gammal eller trekt tilbake. Be då ein leiar på senteret ditt om ei ny. Driv du nettstaden, får du ei ny når tenaren startar på nytt.",
-            "This link does not work. Check that you copied all of it and nothing extra. If you did, it has "
-            + "expired or been used or revoked, so ask a leader at your centre for a new one. If you run the site, "
-            + "restart the server to get a new link."];
+            "This link does not work. Check that you copied the whole link and nothing else. If you did, it has expired, been used or been revoked, so ask a leader at your centre for a new one. If you run the site, restart the server to get a new link."];
         public string ForWhom => words[
             "Hvem vil du arbeide for?", "Kven vil du arbeide for?", "Choose an organisation"];
         public string AnotherOrganisation => words[

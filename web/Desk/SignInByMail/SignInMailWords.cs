@@ -116,7 +116,7 @@ internal static class SignInMailWords
         public string OtherDeviceSignInHint(string page) => words[
             $"Vil du logge inn på en annen enhet? Åpne {page} der, og skriv innloggingsadressen din.",
             $"Vil du logge inn på ei anna eining? Opne {page} der, og skriv innloggingsadressa di.",
-            $"To sign in on another device, open {page} on it and enter your sign-in address."];
+            $"To sign in on another device, go to {page} on that device and enter your sign-in address."];
         public string LinkIsOnItsWayNotice(string address) => words[
             $"Vi sender en lenke til {address}.",
             $"Vi sender ei lenke til {address}.",

@@ -12,7 +12,7 @@ internal static class LeavingWords
         public string LeavingEndsLink => words[
             "Steng lenken før du går. Da slutter den å virke på alle enheter. Du blir ikke meldt av.",
             "Steng lenka før du går. Då sluttar ho å verke på alle einingar. Du blir ikkje meld av.",
-            "Turn off this link before you leave, and it will stop working on every device. This will not cancel your sign-up."];
+            "Turn off this link before you leave. It will stop working on every device, but your sign-up will not be cancelled."];
         public string NewLinkGoesTo(string address) => words[
             $"Vi sender en ny lenke til {address}.",
             $"Vi sender ei ny lenke til {address}.",
@@ -36,7 +36,7 @@ internal static class LeavingWords
         public string RingWithoutNewLink => words[
             "Mangler du en ny lenke? Ring, så får du den.",
             "Manglar du ei ny lenke? Ring, så får du ho.",
-            "If you have not received a new link, call us for one."];
+            "If you do not receive a new link, give us a call."];
         public string LinkMayStillWork => words[
             "Vi fikk ikke stengt lenken", "Vi fekk ikkje stengt lenka", "We could not turn off your link"];
     }

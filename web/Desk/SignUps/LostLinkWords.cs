@@ -23,7 +23,7 @@ internal static class LostLinkWords
         public string LinkMayBeOnItsWay => words[
             "Er adressen påmeldt, sender vi lenken dit. Vi sender den høyst én gang i døgnet. Se også i søppelposten.",
             "Er adressa påmeld, sender vi lenka dit. Vi sender ho høgst éin gong i døgnet. Sjå òg i søppelposten.",
-            "If you signed up with this address, your link is on its way. We can only send it once a day, so check your spam folder too."];
+            "If you signed up with this address, your link is on its way. Check your spam folder if it does not arrive, as we can only send it once a day."];
         public string RingIfByTelephone => words[
             "Meldte du deg på med telefonnummer? Ring, så får du lenken.",
             "Melde du deg på med telefonnummer? Ring, så får du lenka.",

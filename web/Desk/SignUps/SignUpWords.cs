@@ -24,7 +24,7 @@ internal static class SignUpWords
         public string TooManyAtOnce => words[
             "Mange sender fra samme nett akkurat nå. Vent litt, og trykk på knappen igjen.",
             "Mange sender frå same nett akkurat no. Vent litt, og trykk på knappen igjen.",
-            "We are getting a lot of requests from your network. Wait a moment, then press the button again."];
+            "We are getting a lot of requests from your network. Wait a moment, then try again."];
         public string DoorSeesNames => words[
             "De som tar imot i døra, ser navnet ditt.",
             "Dei som tek imot i døra, ser namnet ditt.",
@@ -36,7 +36,7 @@ internal static class SignUpWords
         public string LeavingACourseMeans => words[
             "Dette gjelder alle dagene som er igjen. Dagene du var med, teller fortsatt. Trenger du bevis, så hent det innen sju dager.",
             "Dette gjeld alle dagane som er att. Dagane du var med, tel framleis. Treng du bevis, så hent det innan sju dagar.",
-            "This cancels all remaining days. The days you attended still count. If you need a certificate, download it within seven days."];
+            "This cancels all your remaining sessions. The ones you attended still count. If you need a certificate, download it within seven days."];
         public string NoSignUpNow => words[
             "Det er ikke påmelding til denne aktiviteten nå.",
             "Det er ikkje påmelding til denne aktiviteten no.",
@@ -54,7 +54,7 @@ internal static class SignUpWords
             "Last ned bevis på at du var med",
             "Download your certificate of attendance"];
         public string OneEach => words[
-            "Trenger dere ett bevis hver?", "Treng de eitt bevis kvar?", "Do you need a certificate each?"];
+            "Trenger dere ett bevis hver?", "Treng de eitt bevis kvar?", "Need a separate certificate for each person?"];
         public string OneEachMeans => words[
             "Skriv ett navn om gangen. Navnet står bare på beviset, og blir ikke lagret.",
             "Skriv eitt namn om gongen. Namnet står berre på beviset, og blir ikkje lagra.",
@@ -76,7 +76,7 @@ internal static class SignUpWords
         public string AnythingToKnow => words[
             "Er det noe vi bør vite? For eksempel at du bruker rullestol",
             "Er det noko vi bør vite? Til dømes at du bruker rullestol",
-            "Is there anything we should know, such as that you use a wheelchair?"];
+            "Is there anything we should know? For example, if you use a wheelchair"];
         public string SayHowItWas => words[
             "Si hva du synes om aktiviteten",
             "Sei kva du synest om aktiviteten",
@@ -101,7 +101,7 @@ internal static class SignUpWords
         public string LaterOrganisers => words[
             "Blir et annet senter med og arrangerer senere, ser det bare navnet ditt, og først den dagen aktiviteten er.",
             "Blir eit anna senter med og arrangerer seinare, ser det berre namnet ditt, og først den dagen aktiviteten er.",
-            "If another centre joins as an organiser later, it will only see your name, and not until the day of the activity."];
+            "If another centre joins as an organiser later, it will only see your name, and only from the day of the activity."];
         public string YouWillWait => words[
             "Det er fullt nå. Du kommer på venteliste, og får plassen hvis noen melder seg av.",
             "Det er fullt no. Du kjem på venteliste, og får plassen om nokon melder seg av.",
@@ -168,11 +168,11 @@ internal static class SignUpWords
         public string Questions => words[
             "Lurer du på noe? Ring oss", "Lurer du på noko? Ring oss", "Any questions? Call us"];
         public string WhatIsStored => words[
-            "Dette har vi lagret om deg", "Dette har vi lagra om deg", "What we hold about you"];
+            "Dette har vi lagret om deg", "Dette har vi lagra om deg", "Your personal data"];
         public string SigningOffErases => words[
             "Melder du deg av, sletter vi det du skrev til oss med en gang og resten etter sju dager.",
             "Melder du deg av, slettar vi det du skreiv til oss med ein gong og resten etter sju dagar.",
-            "If you cancel, we will erase your notes to us straight away, and everything else after seven days."];
+            "If you cancel, we will erase any notes you sent us straight away, and everything else after seven days."];
         public string NameOfAccount => words[
             "Navnet er hentet fra brukeren din. Der retter du det.",
             "Namnet er henta frå brukaren din. Der rettar du det.",
@@ -187,7 +187,7 @@ internal static class SignUpWords
         public string ErasingMeMeans => words[
             "Vi sletter alt i denne påmeldingen, med en gang. Er det dager igjen, mister du også plassen.",
             "Vi slettar alt i denne påmeldinga, med ein gong. Er det dagar att, mistar du òg plassen.",
-            "We will erase everything in this sign-up straight away. If there are any days left, you will also lose your place."];
+            "We will erase everything in this sign-up straight away. If there are any sessions still to come, you will also lose your place."];
         public string YouAreErased => words["Du er slettet", "Du er sletta", "Your details have been erased"];
         public string YouAreErasedLead => words[
             "Navnet ditt og alt du skrev i denne påmeldingen, er borte. Lenken du hadde, virker ikke mer.",

@@ -11,12 +11,12 @@ internal static class SitePageWords
         public string PagesLead => words[
             "Sentrene som koordinerer nettverket, skriver de felles sidene.",
             "Sentera som koordinerer nettverket, skriv dei felles sidene.",
-            "The network’s coordinators edit these pages."];
+            "These pages are edited by the network’s coordinators."];
         public string PagesOfAll => words["Felles for nettverket", "Felles for nettverket", "Shared by the network"];
         public string EraseOldOfPage => words[
             "Da blir alle tidligere versjoner av teksten og filene borte, også for dere, og ingen kan hente dem fram igjen.",
             "Då blir alle tidlegare versjonar av teksten og filene borte, òg for dykk, og ingen kan hente dei fram att.",
-            "This erases all earlier versions of the text and files. No one can restore them."];
+            "This erases all earlier versions of the text and files. They cannot be restored."];
         public string WritesThisLanguage => words[
             "Her skriver du teksten på bokmål. Bytt språk for å endre de andre.",
             "Her skriv du teksten på nynorsk. Byt språk for å endre dei andre.",
@@ -32,7 +32,7 @@ internal static class SitePageWords
         public string OwnPagesLead => words[
             "Dere kan lage egne sider, for eksempel om brukerstyret og mandatet. Folk finner dem fra senterets side og i søket.",
             "De kan lage eigne sider, til dømes om brukarstyret og mandatet. Folk finn dei frå sida til senteret og i søket.",
-            "Add your own pages, for example about your user board and its mandate. Visitors find them on your centre’s page and through search."];
+            "Add your own pages, such as one about your user board and its role. Visitors can find them on your centre’s page or by searching."];
         public string WhosePage => words["Hvem sin side er det?", "Kven si side er det?", "Who is this page for?"];
         public string RemovePage => words["Fjern siden", "Fjern sida", "Remove page"];
         public string NewPage => words["Ny side", "Ny side", "New page"];

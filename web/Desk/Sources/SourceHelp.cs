@@ -17,7 +17,7 @@ internal static class SourceHelp
                 words[
                     $"Lim inn adressen under **{words.More}**, **{words.Sources}**. Nye saker derfra kommer av seg selv.",
                     $"Lim inn adressa under **{words.More}**, **{words.Sources}**. Nye saker derifrå kjem av seg sjølve.",
-                    $"Paste its address under **{words.More}**, **{words.Sources}**. New posts are then imported automatically."],
+                    $"Go to **{words.More}**, then **{words.Sources}**, and paste the website’s address. New posts will be imported automatically."],
                 words[
                     $"Vil dere lese dem først? Kryss av for **{words.HoldUpdates}**.",
                     $"Vil de lese dei først? Kryss av for **{words.HoldUpdates}**.",

@@ -14,15 +14,15 @@ internal static class FirstPageWords
             $"{count} {(count == 1 ? "task is" : "tasks are")} waiting for {organisation}."];
         public string FromSender(string sender) => words[$"Fra {sender}", $"Frå {sender}", $"From {sender}"];
         public string NoDeadline => words["Ingen frist", "Ingen frist", "No deadline"];
-        public string StartSomething => words["Start noe nytt", "Start noko nytt", "Start something"];
+        public string StartSomething => words["Start noe nytt", "Start noko nytt", "Start something new"];
         public string AloneOrTogether => words[
-            "Alene eller med andre", "Åleine eller med andre", "Alone or with other centres"];
+            "Alene eller med andre", "Åleine eller med andre", "On your own or with other centres"];
         public string PlanAnActivity => words["Planlegg en aktivitet", "Planlegg ein aktivitet", "Plan an activity"];
         public string ActivityExamples => words[
-            "Et kurs, en tur eller et møte", "Eit kurs, ein tur eller eit møte", "A course, a trip or a meeting"];
+            "Et kurs, en tur eller et møte", "Eit kurs, ein tur eller eit møte", "A course, trip or meeting"];
         public string StartAJointText => words["Felles tekster", "Felles tekstar", "Start a joint text"];
         public string JointTextExamples => words[
-            "Et høringssvar eller en kronikk", "Eit høyringssvar eller ein kronikk", "A response or an op-ed"];
+            "Et høringssvar eller en kronikk", "Eit høyringssvar eller ein kronikk", "A response or op-ed"];
         public string OpenTask => words["Åpne", "Opne", "Open"];
 
         /// <summary>The button that leads to the page of a task.</summary>

@@ -29,7 +29,7 @@ internal static class TaskWords
         public string TellThemYourselves => words[
             "Disse får ikke e-post, eller har aldri logget inn. Ring dem, eller send en SMS.",
             "Desse får ikkje e-post, eller har aldri logga inn. Ring dei, eller send ein SMS.",
-            "These centres do not receive e-mail or have never signed in. Call or text them."];
+            "These centres do not get e-mail notifications or have never signed in. Call or text them."];
         public string New => words["Ny", "Ny", "New"];
     }
 }

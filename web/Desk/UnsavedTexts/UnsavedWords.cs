@@ -23,7 +23,7 @@ internal static class UnsavedWords
         public string HasNoField => words[
             "Dette har ikke lenger noe felt på siden:",
             "Dette har ikkje lenger noko felt på sida:",
-            "This text no longer has a field on the page:"];
+            "The field for this text is no longer on the page:"];
         public string NotSavedTitle => words["Ikke lagret", "Ikkje lagra", "Not saved"];
         public string PageHasChanged => words[
             "Siden som du skrev på, har ikke dette skjemaet lenger. Her er teksten, så du kan kopiere den.",

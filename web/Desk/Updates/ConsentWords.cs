@@ -15,7 +15,7 @@ internal static class ConsentWords
         public string CorrectionMeans => words[
             "Navnene blir stående. De andre ser hva som er rettet.",
             "Namna blir ståande. Dei andre ser kva som er retta.",
-            "Co-publishers stay named and can see what you changed."];
+            "Co-publishers keep their names on the update and can see what you changed."];
         public string NewContent => words["Nytt innhold", "Nytt innhald", "New content"];
         public string NewContentMeans => words[
             "Saken får bare deres navn. De andre blir spurt igjen, og får navnet sitt tilbake når de svarer ja.",
@@ -52,15 +52,15 @@ internal static class ConsentWords
         public string InYourWordsLead => words[
             "Bare de og dere ser det. Skriv ikke om enkeltpersoner.",
             "Berre dei og de ser det. Skriv ikkje om enkeltpersonar.",
-            "Only your two organisations can see this. Do not include personal details."];
+            "Only your organisation and theirs can see this. Do not include personal details."];
         public string IsPublicAlready => words[
             "Saken er allerede publisert, og alle kan lese den.",
             "Saka er alt publisert, og alle kan lese ho.",
-            "This update is already published, and anyone can read it."];
+            "This update has already been published, and anyone can read it."];
         public string IsOutForMembers => words[
             "Saken er allerede publisert for medlemmene.",
             "Saka er alt publisert for medlemmene.",
-            "This update is already published to members."];
+            "This update has already been published to members."];
         public string IsNotPublicYet => words[
             "Saken er ikke publisert ennå.",
             "Saka er ikkje publisert enno.",
@@ -68,7 +68,7 @@ internal static class ConsentWords
         public string YesMeans => words[
             "Et ja setter navnet deres på teksten slik den står. Må noe endres først, svar nei og skriv hva.",
             "Eit ja set namnet dykkar på teksten slik han står. Må noko endrast først, svar nei og skriv kva.",
-            "Co-publishing puts your name on the text as it stands. If you want changes first, decline and say what they are."];
+            "Co-publishing puts your name to the text as it is now. If you want changes first, decline and say what you would like changed."];
         public string ReadInvitation => words["Les og svar", "Les og svar", "Read"];
         public string InviteAgain => words["Spør igjen", "Spør igjen", "Invite again"];
         public string InviteAgainAfterChange => words[

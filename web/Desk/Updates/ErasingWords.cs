@@ -52,7 +52,7 @@ internal static class ErasingWords
         public string OthersAreAsked => words[
             "Sentrene som står bak saken, blir spurt på nytt. Navnene deres kommer tilbake når de sier ja.",
             "Sentera som står bak saka, blir spurde på nytt. Namna deira kjem tilbake når dei seier ja.",
-            "Co-publishers will be invited again, and their names will return when they accept."];
+            "Co-publishers will be invited again, and their names will reappear when they accept."];
         public string EraseVersion => words[
             "Slett denne versjonen for godt", "Slett denne versjonen for godt", "Erase this version permanently"];
         public string ErasingVersionMeans => words[
@@ -62,6 +62,6 @@ internal static class ErasingWords
         public string SameAsNow => words[
             "Saken har fortsatt denne teksten og dette bildet.",
             "Saka har framleis denne teksten og dette bildet.",
-            "This is the same text and photo as the current version."];
+            "This version has the same text and photo as the current one."];
     }
 }

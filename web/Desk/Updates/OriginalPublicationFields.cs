@@ -56,8 +56,7 @@ internal static class OriginalPublicationFields
                     + "Når noen har endret noe annet, følger den ikke lenger rettinger der.",
                 "Denne saka kom frå nettstaden dykkar. De kan endre emneord, tema og nettverk her. "
                     + "Når nokon har endra noko anna, følgjer ho ikkje lenger rettingar der.",
-                "This update was imported from your website. You can change its tags, topics and networks "
-                    + "here. If you edit anything else, it will stop picking up changes from your website."
+                "This update was imported from your website. You can change its tags, topics and networks here. If you edit anything else, it will stop syncing with your website."
             ];
     }
 }

@@ -57,7 +57,7 @@ internal static class UpdateHelp
                     $"Sa nokon nei? Når du har endra teksten, kan du velje **{words.InviteAgain}**.",
                     $"If a centre declines, you can change the text and choose **{words.InviteAgain}**."]),
             new(words[
-                "Svare når et annet senter spør", "Svare når eit anna senter spør", "Answer an invitation to co-publish"],
+                "Svare når et annet senter spør", "Svare når eit anna senter spør", "Respond to an invitation to co-publish"],
                 words[
                     $"Les saken under **{words.Waiting}**, og velg **{words.WeStandBehindIt}** eller **{words.DeclineInvitation}**.",
                     $"Les saka under **{words.Waiting}**, og vel **{words.WeStandBehindIt}** eller **{words.DeclineInvitation}**.",

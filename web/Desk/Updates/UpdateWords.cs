@@ -18,7 +18,7 @@ internal static class UpdateWords
         public string AskingLead => words[
             "De som sier ja, får navnet sitt på saken. De blir spurt også om du lagrer uten å publisere.",
             "Dei som seier ja, får namnet sitt på saka. Dei blir spurde òg om du lagrar utan å publisere.",
-            "Each centre is named once it accepts. Saving a draft invites them too."];
+            "Each centre’s name is added once it accepts. Saving a draft also sends the invitations."];
         public string AllRegional => words[
             "Spør alle de regionale sentrene", "Spør alle dei regionale sentera", "Invite all regional centres"];
         public string ChooseCentres => words[
@@ -28,7 +28,7 @@ internal static class UpdateWords
         public string TranslationsAreUnchanged(string languages) => words[
             $"Du endret originalen, men ikke teksten på {languages}. Se om den fortsatt stemmer.",
             $"Du endra originalen, men ikkje teksten på {languages}. Sjå om han framleis stemmer.",
-            $"You changed the original but not the text in {languages}. Check that it still matches."];
+            $"You changed the original but not the text in {languages}. Check that they still match."];
         public string LanguagesAndMore => words[
             "Emneord, språk og flere valg", "Emneord, språk og fleire val", "Tags, languages and more options"];
         public string PublishLater => words["Publiser senere", "Publiser seinare", "Publish later"];
@@ -36,7 +36,7 @@ internal static class UpdateWords
         public string WhoSeesIt => words[
             "Når du publiserer, ser alle saken på nettstedet, og de som følger nyhetene, får den.",
             "Når du publiserer, ser alle saka på nettstaden, og dei som følgjer nyheitene, får ho.",
-            "Anyone can read it on the site, and followers of the news receive it."];
+            "Anyone will be able to read it on the site, and it will go out to everyone who follows the news."];
         public string SaveDraft => words["Lagre uten å publisere", "Lagre utan å publisere", "Save draft"];
         public string PublishNow => words["Publiser nå", "Publiser no", "Publish now"];
         public string ChangesShowAtOnce => words[

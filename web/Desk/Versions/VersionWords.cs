@@ -12,13 +12,13 @@ internal static class VersionWords
     extension(DeskWords words)
     {
         public string TwoVersions => words[
-            "Det er to versjoner av dette", "Det er to versjonar av dette", "There are two versions of this"];
+            "Det er to versjoner av dette", "Det er to versjonar av dette", "There are two versions of this text"];
         public string Yours => words["Det du skrev nå", "Det du skreiv no", "Your version"];
         public string Stored => words["Det som er lagret", "Det som er lagra", "Saved version"];
         public string KeepBoth => words[
             "Behold begge. De står etter hverandre i teksten under, så du kan rette dem sammen",
             "Behald begge. Dei står etter kvarandre i teksten under, så du kan rette dei saman",
-            "Keep both, one after the other, so I can combine them below"];
+            "Keep both, one below the other, so I can combine them"];
         public string KeepMine => words["Behold det du skrev nå", "Behald det du skreiv no", "Keep my version"];
         public string KeepStored => words["Behold det som er lagret", "Behald det som er lagra", "Keep the saved version"];
         public string NothingSaved => words[
@@ -46,7 +46,7 @@ internal static class VersionWords
             "Dere skrev samtidig. Deres tekst ligger under tidligere versjoner, og dere kan ta den tilbake.",
             "De skreiv samstundes. Teksten dykkar ligg under tidlegare versjonar, og de kan ta han tilbake.",
             "You were both editing at the same time. You can restore your text from the earlier versions."];
-        public string SeeOurText => words["Se teksten vår", "Sjå teksten vår", "View our version"];
+        public string SeeOurText => words["Se teksten vår", "Sjå teksten vår", "View your version"];
         public string Fine => words["Det er greit", "Det er greitt", "Dismiss"];
 
         /// <summary>Says who replaced the organisation's text; null for somebody without an organisation.</summary>

@@ -7,7 +7,7 @@ internal static class DefaultHelpWords
 {
     private static readonly HelpTarget danger = new(
         HelpKind.Telephone, "113", "Fare for liv", "Ring med en gang.", null, "Ring med ein gong.",
-        "A life is in danger", "Call straight away.");
+        "If someone’s life is in danger", "Call straight away.");
 
     private static readonly HelpTarget emergencyRoom = new(
         HelpKind.Telephone, "116 117", "Legevakta der du er", "Når det haster, og ikke kan vente til i morgen.", null, "Når det hastar, og ikkje kan vente til i morgon.",
@@ -16,21 +16,21 @@ internal static class DefaultHelpWords
     private static readonly HelpTarget talk = new(
         HelpKind.Telephone, "116 123", "Noen å snakke med", "Mental Helse svarer hele døgnet. Du trenger ikke si hvem du er.", "Nokon å snakke med",
         "Mental Helse svarer heile døgnet. Du treng ikkje seie kven du er.",
-        "Someone to talk to", "Mental Helse answers day and night. You do not have to say who you are.");
+        "Someone to talk to", "You can call Mental Helse day or night. You do not have to say who you are.");
 
     private static readonly HelpTarget children = new(
         HelpKind.Telephone, "116 111", "Alarmtelefonen for barn og unge", "Hele døgnet, også for voksne som er bekymret.", null,
         "Heile døgnet, også for vaksne som er uroa.",
-        "The emergency line for children and young people", "Open 24 hours. Worried adults can call too.");
+        "Emergency helpline for children and young people", "Open 24 hours. Worried adults can call too.");
 
     private static readonly HelpTarget centres = new(
         HelpKind.Page, "/sentre", "Finn et sted å gå", "Folk som har vært der selv, tar imot deg.", "Finn ein stad å gå", "Folk som har vore der sjølve, tek imot deg.",
-        "Find somewhere to go", "You are welcomed by people who have been there themselves.");
+        "Find somewhere to go", "You will be welcomed by people who have been there.");
 
     private static readonly HelpTarget withoutReferral = new(
         HelpKind.Page, "/sentre", "Ta kontakt selv", "Ring senteret nærmest deg og spør, eller ring sammen med fastlegen.", "Ta kontakt sjølv",
         "Ring senteret nærmast deg og spør, eller ring saman med fastlegen.",
-        "Get in touch yourself", "Ring your nearest centre and ask, or ring together with your GP.");
+        "Get in touch directly", "Call your nearest centre to ask, or make the call with your GP.");
 
     /// <summary>
     /// Words of somebody whose life may be in danger. They always lead to the help numbers, whatever the centres' list

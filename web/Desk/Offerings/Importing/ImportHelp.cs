@@ -13,7 +13,7 @@ internal static class ImportHelp
             new(words[
                 "Legge inn mange tilbud på én gang",
                 "Leggje inn mange tilbod på éin gong",
-                "Add many offerings at once"],
+                "Add several offerings at once"],
                 words[
                     "Velg en fil fra Excel eller Word, eller lim inn tabellen. Den kan ha 500 rader.",
                     "Vel ei fil frå Excel eller Word, eller lim inn tabellen. Ho kan ha 500 rader.",
@@ -61,27 +61,27 @@ internal static class ImportHelp
                 words[
                     "Mangler årstallet, regner vi med start fra 3 måneder tilbake til 6 måneder fram, og slutt innen 9 måneder.",
                     "Manglar årstalet, reknar vi med start frå 3 månader tilbake til 6 månader fram, og slutt innan 9 månader.",
-                    "If a date has no year, we assume a start between 3 months ago and 6 months from now, and an end within 9 months."],
+                    "If a date has no year, we assume that a start date is between 3 months ago and 6 months from now, and that an end date is within 9 months."],
                 words[
                     "Partallsuker og oddetallsuker bytter plass etter uke 53, så tilbudet slutter der. Er det under 8 uker til, spør vi.",
                     "Partalsveker og oddetalsveker byter plass etter veke 53, så tilbodet sluttar der. Er det under 8 veker til, spør vi.",
-                    "Odd and even weeks swap after week 53, so the offering ends then. If that is less than 8 weeks away, we check with you."],
+                    "Odd and even weeks swap after week 53, so the offering ends at that point. If that is less than 8 weeks away, we will ask you first."],
                 words[
                     "«22-02» varer til neste dag. I en timeplan uten sluttider varer en rad til neste begynner, hvis det er innen 3 timer.",
                     "«22-02» varer til neste dag. I ein timeplan utan sluttider varer ei rad til neste byrjar, om det er innan 3 timar.",
-                    "‘22-02’ runs overnight. In a timetable without end times, each row ends when the next begins, if that is within 3 hours."],
+                    "‘22-02’ runs overnight. If a timetable has no end times, each row ends when the next one starts, as long as that is within 3 hours."],
                 words[
                     "Står det bare et rom, eller ikke noe sted, bruker vi senterets adresse. Skriv fylke eller postnummer når flere steder heter det samme.",
                     "Står det berre eit rom, eller ingen stad, bruker vi adressa til senteret. Skriv fylke eller postnummer når fleire stader heiter det same.",
-                    "If a row gives only a room, or no location, we use the centre’s address. Add the county or postcode if several towns share a name."],
+                    "If a row only has a room, or no location at all, we use the centre’s address. Add the county or postcode if more than one town has the same name."],
                 words[
                     $"Rader med «avlyst», «utgår» eller «stengt» får kryss for **{words.LeaveOut}**.",
                     $"Rader med «avlyst», «utgår» eller «stengt» får kryss for **{words.LeaveOut}**.",
-                    $"Rows with ‘avlyst’, ‘utgår’ or ‘stengt’ have **{words.LeaveOut}** ticked."],
+                    $"**{words.LeaveOut}** is ticked automatically for rows that contain ‘avlyst’, ‘utgår’ or ‘stengt’."],
                 words[
                     "Stoppet det underveis? Legg inn lista på nytt. Vi hopper over tilbud dere alt har med samme navn, sted og tid.",
                     "Stoppa det undervegs? Legg inn lista på nytt. Vi hoppar over tilbod de alt har med same namn, stad og tid.",
-                    "If the import stops halfway, run it again. We skip offerings you already have with the same name, town and times."]),
+                    "If the import stops halfway, run it again. We skip any offering that has the same name, town and times as one you already have."]),
         ];
     }
 }

@@ -49,23 +49,23 @@ internal static class ImportWords
         public string HowPeopleCome => words[
             "Hvordan kommer folk, når listen ikke sier det?",
             "Korleis kjem folk, når lista ikkje seier det?",
-            "How do people join, if the list does not say?"];
-        public string RowWhen => words["Dag og tid", "Dag og tid", "Day and time, in Norwegian"];
+            "If the list does not say, how do people join?"];
+        public string RowWhen => words["Dag og tid", "Dag og tid", "Day and time (in Norwegian)"];
         public string RowKind => words["Hva er det?", "Kva er det?", "Type"];
         public string CorrectRow => words["Rett", "Rett", "Edit"];
         public string LeaveOut => words["Ikke ta med", "Ikkje ta med", "Leave out"];
-        public string InTheList => words["I listen står det", "I lista står det", "The list says"];
+        public string InTheList => words["I listen står det", "I lista står det", "In your list"];
         public string SeeOfferings => words["Se alle tilbudene", "Sjå alle tilboda", "See all offerings"];
         public string RowIsStored => words[
             "Finnes fra før med samme dag og tid. Det blir ikke lagt inn på nytt.",
             "Finst frå før med same dag og tid. Det blir ikkje lagt inn på nytt.",
-            "You already have this on the same day at the same time, so it will be skipped."];
+            "You already have this offering on the same day and at the same time, so it will be skipped."];
         public string RowIsPublished => words["Publisert", "Publisert", "Published"];
         public string RowIsDraft => words["Lagret som utkast", "Lagra som utkast", "Saved as draft"];
         public string RowIsLeftOut => words["Blir ikke tatt med", "Blir ikkje teken med", "Will be left out"];
-        public string RowPeriod => words["Periode", "Periode", "Period"];
+        public string RowPeriod => words["Periode", "Periode", "Dates"];
         public string RowAccess => words["Oppmøte", "Oppmøte", "How to join"];
-        public string RowForWhom => words["For hvem", "For kven", "Who it is for"];
+        public string RowForWhom => words["For hvem", "For kven", "Audience"];
         public string RowAbout => words["Omtale", "Omtale", "Description"];
         public string RowType => words["Type", "Type", "Type"];
         public string NotOnHolidays => words[

@@ -29,11 +29,11 @@ internal static class ListQuestionWords
                 Unclear.MorningOrEvening => words[
                     $"Mener dere «{about[1]}»? Skriv det i stedet for «{about[0]}». Tider om natten eller tidlig om morgenen får null foran: «06–08».",
                     $"Meiner de «{about[1]}»? Skriv det i staden for «{about[0]}». Tider om natta eller tidleg om morgonen får null framfor: «06–08».",
-                    $"Did you mean ‘{about[1]}’? If so, enter that instead of ‘{about[0]}’. For night or early morning, start with a zero: ‘06–08’."],
+                    $"Did you mean ‘{about[1]}’? If so, enter that instead of ‘{about[0]}’. For night-time or early-morning hours, add a leading zero: ‘06–08’."],
                 Unclear.TwoTimes => words[
                     $"Er tiden «{about[0]}» eller «{about[1]}»? La bare den riktige stå. Er det andre en alder, så skriv den i navnet.",
                     $"Er tida «{about[0]}» eller «{about[1]}»? La berre den rette stå. Er det andre ein alder, så skriv han i namnet.",
-                    $"Is the time ‘{about[0]}’ or ‘{about[1]}’? Keep only the right one. If the other is an age, put it in the name."],
+                    $"Is the time ‘{about[0]}’ or ‘{about[1]}’? Keep the correct one. If the other is an age range, move it to the name."],
                 Unclear.EndsBeforeItStarts => words[
                     $"«{about[0]}» slutter ikke etter at det begynner. Skriv for eksempel «{about[1]}», eller «{about[0]} neste dag» hvis det varer over natten.",
                     $"«{about[0]}» sluttar ikkje etter at det byrjar. Skriv til dømes «{about[1]}», eller «{about[0]} neste dag» om det varer over natta.",
@@ -41,11 +41,11 @@ internal static class ListQuestionWords
                 Unclear.WhichTimes => words[
                     "Hvilke tider hører til hvilken dag? Skriv for eksempel «mandag 10–12, torsdag 18–20».",
                     "Kva tider høyrer til kva dag? Skriv til dømes «måndag 10–12, torsdag 18–20».",
-                    "Which times go with which day? Write, for example, ‘mandag 10–12, torsdag 18–20’."],
+                    "Which times go with which day? For example, write ‘mandag 10–12, torsdag 18–20’."],
                 Unclear.OneDate => words[
                     $"«{about[0]}» er én dato. Er det hver uke, så skriv ukedagen og «fra» foran datoen. Ellers er det en aktivitet.",
                     $"«{about[0]}» er éin dato. Er det kvar veke, så skriv vekedagen og «frå» framfor datoen. Elles er det ein aktivitet.",
-                    $"‘{about[0]}’ is a single date. If it is weekly, put the weekday and ‘fra’ before the date. Otherwise, add it as an activity."],
+                    $"‘{about[0]}’ is a single date. If this runs every week, put the weekday and ‘fra’ before the date. Otherwise, add it as an activity."],
                 Unclear.TimeAsDate => words[
                     $"Excel har gjort tiden om til en dato. Skal det stå «{about[0]}»?",
                     $"Excel har gjort tida om til ein dato. Skal det stå «{about[0]}»?",
@@ -53,7 +53,7 @@ internal static class ListQuestionWords
                 Unclear.DatesOrTimes => words[
                     $"Er «{about[0]}» datoer eller klokkeslett? Skriv datoer med årstall, og klokkeslett med kolon: «18:00–20:00».",
                     $"Er «{about[0]}» datoar eller klokkeslett? Skriv datoar med årstal, og klokkeslett med kolon: «18:00–20:00».",
-                    $"Does ‘{about[0]}’ mean dates or times? Include the year in dates, and a colon in times: ‘18:00–20:00’."],
+                    $"Does ‘{about[0]}’ mean dates or times? For dates, include the year. For times, use a colon: ‘18:00–20:00’."],
                 Unclear.WhichDate => words[
                     $"Hvilken dato er «{about[0]}»? Skriv {choices}.",
                     $"Kva dato er «{about[0]}»? Skriv {choices}.",
@@ -113,7 +113,7 @@ internal static class ListQuestionWords
                 Unclear.NoTown => words[
                     "Hvor er det? Skriv en by eller kommune.",
                     "Kvar er det? Skriv ein by eller kommune.",
-                    "Where is it? Enter a town or municipality."],
+                    "Where is it held? Enter a town or municipality."],
                 Unclear.NoSuchTown => words[
                     $"Vi kjenner ikke stedet «{about[0]}». Skriv en by eller kommune i Norge.",
                     $"Vi kjenner ikkje staden «{about[0]}». Skriv ein by eller kommune i Noreg.",
@@ -121,7 +121,7 @@ internal static class ListQuestionWords
                 Unclear.WhichTown => words[
                     $"Flere steder heter {about[0]}. Skriv {choices} som by eller kommune.",
                     $"Fleire stader heiter {about[0]}. Skriv {choices} som by eller kommune.",
-                    $"Several places are called {about[0]}. Enter {choices} as the town or municipality."],
+                    $"There is more than one place called {about[0]}. Enter {choices} as the town or municipality."],
                 Unclear.MaybeTown => words[
                     $"Det står «{about[0]}» i listen. Er tilbudet på stedet som heter det? Skriv riktig by eller kommune.",
                     $"Det står «{about[0]}» i lista. Er tilbodet på staden som heiter det? Skriv rett by eller kommune.",

@@ -49,7 +49,7 @@ internal static class SigningWords
         public string WordlessNoAbstains => words[
             "Er dere uenige, må dere skrive hvorfor. Et nei uten ord står som «Avstår», under «Uten standpunkt».",
             "Er de usamde, må de skrive kvifor. Eit nei utan ord står som «Avstår», under «Utan standpunkt».",
-            "To object, give a reason. Otherwise the letter will say ‘Abstains’, under ‘Without a position’."];
+            "To object, give a reason. Otherwise the letter will say ‘Abstains’, under ‘No position taken’."];
         public string NoIsLeftOutBelowQuorum => words[
             "Mangler noen av signaturene dere ble enige om, nevner teksten bare dem som sa ja.",
             "Manglar nokre av signaturane de vart samde om, nemner teksten berre dei som sa ja.",
