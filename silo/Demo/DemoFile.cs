@@ -18,7 +18,8 @@ namespace NetworkBackend.Silo.Demo;
 /// <para><c>deploy/demo/network.json</c>: centres, networks, their history, and the basic examples; most tests load
 /// only this.</para>
 /// <para><c>deploy/demo/today.json</c>: extends <c>network.json</c> with news, tasks, participants and the leader; the
-/// default of <c>--demo</c>.</para>
+/// default of <c>--demo</c>. It omits the real response of 2023, whose text the project does not have: visitors would
+/// be offered a signed letter that the centres never wrote.</para>
 /// <para>A centre with <c>"example": true</c> has its texts marked as examples, and is led by the file's leader. Begin
 /// the centre's name with "Eksempel", because the site warns of fictional centres only if a name begins that
 /// way.</para>
@@ -29,6 +30,9 @@ internal sealed record DemoFile
 {
     /// <summary>The name of a file in the same folder, to whose lists this one adds.</summary>
     public string? Extends { get; init; }
+
+    /// <summary>The ids of the extended file's consultations that are not loaded.</summary>
+    public IReadOnlyList<string>? OmittedConsultations { get; init; }
 
     /// <summary>The label of the person who leads all example centres; null for nobody.</summary>
     public string? Leader { get; init; }
@@ -103,8 +107,11 @@ internal sealed record DemoFile
         return [.. texts.Select(it => it with { Body = AppendNoticeIfExample(centre, it.Body, it.Language) })];
     }
 
-    private DemoFile MergeWith(DemoFile more) =>
-        new()
+    private DemoFile MergeWith(DemoFile more)
+    {
+        var omitted = more.OmittedConsultations ?? [];
+        var keptConsultations = (Consultations ?? []).Where(it => !omitted.Contains(it.Id));
+        return new()
         {
             Language = Language,
             Leader = more.Leader ?? Leader,
@@ -112,10 +119,11 @@ internal sealed record DemoFile
             Organisations = [.. Organisations, .. more.Organisations],
             Networks = [.. Networks, .. more.Networks],
             Updates = [.. Updates, .. more.Updates],
-            Consultations = [.. Consultations ?? [], .. more.Consultations ?? []],
+            Consultations = [.. keptConsultations, .. more.Consultations ?? []],
             Activities = [.. Activities ?? [], .. more.Activities ?? []],
             Offerings = [.. Offerings ?? [], .. more.Offerings ?? []],
         };
+    }
 
     private static async Task<DemoFile> ReadSingleFile(string file, string language, CancellationToken cancellation)
     {

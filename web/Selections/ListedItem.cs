@@ -27,7 +27,7 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
 
     /// <summary>The text as HTML for a page in a language.</summary>
     public MarkupString TextWithLanguageMarks(SiteWords words) =>
-        LanguageMarks.MarkLanguageOfUserText(Text, words.AssumedLanguage, WrittenInText);
+        LanguageMarks.MarkGuessedLanguage(Text, words, WrittenInText);
 
     /// <summary>The title as HTML, with the language of that part.</summary>
     public MarkupString MarkedTitle => LanguageMarks.MarkLanguageOfUserText(Title, Written.Language, Written.Text);

@@ -44,6 +44,23 @@ public abstract class InterfaceWords(string language)
     /// <summary>The word before a time of day.</summary>
     public string AtClock => this["kl.", "kl.", "at"];
 
+    /// <summary>
+    /// The attribute <c>lang</c> of a text that is stored without its language: English if it looks so, and otherwise
+    /// Norwegian. Null if that is the page's language.
+    /// </summary>
+    public string? GuessLanguageOf(string? text)
+    {
+        if (LanguageGuess.IsEnglish(text))
+        {
+            return IsEnglish ? null : "en";
+        }
+
+        return AssumedLanguage;
+    }
+
+    /// <summary>The same for the lines of a list, which have one language.</summary>
+    public string? GuessLanguageOfList(IEnumerable<string> lines) => GuessLanguageOf(string.Join('\n', lines));
+
     public string InQuotationMarks(string? text) => IsEnglish ? $"‘{text}’" : $"«{text}»";
 
     /// <summary>Joins words, with "and" before the last.</summary>

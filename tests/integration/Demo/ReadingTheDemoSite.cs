@@ -62,6 +62,23 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
         Assert.Equal(2, page.QuerySelectorAll("a[href^='webcal:']").Length);
     }
 
+    [Theory]
+    [InlineData("/sentre/eksempel-mjosa", ".lead")]
+    [InlineData("/sentre/eksempel-mjosa", ".steps")]
+    [InlineData("/sentre/eksempel-mjosa", "img.thumb, img.photo")]
+    [InlineData("/organisasjoner/eksempel-kommune", ".lead")]
+    [InlineData("/nettverk/eksempelnettverket", ".lead")]
+    [InlineData("/horingssvar", ".card h2")]
+    public async Task an_english_text_without_a_stored_language_is_marked_as_english(string path, string selector)
+    {
+        foreach (var prefix in (string[])["/en", ""])
+        {
+            var text = (await site.Page(prefix + path)).QuerySelector($"main :is({selector})")!;
+
+            Assert.Equal("en", text.Closest("[lang]")!.GetAttribute("lang"));
+        }
+    }
+
     [Fact]
     public async Task the_news_page_has_a_story_before_its_filters() =>
         Assert.Equal("article", (await site.Page("/en/nyheter")).QuerySelector("main article, main nav")!.LocalName);

@@ -68,7 +68,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
 
         await page.GetByText("Meny", new() { Exact = true }).ClickAsync();
         await SiteInABrowser.Follow(page.Locator("details").GetByRole(AriaRole.Link, new() { Name = "Høringssvar" }));
-        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "NOU 2023: 4" }));
+        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Den første uka hjemme" }));
         Assert.Contains("Signert", await page.Locator(".signatures").InnerTextAsync(), StringComparison.Ordinal);
 
         await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Kontakt", Exact = true }));

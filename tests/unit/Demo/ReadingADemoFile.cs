@@ -43,6 +43,15 @@ public class ReadingADemoFile
     }
 
     [Fact]
+    public async Task the_whole_demo_has_no_response_in_the_name_of_a_real_centre()
+    {
+        var demo = await DemoFile.Read(SiloHost.WholeDemoFile, "en", CancellationToken.None);
+
+        Assert.Equal(3, demo.Consultations!.Count);
+        Assert.Empty(demo.Consultations.SelectMany(it => it.Centres).Except(demo.Examples));
+    }
+
+    [Fact]
     public async Task a_title_without_translations_stays_norwegian_in_an_english_demo()
     {
         var demo = await ReadOwnFile(
