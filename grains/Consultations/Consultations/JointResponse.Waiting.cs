@@ -98,13 +98,14 @@ internal sealed partial record JointResponse
         ResponseStep step = new(type, deadline) { Change = latest.Number };
         return type switch
         {
-            WaitingTypes.Joined or WaitingTypes.Sent => step with { By = asker },
-
             // The task keeps its first number, so that further decisions send no e-mail until it is dismissed.
             WaitingTypes.Decided => step with { By = latest.Change.Party, Change = notices[0].Number },
             WaitingTypes.ResponseAnswered => step with { By = latest.Change.Party, Events = EventsForLead(notices) },
             WaitingTypes.Parties when asker is null => step with { Events = EventsForLead(notices) },
-            _ => step,
+            WaitingTypes.Parties => step,
+
+            // An e-mail to a public address has no title, so only the lead's name says which text it is about.
+            _ => step with { By = asker },
         };
     }
 
@@ -136,9 +137,8 @@ internal sealed partial record JointResponse
     /// <summary>True for another party's refusal to sign or reservation, unless it is an import of past work.</summary>
     private bool ShouldNotifyLeadOfVerdict(CentreVerdict verdict)
     {
-        var isNo =
-            verdict.Verdict == Verdict.Dissent
-            || (verdict.Verdict == Verdict.Abstain && Rules.PrintsAbstentionAsDissent);
+        // The desk stores a no without words as an abstention.
+        var isNo = verdict.Verdict is Verdict.Dissent or Verdict.Abstain;
         var isImported = LeftToOperator || verdict.IsBackdated;
         return (isNo || verdict.Verdict == Verdict.SignExcept) && verdict.Centre != Lead && !isImported;
     }

@@ -335,7 +335,7 @@ internal sealed partial record JointResponse
                 State = ResponseState.Submitted,
                 Submission = submitted.Submission,
                 FixedFile = null,
-                Unseen = Unseen.RemoveAll(unseen => !unseen.OutlastsSubmission()),
+                Unseen = Unseen.RemoveAll(unseen => !unseen.OutlastsSubmission(Lead)),
             },
             SubmissionChanged changed => With(changed),
             OutcomeRecorded recorded => this with { Submission = Submission! with { Outcome = recorded.Points } },

@@ -18,13 +18,13 @@ internal static class ResponseTasks
         var steps = text
             .Response.PendingStepsFor(party, text.DisplayedMilestones, text.ResponseReadyBy, isAsked)
             .ToImmutableArray();
-        var notices = steps.Where(OutlastsDeadline);
+        var notices = steps.Where(StaysUntilRead);
         if (text.Response.State == ResponseState.Abandoned)
         {
-            return [.. notices.Where(it => it.Type != WaitingTypes.ResponseAnswered)];
+            return [.. notices];
         }
 
-        return [.. WorkTasks(text, party, steps.RemoveAll(OutlastsDeadline), now), .. notices];
+        return [.. WorkTasks(text, party, steps.RemoveAll(StaysUntilRead), now), .. notices];
     }
 
     /// <summary>True for the notice of an answer, or that a text, an amendment or a thread is over.</summary>
@@ -39,6 +39,10 @@ internal static class ResponseTasks
                 Events = [.. authors.Select(it => new TaskEvent(TaskEventKind.Other, it))],
             }
             : step;
+
+    /// <summary>The lead hears that a party has left, as it hears of any other no.</summary>
+    private static bool StaysUntilRead(ResponseStep step) =>
+        OutlastsDeadline(step) || step.Events.Any(it => it.Kind == TaskEventKind.Declined);
 
     private static ImmutableArray<ResponseStep> WorkTasks(
         Consultation text,

@@ -7,8 +7,13 @@ namespace NetworkBackend.Consultations;
 /// </summary>
 internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change, int Number)
 {
-    public bool OutlastsSubmission() =>
-        TaskType() is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled or WaitingTypes.Decided;
+    public bool OutlastsSubmission(OrganisationId lead) =>
+        TaskType() switch
+        {
+            WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled => true,
+            WaitingTypes.Decided or WaitingTypes.ResponseAnswered => true,
+            _ => Change.Kind == PartyChangeKind.Left && Recipient == lead,
+        };
 
     public bool IsVerdictNotice() => TaskType() == WaitingTypes.ResponseAnswered;
 

@@ -27,6 +27,50 @@ public class TellingTheLead
     }
 
     [Fact]
+    public void a_no_without_words_is_a_notice_also_under_a_plan()
+    {
+        var answered = Signing.After(Signing.Judge(Signing.Says(Varres, Verdict.Abstain)));
+
+        Assert.Equal(new TaskEvent(TaskEventKind.Declined, Varres, 1), AnswersToLead(answered).Single());
+    }
+
+    [Theory]
+    [InlineData("no", "submitted"), InlineData("no", "abandoned")]
+    [InlineData("reservation", "submitted"), InlineData("reservation", "abandoned")]
+    [InlineData("leaving", "submitted"), InlineData("leaving", "abandoned"), InlineData("leaving", "deadline")]
+    public void an_unread_answer_outlasts_the_work_until_it_is_dismissed(string answer, string end)
+    {
+        var signed = asked.Signed(Kbt, Bikuben);
+        var answered = answer switch
+        {
+            "no" => Declined(signed, Varres),
+            "reservation" => signed.After(signed.Judge(signed.Says(Varres, Verdict.SignExcept), "Ikke alt.")),
+            _ => signed.After(it => it.Leave(Leader(Varres), Varres)),
+        };
+
+        var ended = end switch
+        {
+            "submitted" => answered.After(answered.Submit(Noon)),
+            "abandoned" => answered.After(it => it.Abandon(Editor(Kbt), "For sent", "hash")),
+            _ => answered.After(answered.ApplyDueSteps(Deadline.AddDays(1))),
+        };
+
+        Assert.Equal(Varres, AnswersToLead(ended).Single().From);
+        Assert.Empty(AnswersToLead(ended.After(it => it.AcknowledgePartyChanges(Editor(Kbt), Kbt, 1))));
+    }
+
+    [Fact]
+    public void a_hidden_no_is_shown_when_the_missed_quorum_ends_the_work()
+    {
+        var hidden = Declined(Signing with { Response = Signing.Response with { HidesVerdicts = true } }, Varres);
+
+        var ended = hidden.After(hidden.ApplyDueSteps(Deadline.AddDays(1)));
+
+        Assert.Equal(ResponseState.Abandoned, ended.Response.State);
+        Assert.Equal(Varres, AnswersToLead(ended).Single().From);
+    }
+
+    [Fact]
     public void the_leads_own_no_and_a_no_that_became_a_yes_give_no_notice()
     {
         Assert.Empty(AnswersToLead(Declined(asked, Kbt)));

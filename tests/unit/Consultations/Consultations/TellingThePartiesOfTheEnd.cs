@@ -26,6 +26,7 @@ public class TellingThePartiesOfTheEnd
         var ended = type == WaitingTypes.Sent ? text.After(text.Submit(now)) : GivenUp(text);
 
         Assert.All([Varres, Bikuben], party => Assert.Equal(type, TasksOf(party, ended).Single().Type));
+        Assert.Equal(Kbt, TasksOf(Varres, ended).Single().By);
         Assert.Empty(TasksOf(Kbt, ended));
         Assert.Equal(TasksOf(Varres, ended), TasksOf(Varres, ended.After(ended.ApplyDueSteps(dayAfter))));
         Assert.Empty(TasksOf(Varres, ended.After(it => it.AcknowledgePartyChanges(Editor(Varres), Varres, 1))));
