@@ -32,7 +32,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "Har du ikkje bede om henne? Då skal du ikkje sende henne vidare til nokon.",
             "If you did not request it, do not share it with anyone."
         ];
-        var text = $"{subject}:\n{url}\n\n{limits}\n{warning}\n";
+        var text = $"{subject}:\n{url}\n\n{limits}\n{warning}\n\n{DoNotReplyNotice(say)}\n";
         return new($"{mailbox.Id}/confirmation", mailbox.Address, subject, text);
     }
 
@@ -63,7 +63,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
 
         // The same links are another message when they are requested again, which mailboxes must not drop as a copy.
         var id = $"{string.Join('/', links.Select(it => it.Key.Id))}/{requested:O}";
-        return new(id, mailbox.Address, subject, $"{list}{limits}\n{warning}\n{unasked}\n");
+        return new(id, mailbox.Address, subject, $"{list}{limits}\n{warning}\n{unasked}\n\n{DoNotReplyNotice(say)}\n");
     }
 
     /// <summary>It does not name the new address, because the old mailbox may have other readers by now.</summary>
@@ -86,8 +86,16 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "If this was not you, ask a leader or the site’s operator to remove the new address immediately:"
         ];
         var url = $"{post.SiteUrl}/desk/{mailbox.Organisation}/kolleger";
-        return new($"{mailbox.Id}/replacement", mailbox.Address, subject, $"{fact}\n\n{advice}\n{url}\n");
+        var text = $"{fact}\n\n{advice}\n{url}\n\n{DoNotReplyNotice(say)}\n";
+        return new($"{mailbox.Id}/replacement", mailbox.Address, subject, text);
     }
+
+    private static string DoNotReplyNotice(PhraseSelector say) =>
+        say[
+            "Svar på denne e-posten kommer ikke fram til senteret, så snakk med en leder der hvis du trenger hjelp.",
+            "Svar på denne e-posten kjem ikkje fram til senteret, så snakk med ein leiar der om du treng hjelp.",
+            "Replies to this e-mail do not reach your centre, so ask a leader there if you need help."
+        ];
 
     private string LinkParagraph(string organisation, KeyView link, PhraseSelector say)
     {

@@ -149,6 +149,9 @@ public class SigningInByMail(AgeingSessions gateway)
         Assert.Equal("Innloggingsadressen din er byttet", (await kari.Inbox.Next()).Subject);
         Assert.False(await kari.Opens(unused));
         Assert.False(await kari.IsSignedIn(kari.Computer));
+        var mails = gateway.Post.Sent.Where(it => it.RecipientAddress == kari.Inbox.Address).ToArray();
+        Assert.Equal(3, mails.DistinctBy(it => it.Subject).Count());
+        Assert.All(mails, it => Assert.Contains("kommer ikke fram til senteret", it.Text, StringComparison.Ordinal));
         await Waiting.Until(async () => !await IsStored(kari.Inbox.Address));
         await kari.RevokeAddress(kari.Phone);
         Assert.False(await kari.IsSignedIn(kari.Phone));
