@@ -70,6 +70,11 @@ public enum MailedTo
 
     /// <summary>Those staff, or the centre's public address if there are none.</summary>
     Centre,
+
+    /// <summary>
+    /// As for <see cref="Staff"/>, but only time causes the task, so its e-mail is called a reminder.
+    /// </summary>
+    StaffAsReminder,
 }
 
 /// <summary>What all tasks of one type have in common. <see cref="TaskKinds"/> lists them.</summary>

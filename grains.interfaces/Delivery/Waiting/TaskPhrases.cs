@@ -44,6 +44,14 @@ public sealed class TaskPhrases(string language)
             "Dere har fått nei til den felles teksten",
             "De har fått nei til den felles teksten",
             "Your request to sign was declined"],
+        (_, WaitingTypes.Parties) when task.TellsOf(TaskEventKind.Declined) => this[
+            "Noen har trukket seg fra den felles teksten",
+            "Nokon har trekt seg frå den felles teksten",
+            "A centre has left your joint text"],
+        (_, WaitingTypes.RingFirst) when task.TellsOf(TaskEventKind.Declined) => this[
+            "Dere har fått nei til å låne huset. Skriv hvor tilbudet er",
+            "De har fått nei til å låne huset. Skriv kvar tilbodet er",
+            "The host has declined your offering. Update its location"],
         (_, WaitingTypes.Reshaped) when task.TellsOf(TaskEventKind.Cancelled) => this[
             "En aktivitet dere arrangerer, er avlyst",
             "Ein aktivitet de arrangerer, er avlyst",

@@ -156,13 +156,17 @@ internal sealed class MailText(
                 "Les kva dei skreiv:",
                 "Read what they wrote:"
             ],
-            _ when task.TellsOf(TaskEventKind.Declined) => _say["Se svaret her:", "Sjå svaret her:", "See the answer:"],
+            { Type: not WaitingTypes.Parties } when task.TellsOf(TaskEventKind.Declined) => _say[
+                "Se svaret her:",
+                "Sjå svaret her:",
+                "See the answer:"
+            ],
             { Type: WaitingTypes.Answered } => _say[
                 "Se om de står bak nyhetssaken deres:",
                 "Sjå om dei står bak nyheitssaka dykkar:",
                 "See whether they will co-publish your update:"
             ],
-            { Type: WaitingTypes.Draft, Change: not null } => _say[
+            { Type: WaitingTypes.Draft, Origin: TaskOrigin.Elsewhere } => _say[
                 "Alle dere spurte, har svart. Åpne utkastet her:",
                 "Alle de spurde, har svara. Opne utkastet her:",
                 "Everyone you invited has answered. Open the draft:"
@@ -196,12 +200,7 @@ internal sealed class MailText(
 
     /// <summary>True if only time has caused the task.</summary>
     private static bool IsReminder(WaitingTask task) =>
-        task.Origin == TaskOrigin.Reminder
-        || task.Type
-            is WaitingTypes.HoursInSeason
-                or WaitingTypes.HoursUnchecked
-                or WaitingTypes.OfferingUnchecked
-                or WaitingTypes.LookAgain;
+        task.Origin == TaskOrigin.Reminder || TaskKinds.For(task.Type).MailedTo == MailedTo.StaffAsReminder;
 
     private string Footer()
     {

@@ -66,7 +66,7 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
         TaskKinds.For(task.Type).MailedTo switch
         {
             MailedTo.Centre => true,
-            MailedTo.Staff => !IsPublicAddress,
+            MailedTo.Staff or MailedTo.StaffAsReminder => !IsPublicAddress,
             _ => false,
         };
 

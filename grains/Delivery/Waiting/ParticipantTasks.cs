@@ -87,14 +87,8 @@ internal sealed class ParticipantTasks(
     {
         var activity = day.Activity!;
         var isClosing = day.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
-        return TaskOf(WaitingTypes.RingFirst, activity, isClosing ? day.Starts : activity.Changed);
+        return ActivityTasks.TaskOf(WaitingTypes.RingFirst, activity, isClosing ? day.Starts : activity.Changed);
     }
-
-    private static WaitingTask TaskOf(string type, ActivityView activity, DateTimeOffset? deadline) =>
-        new(type, activity.Profile.Title, deadline, Activity: activity.Id)
-        {
-            EnglishTitle = activity.Profile.Language == "en" ? activity.Profile.Title : null,
-        };
 
     private async Task<IEnumerable<WaitingTask>> ListFor(ActivityId id, Caller editor, CancellationToken cancellation)
     {
@@ -112,6 +106,8 @@ internal sealed class ParticipantTasks(
             .Distinct();
 
         // A call about a change is due at once, because people make plans and travel.
-        return types.Select(type => TaskOf(type, activity, type == WaitingTypes.Untold ? activity.Changed : deadline));
+        return types.Select(type =>
+            ActivityTasks.TaskOf(type, activity, type == WaitingTypes.Untold ? activity.Changed : deadline)
+        );
     }
 }

@@ -276,7 +276,7 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
     public string Folder => folder;
 
     /// <summary>Options that lead to it. The key is the same for all, so that two processes can share it.</summary>
-    public StorageOptions Options { get; } =
+    public StorageOptions Options { get; init; } =
         Databases.WithLongLimits(
             new()
             {

@@ -1,4 +1,5 @@
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Restores;
 
 namespace NetworkBackend.Tests.Attention;
 
@@ -31,7 +32,7 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
     public async Task a_joint_update_mails_each_request_no_and_comment_but_no_plain_yes_or_own_draft()
     {
         await fyret.Does(it => RunningGateway.Draft(it, fyret.Id, "Bare vårt"));
-        var update = await Publish(fyret, Others);
+        var update = await fyret.Publishes(Others);
         using var lead = await Visitor.For(gateway, fyret.Id);
         await lead.Open($"/desk/{fyret.Id}/saker/{update}");
         Assert.Matches(@"(?s)Sentre å ringe \(1\).*Nausta\s+40 00 00 00", lead.Text);
@@ -128,7 +129,7 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
     [Fact]
     public async Task a_joint_activity_mails_each_no_move_and_cancellation_to_the_other_side()
     {
-        var activity = await Propose(fyret, Others);
+        var activity = await fyret.Proposes(Others);
         await varden.Does(it => it.Post($"{activity}/organisers/{varden.Id}/accept", null));
         await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/accept", null));
         await nausta.Does(it => it.Post($"{activity}/organisers/{nausta.Id}/leave", null));
@@ -155,14 +156,14 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
     [Fact]
     public async Task a_lead_with_only_a_public_address_is_mailed_each_no_and_nothing_else()
     {
-        var update = await Publish(brua, [fyret.Id, varden.Id, nausta.Id]);
+        var update = await brua.Publishes([fyret.Id, varden.Id, nausta.Id]);
         await Answer(nausta, update, "accept", "Fint.");
         await Answer(fyret, update, "decline");
         await Answer(varden, update, "decline");
         var response = await brua.Drafts([fyret]);
         await brua.Does(it => it.Post($"{response}/signing", null));
         await fyret.Answers(response, "dissent", "Nei.");
-        var activity = await Propose(brua, [varden.Id]);
+        var activity = await brua.Proposes([varden.Id]);
         await varden.Does(it => it.Post($"{activity}/organisers/{varden.Id}/leave", null));
 
         string[] expected =
@@ -173,6 +174,67 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
             "Dere har fått nei til aktiviteten deres – fra Varden",
         ];
         brua.WasMailed(expected);
+    }
+
+    [Fact]
+    public async Task a_hosts_no_to_an_offering_names_the_host_to_staff_and_to_a_public_address()
+    {
+        foreach (var owner in new[] { fyret, brua })
+        {
+            var body = new
+            {
+                owner = owner.Id,
+                kind = "drop-in",
+                access = "walk-in",
+                town = "Vadsø",
+                publish = true,
+                location = new { kind = "house", centre = varden.Id },
+                texts = ExampleItems.InBokmal("Ny lov", "Velkommen."),
+                times = RestartedServer.Daily,
+            };
+            var offering = await owner.Does(it => it.Post("/v1/offerings", body));
+
+            await varden.Does(it =>
+                it.Post($"{offering.Header("Location")}/hosts/{varden.Id}", new { agrees = false })
+            );
+
+            owner.WasMailed(["Dere har fått nei til å låne huset. Skriv hvor tilbudet er – fra Varden"]);
+        }
+    }
+
+    [Fact]
+    public async Task a_no_that_the_lead_has_not_read_stays_at_the_desk_after_sending()
+    {
+        var response = await brua.Drafts([fyret, varden]);
+        await brua.Does(it => it.Post($"{response}/signing", null));
+        await brua.Answers(response, "sign");
+        await fyret.Answers(response, "abstain");
+        await varden.Does(it => it.Delete($"{response}/centres/{varden.Id}"));
+
+        await brua.Sends(response);
+
+        brua.WasMailed([
+            "Dere har fått nei til den felles teksten – fra Fyret",
+            "Noen har trukket seg fra den felles teksten – fra Varden",
+        ]);
+        using var lead = await Visitor.For(gateway, brua.Id);
+        lead.Shows("Dere har fått nei til den felles teksten");
+        await lead.Follow("Ny lov");
+        Assert.Matches("(?s)Fyret har sagt nei.*Varden har trukket seg", lead.Text);
+        await lead.Press("Det er greit");
+        await lead.Open($"/desk/{brua.Id}");
+        lead.ShowsNo("felles teksten");
+    }
+
+    [Fact]
+    public async Task a_public_address_is_told_whose_text_was_abandoned()
+    {
+        var response = await fyret.Drafts([brua]);
+
+        await fyret.Does(it => it.Post($"{response}/abandon", new { reason = "Gunnvor er syk." }));
+
+        Assert.Equal("Arbeidet med den felles teksten er gitt opp – fra Fyret", brua.Subjects.Last());
+        fyret.WasMailed([]);
     }
 
     [Fact]
@@ -191,7 +253,7 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
     [Fact]
     public async Task dismissing_the_answers_keeps_a_no_that_came_meanwhile()
     {
-        var update = await Publish(fyret, Others);
+        var update = await fyret.Publishes(Others);
         await Answer(varden, update, "accept");
         using var lead = await Visitor.For(gateway, fyret.Id);
         await Answer(brua, update, "decline", "Ta bort bildet.");
@@ -201,27 +263,6 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         lead.Shows("Ta bort bildet.");
         await lead.Press("Greit");
         lead.ShowsNo("Ta bort bildet.");
-    }
-
-    private static async Task<string> Publish(MailedCentre owner, string[] invited)
-    {
-        var body = ExampleItems.Update(owner.Id, "Ny lov", inviteCentres: invited, publish: true);
-        var published = await owner.Does(it => it.Post("/v1/updates", body));
-        return published.Text("id");
-    }
-
-    private static async Task<string> Propose(MailedCentre owner, string[] invited)
-    {
-        var body = ExampleItems.Activity(
-            owner.Id,
-            "2099-01-19T18:00",
-            "2099-01-19T20:00",
-            "Ny lov",
-            format: "digital",
-            organisers: invited
-        );
-        var proposed = await owner.Does(it => it.Post("/v1/activities", body));
-        return proposed.Header("Location")!;
     }
 
     private static Task<Reply> Answer(MailedCentre centre, string update, string answer, string? comment = null) =>

@@ -47,18 +47,46 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
     {
         var reply = await request(Key);
         Assert.True(reply.Status < 300, $"{reply.Status} {reply.Json}");
+        await WaitForMail();
+        return reply;
+    }
 
+    public async Task WaitForMail()
+    {
         // Twice, because the first may only wait for a round that had begun before.
         var mailer = Gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        return reply;
+    }
+
+    /// <summary>Publishes an update. Returns its id.</summary>
+    public async Task<string> Publishes(string[] invited)
+    {
+        var body = ExampleItems.Update(Id, "Ny lov", inviteCentres: invited, publish: true);
+        var published = await Does(it => it.Post("/v1/updates", body));
+        return published.Text("id");
+    }
+
+    /// <summary>Proposes an activity. Returns its path.</summary>
+    public async Task<string> Proposes(string[] invited, string day = "2099-01-19")
+    {
+        var body = ExampleItems.Activity(
+            Id,
+            $"{day}T18:00",
+            $"{day}T20:00",
+            "Ny lov",
+            format: "digital",
+            organisers: invited
+        );
+        var proposed = await Does(it => it.Post("/v1/activities", body));
+        return proposed.Header("Location")!;
     }
 
     /// <summary>Begins a joint response with an empty section and then writes it. Returns its path.</summary>
-    public async Task<string> Drafts(IEnumerable<MailedCentre> parties)
+    public async Task<string> Drafts(IEnumerable<MailedCentre> parties, string? deadline = null)
     {
-        var registered = await Does(it => it.Post("/v1/consultations", ExampleItems.Consultation(Id, "Ny lov")));
+        var consultation = ExampleItems.Consultation(Id, "Ny lov", deadline: deadline);
+        var registered = await Does(it => it.Post("/v1/consultations", consultation));
         var response = $"{registered.Header("Location")}/response";
         var sections = new[] { new { title = "Svar", text = "" } };
         var centres = parties.Select(it => it.Id);

@@ -64,6 +64,9 @@ public class WritingMailAboutTasks
     [InlineData(WaitingTypes.Unclear, "aktiviteter og tilbud")]
     [InlineData(WaitingTypes.Hearing, "Åpne oppgaven her")]
     [InlineData(WaitingTypes.HoursUnchecked, "automatisk påminnelse")]
+    [InlineData(WaitingTypes.HoursInSeason, "automatisk påminnelse")]
+    [InlineData(WaitingTypes.OfferingUnchecked, "automatisk påminnelse")]
+    [InlineData(WaitingTypes.LookAgain, "automatisk påminnelse")]
     public void a_task_without_a_title_or_sender_is_explained(string type, string explanation)
     {
         var (_, text) = Write(leader, new WaitingTask(type, ""));
@@ -95,6 +98,7 @@ public class WritingMailAboutTasks
 
     [Theory]
     [InlineData(WaitingTypes.Discussion), InlineData(WaitingTypes.Reshaped), InlineData(WaitingTypes.Submission)]
+    [InlineData(WaitingTypes.Draft), InlineData(WaitingTypes.Sending), InlineData(WaitingTypes.Hearing)]
     [InlineData(WaitingTypes.Failing), InlineData(WaitingTypes.HeldItem), InlineData(WaitingTypes.Signature)]
     public void a_task_is_called_a_reminder_only_if_time_has_caused_it(string type)
     {

@@ -222,13 +222,13 @@ public class WritingJointTexts(RunningGateway gateway)
         await lead.Press("Vi trekker oss");
 
         using var heir = await Visitor.For(gateway, late);
-        heir.Shows("Se hvem som er med nå");
+        heir.Shows("Noen har trukket seg fra den felles teksten");
         heir.Shows("Dere er tatt med");
         await heir.Follow("Bedre ettervern");
         Assert.Matches($"(?s){late} er med nå.*{late} leder arbeidet nå.*{first} har trukket seg", heir.Text);
         await heir.Press("Det er greit");
         await heir.Open($"/desk/{late}");
-        heir.ShowsNo("Se hvem som er med nå");
+        heir.ShowsNo("Noen har trukket seg fra den felles teksten");
     }
 
     [Theory, InlineData(false), InlineData(true)]

@@ -1,0 +1,184 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Attention;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Waiting;
+
+/// <summary>An organiser's tasks: invitations, what the other organisers have done, and people to call.</summary>
+internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, IMailSender post, TimeProvider clock)
+    : ISingleton
+{
+    /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
+    private static readonly TimeSpan longestPeriod = TimeSpan.FromDays(366);
+
+    /// <summary>How long a no or a cancellation is shown if it came after the activity's last day had begun.</summary>
+    private static readonly TimeSpan timeToHearLate = TimeSpan.FromDays(14);
+
+    private static readonly ImmutableArray<ActivityState> toCome =
+    [
+        ActivityState.Proposed,
+        ActivityState.Confirmed,
+        ActivityState.Open,
+        ActivityState.Full,
+        ActivityState.Postponed,
+    ];
+
+    public async Task<IEnumerable<WaitingTask>> ListFor(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var now = clock.GetUtcNow();
+        ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, now - longestPeriod, To: null)
+        {
+            States = toCome,
+            IsSoonestFirst = true,
+        };
+        var all = await TaskPaging.ReadAll<ActivityView>(last =>
+            grains.ActivityQueries.List(
+                staff,
+                filter,
+                last is null ? null : new(last.Dated, last.Id),
+                TaskPaging.PageSize,
+                cancellation
+            )
+        );
+        var ahead = all.Where(it => it.Starts is null || it.Starts > now).ToArray();
+        return
+        [
+            .. from activity in ahead
+            where activity.OrganisersAndMembers().Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
+            select TaskOf(WaitingTypes.Invitation, activity, activity.Starts) with
+            {
+                AskedBy = activity.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
+            },
+            .. await PhoneCallTasks(all.Where(it => it.LastStart > now), centre, cancellation),
+            .. await UndeliveredMailTasks(staff, centre, cancellation),
+            .. await ChangedActivityTasks(staff, centre, now, cancellation),
+        ];
+    }
+
+    public static WaitingTask TaskOf(string type, ActivityView activity, DateTimeOffset? deadline) =>
+        new(type, activity.Profile.Title, deadline, Activity: activity.Id)
+        {
+            EnglishTitle = activity.Profile.Language == "en" ? activity.Profile.Title : null,
+        };
+
+    /// <summary>
+    /// What others have moved, cancelled, changed or said no to, until the last day has begun. Later, a partner can
+    /// still say no, and a postponed activity can be cancelled.
+    /// </summary>
+    private async Task<IEnumerable<WaitingTask>> ChangedActivityTasks(
+        Caller staff,
+        OrganisationId centre,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
+    {
+        var unseen = await readModel.Query(
+            $"""
+            SELECT a.id AS id, a.facts AS facts FROM activity_label l JOIN activity_row a ON a.id = l.activity
+            WHERE l.kind = {ActivityRows.UnawareLabel} AND l.value = {centre.Value} AND l.dated >= {now - longestPeriod}
+            ORDER BY l.dated DESC, l.activity DESC LIMIT {(long)TaskPaging.PageSize}
+            """,
+            row => (Id: new ActivityId(row.Text("id")), LastStart: LastStartOf(row)),
+            cancellation
+        );
+        var coming = unseen.Where(it => it.LastStart is null || it.LastStart > now).Select(it => it.Id).ToArray();
+        var notices = coming.Length == unseen.Length ? [] : await ReadRecentNotices(centre, now, cancellation);
+        var changedLate = unseen
+            .Where(it => notices.Any(notice => notice.Activity == it.Id && notice.At >= it.LastStart))
+            .Select(it => it.Id);
+        var found = await Task.WhenAll(
+            coming.Union(changedLate).Select(it => grains.Activity(it).Get(staff, cancellation))
+        );
+        return from activity in found.Select(it => it.Value).OfType<ActivityView>()
+            let events = activity.UnseenEvents
+            where coming.Contains(activity.Id) || events.Any(IsDeclineOrCancellation)
+            select TaskOf(WaitingTypes.Reshaped, activity, deadline: null) with
+            {
+                Events = events,
+                Change = events.Max(it => it.Number),
+            };
+
+        static DateTimeOffset? LastStartOf(IRow row) =>
+            PlannedDays.DayStartTimes(JournalJson.Read<ActivityFacts>(row.Text("facts"))).LastOrDefault();
+
+        static bool IsDeclineOrCancellation(TaskEvent happened) =>
+            happened.Kind is TaskEventKind.Declined or TaskEventKind.Cancelled;
+    }
+
+    private Task<ImmutableArray<(ActivityId Activity, DateTimeOffset At)>> ReadRecentNotices(
+        OrganisationId centre,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT activity, at FROM activity_notice
+            WHERE centre = {centre.Value} AND at > {now - timeToHearLate}
+              AND type IN ('activity.declined', 'activity.left', 'activity.reshaped')
+            ORDER BY seq DESC LIMIT {(long)TaskPaging.MaxRows}
+            """,
+            row => (new ActivityId(row.Text("activity")), row.Time("at")),
+            cancellation
+        );
+
+    /// <summary>Also cancelled activities: nobody should come in vain.</summary>
+    private async Task<IEnumerable<WaitingTask>> UndeliveredMailTasks(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var unheard = await grains.Attention.Unheard(centre, cancellation);
+        var all = await Task.WhenAll(unheard.Select(it => grains.Activity(it).Get(staff, cancellation)));
+        return from activity in all.Select(outcome => outcome.Value).OfType<ActivityView>()
+            where
+                activity.Organisers.Any(one =>
+                    one.Id == centre && one.Consent is ConsentState.Owner or ConsentState.Accepted
+                )
+            select TaskOf(WaitingTypes.Unheard, activity, activity.Changed);
+    }
+
+    /// <summary>
+    /// Seats that are offered to people whom no e-mail reaches. Without a call, they lose the seat and their place on
+    /// the waiting list.
+    /// </summary>
+    private async Task<IEnumerable<WaitingTask>> PhoneCallTasks(
+        IEnumerable<ActivityView> ahead,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
+        List<WaitingTask> calls = [];
+        var withOffers = ahead.Where(it =>
+            it.State != ActivityState.Postponed && it.Pools.Any(pool => pool.Offered > 0)
+        );
+        foreach (var activity in withOffers)
+        {
+            var registrations = await grains
+                .Activity(activity.Id)
+                .Registrations(editor, RegistrationState.Offered, null, TaskPaging.MaxRows, cancellation);
+            var offered = registrations.Value;
+            if (offered.IsDefaultOrEmpty)
+            {
+                continue;
+            }
+
+            var undelivered = await grains.Attention.Undelivered([.. offered.Select(it => it.Id)], cancellation);
+            var unreached = undelivered.Select(it => it.Registration).ToHashSet();
+            var toCall = offered
+                .Where(it => !it.IsFromBefore)
+                .Where(it => !post.IsConfigured || it.Details?.Email is null || unreached.Contains(it.Id));
+            if (toCall.Min(it => it.OfferExpires) is { } until)
+            {
+                calls.Add(TaskOf(WaitingTypes.Call, activity, until));
+            }
+        }
+
+        return calls;
+    }
+}

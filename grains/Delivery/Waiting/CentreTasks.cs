@@ -1,0 +1,144 @@
+using System.Globalization;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Sources;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Waiting;
+
+/// <summary>The tasks that keep an organisation's own pages up to date.</summary>
+internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, TimeProvider clock) : ISingleton
+{
+    private const int MostSources = 200;
+
+    public async Task<IEnumerable<WaitingTask>> ListFor(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var lists = await Task.WhenAll(
+            OpeningHoursTasks(centre, cancellation),
+            OfferingTasks(staff, centre, cancellation),
+            CentreProfileTasks(centre, cancellation),
+            RecommendationTasks(staff, centre, cancellation),
+            SourceTasks(staff, centre, cancellation)
+        );
+        return lists.SelectMany(it => it);
+    }
+
+    private async Task<IEnumerable<WaitingTask>> OpeningHoursTasks(
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) => (await grains.Hours(centre).Get(cancellation)).Value is { } hours ? HoursTasks.WaitingTasksFor(hours) : [];
+
+    /// <summary>
+    /// Offerings that nobody has checked for long, until the day on which they leave the lists, and offerings whose
+    /// host has declined.
+    /// </summary>
+    private async Task<IEnumerable<WaitingTask>> OfferingTasks(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var today = Oslo.DayOf(clock.GetUtcNow());
+        var all = await TaskPaging.ReadAll<OfferingView>(last =>
+            grains.OfferingQueries.List(staff, centre, last?.Id.Value, TaskPaging.PageSize, cancellation)
+        );
+        return
+        [
+            .. from offering in all
+            where offering.State is OfferingState.Published or OfferingState.Paused
+            where offering.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
+            select TaskOf(WaitingTypes.OfferingUnchecked, offering, Doubtful(offering)),
+            .. from offering in all
+            where offering is { State: OfferingState.Published, IsHouseDeclined: true }
+            select TaskOf(WaitingTypes.RingFirst, offering, offering.Changed) with
+            {
+                Events = [new TaskEvent(TaskEventKind.Declined, offering.Facts.Place.Location?.Centre)],
+            },
+        ];
+
+        static WaitingTask TaskOf(string type, OfferingView offering, DateTimeOffset? deadline) =>
+            new(type, offering.Facts.Texts.FirstOrDefault()?.Title ?? "", deadline, Offering: offering.Id)
+            {
+                EnglishTitle = offering.Facts.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
+            };
+
+        static DateTimeOffset? Doubtful(OfferingView offering) =>
+            offering.Facts.Checked is { } on
+                ? Oslo.InstantOfLocalTime(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0)))
+                : null;
+    }
+
+    private async Task<IEnumerable<WaitingTask>> CentreProfileTasks(
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var found = await grains.Centre(centre).Get(cancellation);
+        if (found.Value is not { Closing: null } view)
+        {
+            return [];
+        }
+
+        var hours = await grains.Hours(centre).Get(cancellation);
+        return PlaceTasks.MissingPostcodeTasks(view.Profile, hours.Value?.Hours);
+    }
+
+    /// <summary>
+    /// One task for each report: to answer as its service, and to look again as its service or its owner.
+    /// </summary>
+    private async Task<IEnumerable<WaitingTask>> RecommendationTasks(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var today = Oslo.DayOf(clock.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture);
+        var reports = await readModel.Query(
+            $"""
+            SELECT DISTINCT r.report AS report, r.owner AS owner, r.again AS again
+            FROM recommendation r
+            WHERE ((r.service = {centre.Value} AND (r.again IS NULL OR r.again <= {today}))
+                OR (r.owner = {centre.Value} AND r.again <= {today}))
+              AND (SELECT u.state = 'published' FROM update_row u WHERE u.id = r.report)
+            ORDER BY r.report LIMIT {(long)TaskPaging.MaxRows}
+            """,
+            row =>
+                (
+                    Id: new UpdateId(row.Text("report")),
+                    Owner: new OrganisationId(row.Text("owner")),
+                    Type: row.TextOrNull("again") is null ? WaitingTypes.Recommendation : WaitingTypes.LookAgain
+                ),
+            cancellation
+        );
+        var tasks = reports.Distinct().Take(TaskPaging.PageSize).Select(it => TaskOf(it.Type, it.Id, it.Owner));
+        return await Task.WhenAll(tasks);
+
+        async Task<WaitingTask> TaskOf(string type, UpdateId id, OrganisationId owner)
+        {
+            var report = await grains.Update(id).Get(staff, cancellation);
+            var title = report.Value?.Content.Texts.FirstOrDefault()?.Title ?? "";
+            return new(type, title, Update: id) { AskedBy = owner == centre ? null : owner };
+        }
+    }
+
+    private async Task<IEnumerable<WaitingTask>> SourceTasks(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) =>
+        from source in (await grains.SourceQueries.List(staff, centre, null, MostSources, cancellation)).Value
+        let type = source.State switch
+        {
+            SourceState.Failing => WaitingTypes.Failing,
+            SourceState.Silent => WaitingTypes.Silent,
+            SourceState.Stopped when source.Reason is not null => WaitingTypes.Stopped, // not stopped by the centre itself
+            _ => null,
+        }
+        where type is not null
+        select new WaitingTask(type, source.Label, Source: source.Id);
+}

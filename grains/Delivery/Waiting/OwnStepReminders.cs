@@ -1,0 +1,47 @@
+namespace NetworkBackend.Waiting;
+
+/// <summary>Turns an organisation's own step into a reminder when it has been left undone.</summary>
+internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock) : ISingleton
+{
+    /// <summary>A task with a deadline causes no reminder earlier than this before it.</summary>
+    private static readonly TimeSpan longestWarning = TimeSpan.FromDays(7);
+
+    private static readonly TimeSpan idleTimeWithDeadline = TimeSpan.FromDays(1);
+    private static readonly TimeSpan idleTimeWithoutDeadline = TimeSpan.FromDays(3);
+
+    /// <summary>A reminder is a new task, so it is also e-mailed to staff who have seen the step at the desk.</summary>
+    /// <param name="task">A task about an update or a consultation.</param>
+    /// <param name="organisation">The organisation that has the task.</param>
+    public async Task<WaitingTask> AsReminderIfDue(
+        WaitingTask task,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
+    {
+        var now = clock.GetUtcNow();
+        if (task.Origin != TaskOrigin.OwnStep || task.Deadline > now + longestWarning)
+        {
+            return task;
+        }
+
+        var stream = task.Update is { } update ? $"update/u:{update}" : $"consultation/h:{task.Consultation}";
+        var found = await readModel.Query(
+            $"""
+            SELECT version, type, at FROM journal
+            WHERE stream = {stream} AND (organisation = {organisation.Value} OR version = 1)
+            ORDER BY version DESC LIMIT 1
+            """,
+            row => (Version: (int)row.Long("version"), Type: row.Text("type"), At: row.Time("at")),
+            cancellation
+        );
+        if (found is not [var lastStep])
+        {
+            return task;
+        }
+
+        // The staff believe that a scheduled update has been published, so they are reminded at once.
+        var idleTime = task.Deadline is null ? idleTimeWithoutDeadline : idleTimeWithDeadline;
+        var isDue = lastStep.Type == "update.schedule_missed" || lastStep.At + idleTime <= now;
+        return isDue ? task with { Origin = TaskOrigin.Reminder, Change = lastStep.Version } : task;
+    }
+}

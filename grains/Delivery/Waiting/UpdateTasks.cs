@@ -1,0 +1,124 @@
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Waiting;
+
+/// <summary>An organisation's tasks about its own updates, and about those that it co-publishes.</summary>
+internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminders) : ISingleton
+{
+    private static readonly UpdateFilter any = new(
+        Owner: null,
+        Centre: null,
+        Network: null,
+        Topic: null,
+        Tag: null,
+        State: null,
+        From: null,
+        To: null
+    );
+
+    public async Task<IEnumerable<WaitingTask>> ListFor(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var invitations = await ReadUpdates(staff, any with { AskedCentre = centre }, cancellation);
+        var unread = await ReadUpdates(staff, any with { UnreadBy = centre }, cancellation);
+        var answered = await Task.WhenAll(
+            unread.Where(it => it.Update.Owner == centre).Select(it => AnsweredTask(staff, it, cancellation))
+        );
+        var corrected = unread.Where(it => it.Update.Owner != centre).Select(CorrectedTask);
+        List<WaitingTask> tasks = [.. invitations.Select(it => InvitationTask(it, centre)), .. answered, .. corrected];
+        foreach (var draft in await ReadDraftsToPublish(staff, centre, cancellation))
+        {
+            var unreadAnswers = answered.FirstOrDefault(it => it.Update == draft.Update.Id);
+            tasks.Add(await reminders.AsReminderIfDue(DraftTask(draft, unreadAnswers), centre, cancellation));
+        }
+
+        return tasks;
+    }
+
+    private static WaitingTask InvitationTask(UpdateSummary summary, OrganisationId centre)
+    {
+        var update = summary.Update;
+        var isAskedAgain = update.Centres.Any(it => it.Id == centre && it.IsAskedAgain);
+        var type = isAskedAgain ? WaitingTypes.Changed : WaitingTypes.Consent;
+        return TaskOf(type, summary) with
+        {
+            AskedBy = update.Owner,
+            Version = update.Version,
+            UpdateTime = update.Published ?? update.Created,
+        };
+    }
+
+    private static WaitingTask CorrectedTask(UpdateSummary summary) =>
+        TaskOf(WaitingTypes.Corrected, summary) with
+        {
+            Deadline = null,
+            AskedBy = summary.Update.Owner,
+            Version = summary.Update.Version,
+        };
+
+    private static WaitingTask DraftTask(UpdateSummary draft, WaitingTask? unreadAnswers)
+    {
+        if (draft.Update.Imported is not null)
+        {
+            return TaskOf(WaitingTypes.HeldItem, draft);
+        }
+
+        // The last answer makes the draft a new task, because it can be published now.
+        return unreadAnswers is null
+            ? TaskOf(WaitingTypes.Draft, draft) with
+            {
+                Origin = TaskOrigin.OwnStep,
+            }
+            : TaskOf(WaitingTypes.Draft, draft) with
+            {
+                Change = unreadAnswers.Change,
+            };
+    }
+
+    private static WaitingTask TaskOf(string type, UpdateSummary update) =>
+        new(type, update.Texts.FirstOrDefault()?.Title ?? "", update.Update.PublishAt, Update: update.Update.Id)
+        {
+            EnglishTitle = update.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
+        };
+
+    private async Task<WaitingTask> AnsweredTask(Caller staff, UpdateSummary summary, CancellationToken cancellation)
+    {
+        var found = await grains.Update(summary.Update.Id).Get(staff, cancellation);
+        var answers = found.Value?.UnreadAnswers ?? [];
+        return TaskOf(WaitingTypes.Answered, summary) with
+        {
+            Deadline = null,
+            Events = answers,
+            Change = answers.Max(it => it.Number),
+        };
+    }
+
+    /// <summary>Reads the drafts that wait neither for an answer nor for their scheduled time.</summary>
+    private async Task<IEnumerable<UpdateSummary>> ReadDraftsToPublish(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var drafts = await ReadUpdates(staff, any with { Owner = centre, State = UpdateState.Draft }, cancellation);
+        var joint = await ReadUpdates(staff, any with { Owner = centre, State = UpdateState.Inviting }, cancellation);
+        return drafts
+            .Concat(joint)
+            .Where(it => it.Update.PublishAt is null)
+            .Where(it => it.Update.Centres.All(other => other.Consent != ConsentState.Invited));
+    }
+
+    private Task<List<UpdateSummary>> ReadUpdates(Caller staff, UpdateFilter filter, CancellationToken cancellation) =>
+        TaskPaging.ReadAll<UpdateSummary>(last =>
+            grains.UpdateQueries.List(
+                staff,
+                filter,
+                last is { Update: var update } ? new(update.Published ?? update.Created, update.Id) : null,
+                TaskPaging.PageSize,
+                cancellation
+            )
+        );
+}

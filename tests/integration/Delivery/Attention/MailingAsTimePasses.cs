@@ -1,0 +1,124 @@
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Attention;
+
+/// <summary>Reminders of a centre's own steps, and answers that come after an activity has begun.</summary>
+/// <remarks>It has its own server, because each round of e-mail reads the tasks of every centre on it.</remarks>
+[Trait("Size", "rest")]
+public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<AgeingSessions>, IAsyncLifetime
+{
+    private const string Draft = "Utkast til en sak. Publiser det, eller slett det";
+    private const string Reminder = "Dette er en automatisk påminnelse";
+
+    private MailedCentre fyret = null!;
+    private MailedCentre brua = null!;
+
+    public async Task InitializeAsync()
+    {
+        fyret = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
+        brua = await MailedCentre.WhereNobodyHasSignedIn(gateway, "Brua");
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public async Task staff_are_reminded_once_of_a_draft_that_has_been_untouched_for_three_days()
+    {
+        var draft = await fyret.Does(it => RunningGateway.Draft(it, fyret.Id));
+        await brua.Does(it => RunningGateway.Draft(it, brua.Id));
+        await PassDays(2);
+        await fyret.Does(it => it.Patch(draft.Header("Location")!, new { tags = (string[])["tur"] }, IfMatch.Any));
+        using var staff = await Visitor.For(gateway, fyret.Id);
+        staff.Shows(Draft);
+        await PassDays(2);
+        fyret.WasMailed([]);
+
+        await PassDays(1);
+        await PassDays(4);
+
+        fyret.WasMailed([Draft]);
+        Assert.Contains(Reminder, fyret.MailText, StringComparison.Ordinal);
+        brua.WasMailed([]);
+    }
+
+    [Fact]
+    public async Task a_scheduled_update_that_could_not_be_published_is_mailed_at_once()
+    {
+        var draft = await fyret.Does(it => RunningGateway.Draft(it, fyret.Id));
+        var path = draft.Header("Location")!;
+        var publishAt = gateway.Clock.Now.AddSeconds(2);
+        await fyret.Does(it => it.Put($"{path}/schedule", new { publishAt }, IfMatch.Any));
+        await fyret.Does(it => it.Post($"{path}/redactions", new { revision = 0, reason = "Et navn" }));
+
+        gateway.Clock.Now = publishAt.AddMinutes(1);
+
+        await Waiting.Until(async () =>
+        {
+            await fyret.WaitForMail();
+            return fyret.Subjects.Any();
+        });
+        fyret.WasMailed([Draft]);
+    }
+
+    [Fact]
+    public async Task a_lead_is_reminded_of_its_untouched_texts_a_week_before_their_deadline()
+    {
+        var deadline = $"{DayIn(20)}T12:00";
+        await fyret.Drafts([brua], deadline);
+        await fyret.Does(it => it.Post("/v1/consultations", ExampleItems.Consultation(fyret.Id, deadline: deadline)));
+        await PassDays(12);
+        fyret.WasMailed([]);
+
+        await PassDays(2);
+        await PassDays(2);
+
+        fyret.WasMailed(["Når teksten er klar, spør de andre om de står bak den (og 1 oppgave til)"]);
+        Assert.Matches($"Vil dere svare på denne høringen\\?\n.+\n.+\n{Reminder}", fyret.MailText);
+    }
+
+    [Fact]
+    public async Task a_no_after_the_start_reaches_the_owner_and_leaves_the_desk_after_two_weeks()
+    {
+        var activity = await ConfirmedWithBrua();
+        await PassDays(3);
+
+        await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/leave", null));
+
+        Assert.Contains("Dere har fått nei til aktiviteten deres – fra Brua", fyret.Subjects);
+        await PassDays(15);
+        using var staff = await Visitor.For(gateway, fyret.Id);
+        staff.ShowsNo("Dere har fått nei");
+    }
+
+    [Fact]
+    public async Task cancelling_a_postponed_activity_after_its_former_date_reaches_the_co_organiser()
+    {
+        var activity = await ConfirmedWithBrua();
+        await fyret.Does(it => it.Post($"{activity}/shape", new { to = "postponed", reason = "Snø" }, IfMatch.Any));
+        await PassDays(3);
+
+        await fyret.Does(it => it.Post($"{activity}/shape", new { to = "cancelled", reason = "Snø" }, IfMatch.Any));
+
+        brua.WasMailed([
+            "Vil dere være med og arrangere? – fra Fyret",
+            "En aktivitet dere arrangerer, er endret – fra Fyret",
+            "En aktivitet dere arrangerer, er avlyst – fra Fyret",
+        ]);
+    }
+
+    private async Task<string> ConfirmedWithBrua()
+    {
+        var activity = await fyret.Proposes([brua.Id], DayIn(1));
+        await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/accept", null));
+        await fyret.Does(it => it.Post($"{activity}/confirm", null, IfMatch.Any));
+        return activity;
+    }
+
+    private string DayIn(int days) => $"{gateway.Clock.Now.AddDays(days):yyyy-MM-dd}";
+
+    private Task PassDays(int days)
+    {
+        gateway.Clock.Now += TimeSpan.FromDays(days);
+        return fyret.WaitForMail();
+    }
+}

@@ -1,0 +1,58 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Attention;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Silo;
+
+namespace NetworkBackend.Tests.Releases;
+
+/// <summary>Release 0.10.0 had other names for the tasks that it had e-mailed, and e-mailed fewer kinds.</summary>
+[Trait("Size", "rest")]
+public class MailingAfterAnUpgrade
+{
+    private static readonly Release release = new("0.10.0");
+
+    [Theory, OnDatabases]
+    public async Task the_upgrade_sends_each_address_at_most_one_email(DatabaseKind kind)
+    {
+        await using var data = await GoldenData.Of(release, kind == DatabaseKind.Postgres ? "postgres" : "");
+        FreshDatabase database = new(kind, data.Home.Folder, data.Home.Connection, server: null)
+        {
+            Options = new() { DataFolder = data.Home.Folder, PostgresConnectionString = data.Home.Connection },
+        };
+        await GiveEverybodyAnAddress(database);
+        RecordingPost post = new();
+        SetClock clock = new(GoldenAnswers.TimeOf(release, kind == DatabaseKind.Postgres ? "postgres" : ""));
+
+        await using var silo = await SiloHost.Start(database, with: services =>
+        {
+            clock.Set(services);
+            services.Replace(ServiceDescriptor.Singleton<IMailSender>(post));
+        });
+        for (var round = 0; round < 5; round++)
+        {
+            await silo.Grains.Mailer.Start(CancellationToken.None);
+            clock.Now += TimeSpan.FromMinutes(1);
+        }
+
+        var addresses = post.Sent.Select(it => it.RecipientAddress).ToArray();
+        Assert.Contains(addresses, it => it.EndsWith("@staff.example", StringComparison.Ordinal));
+        Assert.Contains(addresses, it => it.EndsWith("@centre.example", StringComparison.Ordinal));
+        Assert.Equal(addresses.Distinct(), addresses);
+    }
+
+    /// <summary>The tasks that staff have seen at the desk stand in for those that they were e-mailed.</summary>
+    private static async Task GiveEverybodyAnAddress(FreshDatabase database)
+    {
+        await using var storage = OpenStorage.Reach(database.Options);
+        await storage.RunScript(
+            $$"""
+            UPDATE attention SET pace = '{{MailFrequencyNames.NameOf(MailPace.AtOnce)}}',
+              address = person || '@staff.example', told = seen, seen = '';
+            UPDATE centre_row
+            SET profile = replace(profile, '"contact":{', '"contact":{"email":"' || id || '@centre.example",');
+            """
+        );
+    }
+}
