@@ -33,17 +33,17 @@ internal static class CalendarWords
 
         /// <summary>Comes before the title of a news item.</summary>
         public string InTheNews => words["Les saken:", "Les saka:", "Read the story:"];
-        public string FromTheInvitation => words["Fra invitasjonen", "Frå invitasjonen", "From the invitation"];
+        public string FromTheInvitation => words["Fra invitasjonen", "Frå invitasjonen", "Original description"];
         public string WereYouSignedUp => words["Var du påmeldt?", "Var du påmeld?", "Did you sign up?"];
         public string AboutTheActivity => words["Mer om aktiviteten", "Meir om aktiviteten", "More about the activity"];
         public string TheReport => words["Last ned rapporten", "Last ned rapporten", "Download the report"];
         public string Activities => words["Aktiviteter", "Aktivitetar", "Activities"];
         public string NextActivities => words["Dette skjer", "Dette skjer", "Coming up"];
-        public string AllActivities => words["Alle kurs og treff", "Alle kurs og treff", "All courses and gatherings"];
+        public string AllActivities => words["Alle kurs og treff", "Alle kurs og treff", "All courses and events"];
         public string NoActivities => words[
             "Ingen kurs eller treff her nå.",
             "Ingen kurs eller treff her no.",
-            "There are no courses or gatherings at the moment."];
+            "There are no courses or events at the moment."];
         public string CalendarFeed => words[
             "Aktiviteter i kalenderen din", "Aktivitetar i kalenderen din", "Add activities to your calendar"];
         public string Where => words["Hvor", "Kvar", "Where"];
@@ -55,7 +55,7 @@ internal static class CalendarWords
         public string Organisers => words["Arrangører", "Arrangørar", "Organisers"];
         public string Programme => words["Program", "Program", "Programme"];
         public string Seats => words["Plasser", "Plassar", "Places"];
-        public string SeatsLeftOf => words["ledige av", "ledige av", "left out of"];
+        public string SeatsLeftOf => words["ledige av", "ledige av", "available out of"];
         public string HeldForOthers => words[
             "holdt av til folk fra arrangørene",
             "haldne av til folk frå arrangørane",
@@ -90,7 +90,7 @@ internal static class CalendarWords
         public string InTheRoom => words["i salen", "i salen", "in person"];
         public string Coming => words["Kommende", "Komande", "Coming up"];
         public string WeekByWeek => words["Uke for uke", "Veke for veke", "Week by week"];
-        public string CoursesAndGatherings => words["Kurs og treff", "Kurs og treff", "Courses and gatherings"];
+        public string CoursesAndGatherings => words["Kurs og treff", "Kurs og treff", "Courses and events"];
         public string Past => words["Tidligere", "Tidlegare", "Earlier"];
         public string Month => words["Måned", "Månad", "Month"];
         public string Centre => words["Senter", "Senter", "Centre"];

@@ -15,7 +15,7 @@ internal static class CentreWords
         public string ToCallOnly => words[
             "Disse kan du ringe, men ikke besøke",
             "Desse kan du ringje, men ikkje besøkje",
-            "Centres you can call but not visit"];
+            "Phone-only centres"];
         public string FirstTime => words["Første gang?", "Første gong?", "First time?"];
         public string FindTheWay => words["Finn fram", "Finn fram", "How to get there"];
         public string Write => words["Skriv til senteret", "Skriv til senteret", "E-mail the centre"];

@@ -96,9 +96,9 @@ internal static class ConsultationWords
                 "Signert med forbehold", "Signert med atterhald", "Signed with a reservation"],
             Verdict.Sign => words["Signert", "Signert", "Signed"],
             Verdict.SignExcept => words["Signert med unntak", "Signert med unntak", "Signed with exceptions"],
-            Verdict.Dissent => words["Uenig, med egne ord", "Usamd, med eigne ord", "Objects"],
-            Verdict.Abstain when printsAbstentionAsNo => words["Signerer ikke", "Signerer ikkje", "Does not sign"],
-            Verdict.Abstain => words["Avstår", "Avstår", "Abstains"],
+            Verdict.Dissent => words["Uenig, med egne ord", "Usamd, med eigne ord", "Objected"],
+            Verdict.Abstain when printsAbstentionAsNo => words["Signerer ikke", "Signerer ikkje", "Did not sign"],
+            Verdict.Abstain => words["Avstår", "Avstår", "Abstained"],
             Verdict.NoComment => words["Ingen merknader", "Ingen merknader", "No comments"],
             _ => "",
         };

@@ -19,7 +19,7 @@ internal static class OfferingWords
         public string NextWeek => words["Neste uke", "Neste veke", "Next week"];
         public string WeekBefore => words["Uka før", "Veka før", "Previous week"];
         public string MoreThisWeek => words["Vis mer av uka", "Vis meir av veka", "Show more this week"];
-        public string AllThatIsOnHere => words["Alt som skjer her", "Alt som skjer her", "Everything that’s on here"];
+        public string AllThatIsOnHere => words["Alt som skjer her", "Alt som skjer her", "See everything that’s on"];
         public string AtCentre => words["hos", "hos", "at"];
         public string GroupsInCalendar => words[
             "Faste tilbud i kalenderen din", "Faste tilbod i kalenderen din", "Add weekly offerings to your calendar"];
@@ -31,7 +31,7 @@ internal static class OfferingWords
         public string LaterActivities => words[
             "Kurs, treff og konferanser senere",
             "Kurs, treff og konferansar seinare",
-            "Upcoming courses, gatherings and conferences"];
+            "Upcoming courses, events and conferences"];
         public string Near => words["nær", "nær", "near"];
         public string NothingThen => words["Ingenting på programmet.", "Ingenting på programmet.", "Nothing is planned."];
         public string EmptyWeek => words[
@@ -41,7 +41,7 @@ internal static class OfferingWords
         public string NothingNear => words[
             "Det er langt til nærmeste senter, og vi vet ikke om noe i nærheten disse dagene.",
             "Det er langt til nærmaste senter, og vi veit ikkje om noko i nærleiken desse dagane.",
-            "The nearest centre is a long way off, and nothing is listed nearby on these days."];
+            "The nearest centre is quite far away, and nothing is listed nearby on these days."];
         public string OnlineOrByTelephone => words["på nett eller telefon", "på nett eller telefon", "online or by phone"];
         public string FromWhereverYouAre => words["På nett og telefon", "På nett og telefon", "Online and by phone"];
         public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "By appointment"];
@@ -151,7 +151,7 @@ internal static class OfferingWords
         public string LabelOf(OfferingKind kind) => kind switch
         {
             OfferingKind.SelfHelpGroup => words["Selvhjelpsgruppe", "Sjølvhjelpsgruppe", "Self-help group"],
-            OfferingKind.DropIn => words["Åpent for alle", "Ope for alle", "Open to everyone"],
+            OfferingKind.DropIn => words["Åpent for alle", "Ope for alle", "Open to all"],
             OfferingKind.OpenGroup => words["Åpen gruppe", "Open gruppe", "Open group"],
             OfferingKind.PeerSupport => words[
                 "Snakk med en som har vært der",

@@ -131,7 +131,7 @@ internal static class CentreStatusWords
 
         var time =
             IsAfterTomorrow(opening.Closes, now) ? words["hele døgnet", "heile døgnet", "day and night"] : words.DescribeOngoingUntil(opening.Closes, now);
-        return $"{words["Noen er der", "Nokon er der", "Someone is there"]} {time}";
+        return $"{words["Noen er der", "Nokon er der", "Staffed"]} {time}";
     }
 
     private static string DescribeNextOpening(Opening opening, SiteWords words, DateTimeOffset now)

@@ -10,7 +10,7 @@ public static partial class CreditWords
 {
     public static string PhotoCreditOf(this SiteWords words, string credit) => AddLabelIfMissing(words["Foto", "Foto", "Photo"], credit);
 
-    public static string BylineOf(this SiteWords words, string writer) => AddLabelIfMissing(words["Tekst", "Tekst", "Text"], writer);
+    public static string BylineOf(this SiteWords words, string writer) => AddLabelIfMissing(words["Tekst", "Tekst", "Written by"], writer);
 
     private static string AddLabelIfMissing(string label, string name) => ExistingLabelPattern().IsMatch(name) ? name : $"{label}: {name}";
 

@@ -189,7 +189,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Parties => this[
             "Se hvem som er med nå på den felles teksten",
             "Sjå kven som er med no på den felles teksten",
-            "There has been a change in who is working on the joint text"],
+            "The centres working on the joint text have changed"],
         WaitingTypes.Joined => this[
             "Dere er tatt med på en felles tekst. Les den",
             "De er tekne med på ein felles tekst. Les han",

@@ -164,7 +164,7 @@ internal static class RestoreStepWording
             "ended" => say["Avsluttede tilbud", "Avslutta tilbod", "Ended offerings"],
             "paused" => say["Tilbud som har pause", "Tilbod som har pause", "Paused offerings"],
             "words-removed" => say["Tømte felt", "Tømde felt", "Cleared fields"],
-            "text-erased" or "versions-erased" => say["Slettede tekster", "Sletta tekstar", "Erased texts"],
+            "text-erased" or "versions-erased" => say["Slettede tekster", "Sletta tekstar", "Erased text"],
             "person-erased" => say["Slettede kolleger", "Sletta kollegaer", "Erased colleagues"],
             "registration-erased" => say["Slettede deltakere", "Sletta deltakarar", "Erased participants"],
             "note-erased" => say["Slettede svar i påmeldinger", "Sletta svar i påmeldingar", "Erased sign-up answers"],

@@ -29,7 +29,7 @@ internal static class RestoreWording
             [FieldText.Title, var language] => say["tittel", "title"] + LanguageSuffix("nb", language),
             [FieldText.Body, var language] => say["tekst", "text"] + LanguageSuffix("nb", language),
             [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
-            [FieldText.Erased] => say["det dere rettet", "det de retta", "what you corrected"],
+            [FieldText.Erased] => say["det dere rettet", "det de retta", "corrected text"],
             ["price"] => say["pris", "price"],
             ["place.venue"] => say["hus eller rom", "building or room"],
             ["place.address"] => say["adresse", "address"],

@@ -38,19 +38,19 @@ internal sealed partial class DocumentPhrases(string language)
     public string ExceptionsHeading => _say["Unntak", "Exceptions"];
     public string ReservationsHeading => _say["Forbehold", "Atterhald", "Reservations"];
     public string SignsWithReservation =>
-        _say["Signerer med forbehold", "Signerer med atterhald", "Signs with a reservation"];
+        _say["Signerer med forbehold", "Signerer med atterhald", "Signed with a reservation"];
     public string EarlierDraftNote =>
         _say["gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "applies to an earlier draft"];
     public string DissentHeading => _say["Dissens", "Dissent"];
     public string DeclinesHeading => _say["Hvem som ikke står bak", "Kven som ikkje står bak", "Declined to sign"];
-    public string DeclinesPosition => _say["Signerer ikke", "Signerer ikkje", "Does not sign"];
+    public string DeclinesPosition => _say["Signerer ikke", "Signerer ikkje", "Did not sign"];
     public string WithoutPositionHeading => _say["Uten standpunkt", "Utan standpunkt", "No position taken"];
     public string OrganisationColumnHeading => _say["Organisasjon", "Organisation"];
     public string PositionColumnHeading => _say["Standpunkt", "Position"];
     public string DateLabel => _say["Dato", "Date"];
-    public string SignsPosition => _say["Signerer", "Signs"];
-    public string DissentsPosition => _say["Tar dissens", "Tek dissens", "Dissents"];
-    public string AbstainsPosition => _say["Avstår", "Abstains"];
+    public string SignsPosition => _say["Signerer", "Signed"];
+    public string DissentsPosition => _say["Tar dissens", "Tek dissens", "Dissented"];
+    public string AbstainsPosition => _say["Avstår", "Abstained"];
     public string NoCommentPosition => _say["Ingen merknader", "No comment"];
     public string HearingTimeLabel => _say["Tid", "Time"];
     public string SpeakersLabel => _say["Har ordet", "Speakers"];
@@ -119,7 +119,7 @@ internal sealed partial class DocumentPhrases(string language)
 
     /// <summary>The phrase for a signature with exceptions.</summary>
     public string SignsExceptPosition(string sections) =>
-        _say[$"Signerer med unntak for {sections}", $"Signs, except for {sections}"];
+        _say[$"Signerer med unntak for {sections}", $"Signed, except for {sections}"];
 
     public string ReferenceToSection(string number) => _say[$"del {number}", $"section {number}"];
 

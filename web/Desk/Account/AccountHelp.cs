@@ -26,7 +26,7 @@ internal static class AccountHelp
                 words[
                     $"Sender nettstedet e-post, trykker du på **{words.SetSignInAddress}** innen 12 timer etter at du logget inn.",
                     $"Sender nettstaden e-post, trykkjer du på **{words.SetSignInAddress}** innan 12 timar etter at du logga inn.",
-                    $"If the site sends e-mail, press **{words.SetSignInAddress}** within 12 hours of signing in."],
+                    $"If e-mail is set up on this site, press **{words.SetSignInAddress}** within 12 hours of signing in."],
                 words.MailboxSignsIn,
                 words[
                     $"Senere velger du **{words.MailMeALink}** når du skal logge inn, også på en annen enhet.",

@@ -21,7 +21,7 @@ internal static class AccountWords
         public string SignInSetUpDeadlineText(string time) => words[
             $"Velg innen {time} hvordan du vil logge inn neste gang",
             $"Vel innan {time} korleis du vil logge inn neste gong",
-            $"Choose how to sign in next time. Do this by {time}"];
+            $"Choose how to sign in next time (by {time})"];
         public string NeedToSignInAgain => words[
             "Må du logge inn på nytt?",
             "Må du logge inn på nytt?",

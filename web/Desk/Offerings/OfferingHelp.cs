@@ -46,7 +46,7 @@ internal static class OfferingHelp
             new(words[
                     "Telle og rydde etterpå",
                     "Telje og rydde etterpå",
-                    "Record attendance and tidy up"],
+                    "Record attendance or erase old text"],
                 words[
                     $"Skriv antallet under **{words.HowManyCame}** Bare senteret ser tallet for hver gang.",
                     $"Skriv talet under **{words.HowManyCame}** Berre senteret ser talet for kvar gong.",

@@ -127,7 +127,7 @@ internal sealed class OfferingMessages : IDeskMessages
             "offering.language_twice",
             "Det er to tekster på samme språk. Ta bort den ene.",
             "Det er to tekstar på same språk. Ta bort den eine.",
-            "There are two texts in the same language. Remove one."),
+            "There are two versions in the same language. Remove one."),
         new(
             "offering.not_one_line",
             "Navnet må stå på én linje.",

@@ -182,11 +182,11 @@ internal static class OpenDoorsWords
 
         public string LabelOf(WeekOfMonth week) => week switch
         {
-            WeekOfMonth.First => words["Første i måneden", "Første i månaden", "First of the month"],
-            WeekOfMonth.Second => words["Andre i måneden", "Andre i månaden", "Second of the month"],
-            WeekOfMonth.Third => words["Tredje i måneden", "Tredje i månaden", "Third of the month"],
-            WeekOfMonth.Fourth => words["Fjerde i måneden", "Fjerde i månaden", "Fourth of the month"],
-            _ => words["Siste i måneden", "Siste i månaden", "Last of the month"],
+            WeekOfMonth.First => words["Første i måneden", "Første i månaden", "First week of the month"],
+            WeekOfMonth.Second => words["Andre i måneden", "Andre i månaden", "Second week of the month"],
+            WeekOfMonth.Third => words["Tredje i måneden", "Tredje i månaden", "Third week of the month"],
+            WeekOfMonth.Fourth => words["Fjerde i måneden", "Fjerde i månaden", "Fourth week of the month"],
+            _ => words["Siste i måneden", "Siste i månaden", "Last week of the month"],
         };
     }
 }

@@ -35,7 +35,7 @@ internal static class PersonalDataWords
         public string ReasonForCorrecting => words[
             "Teksten har personopplysninger som skal rettes.",
             "Teksten har personopplysningar som skal rettast.",
-            "The text contains personal data that needs correcting."];
+            "The text contains personal data that needs to be corrected."];
         public string LookBeforeSending => words[
             "Svaret kan ikke sendes før dere har sett på det som er merket over. Hvis dere retter teksten, må de som har signert, signere på nytt.",
             "Svaret kan ikkje sendast før de har sett på det som er merkt over. Om de rettar teksten, må dei som har signert, signere på nytt.",

@@ -30,7 +30,7 @@ internal static class ProgramWords
         public string ToSendPosts => words[
             "Publisere saker fra nettstedet vårt",
             "Publisere saker frå nettstaden vår",
-            "Publish updates from our website"];
+            "Publish updates from your website"];
         public string ToHearOfChanges => words[
             "Få beskjed om endringer",
             "Få melding om endringar",
@@ -42,7 +42,7 @@ internal static class ProgramWords
         public string ToAnswerInvitations => words[
             "Svare på invitasjoner til felles saker",
             "Svare på invitasjonar til felles saker",
-            "Answer invitations to co-publish"];
+            "Respond to invitations to co-publish"];
         public string ToWorkOnResponses => words[
             "Skrive og sende høringssvar",
             "Skrive og sende høyringssvar",

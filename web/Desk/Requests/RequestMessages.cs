@@ -9,7 +9,7 @@ internal sealed class RequestMessages : IDeskMessages
         "person-slettet",
         "Slettet. Tekster som nevner personen, er ikke endret.",
         "Sletta. Tekstar som nemner personen, er ikkje endra.",
-        "Personal details erased. Any texts that mention this person have not been changed.");
+        "Personal details erased. Any content that mentions this person has not been changed.");
 
     public ImmutableArray<DeskMessage> Refusals => [];
 }

@@ -14,7 +14,7 @@ internal static class RequestWords
         public string RequestsLead => words[
             "Ett søk finner påmeldinger, kolleger og tekster som nevner personen.",
             "Eitt søk finn påmeldingar, kollegaer og tekstar som nemner personen.",
-            "Search for a person to find their sign-ups, their account and any texts that mention them."];
+            "Search for a person to find their sign-ups, their account and any content that mentions them."];
         public string RequestsLeadForOperator => words[
             "Her finner du påmeldinger og tilgang hos alle sentrene.",
             "Her finn du påmeldingar og tilgang hos alle sentera.",
@@ -50,7 +50,7 @@ internal static class RequestWords
             words[
                 "Andre organisasjoners tekster og påmeldinger, også saker som dere publiserer sammen med dem. Da må personen spørre der.",
                 "Tekstar og påmeldingar hos andre organisasjonar, òg saker som de publiserer saman med dei. Då må personen spørje der.",
-                "Other organisations’ texts and sign-ups, including any of their updates that you co-publish. The person will need to ask them directly."],
+                "Other organisations’ content and sign-ups, including any of their updates that you co-publish. The person will need to ask them directly."],
             words[
                 "Det dere ikke får lese, som skjulte svar i en evaluering og tekst som kolleger ikke har lagret.",
                 "Det de ikkje får lese, som skjulte svar i ei evaluering og tekst som kollegaer ikkje har lagra.",
@@ -76,13 +76,13 @@ internal static class RequestWords
             "There are more matches. Enter more of the name to narrow the search."];
         public string Colleague => words[
             "Har eller har hatt tilgang", "Har eller har hatt tilgang", "Current or former colleague"];
-        public string ShowEverything => words["Vis alt", "Vis alt", "Show details"];
+        public string ShowEverything => words["Vis alt", "Vis alt", "View details"];
         public string EverythingIsHere => words[
             "Dette er alt du kan se om personen, bortsett fra tekster som nevner personen. "
                 + "Skriv ut siden, eller lagre den som PDF, og gi den til den som spør. Vær sikker på at det er rett person.",
             "Dette er alt du kan sjå om personen, bortsett frå tekstar som nemner personen. "
                 + "Skriv ut sida, eller lagre ho som PDF, og gi ho til den som spør. Ver sikker på at det er rett person.",
-            "This is everything you hold about this person, apart from texts that mention them. Confirm their identity, then print this page or save it as a PDF for them."];
+            "This is everything you hold about this person, apart from content that mentions them. Confirm their identity, then print this page or save it as a PDF for them."];
         public string Note => words["Merknad", "Merknad", "Note"];
         public string OwnNumber => words[
             "Nummer i senterets egen liste",
@@ -106,8 +106,7 @@ internal static class RequestWords
                 + "Antall deltakere blir stående, uten navn. Tekster som nevner personen, må dere rette selv.",
             "Namn, kontaktopplysningar og merknader blir borte for godt. Personen mistar plassen på det som ikkje har vore enno. "
                 + "Talet på deltakarar blir ståande, utan namn. Tekstar som nemner personen, må de rette sjølve.",
-            "This permanently erases their name, contact details and notes, and cancels their upcoming sign-ups. "
-                + "Attendance figures are kept, without names. Texts that mention them must be edited separately."];
+            "This permanently erases their name, contact details and notes, and cancels their upcoming sign-ups. Attendance figures are kept, without names. You will need to edit any content that mentions them separately."];
         public string ErasingEndsAccess => words[
             "Personen kan ikke logge inn lenger.",
             "Personen kan ikkje logge inn lenger.",

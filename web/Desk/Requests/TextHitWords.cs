@@ -12,11 +12,11 @@ internal static class TextHitWords
 {
     extension(DeskWords words)
     {
-        public string TextsHeading => words["Tekster", "Tekstar", "Texts"];
+        public string TextsHeading => words["Tekster", "Tekstar", "Content"];
         public string NoTextMentionsThem => words[
             "Ingen av tekstene deres har dette.",
             "Ingen av tekstane dykkar har dette.",
-            "No matches in your texts."];
+            "No matches in your content."];
         public string HowToEraseInTexts => words[
             $"Hvert treff åpnes i en ny fane. Fjern navnet, og kryss av for «{words.EraseOld}» hvis skjemaet har det valget. Søk igjen til slutt.",
             $"Kvart treff blir opna i ei ny fane. Fjern namnet, og kryss av for «{words.EraseOld}» om skjemaet har det valet. Søk igjen til slutt.",
@@ -24,7 +24,7 @@ internal static class TextHitWords
         public string MoreTexts => words[
             "Det er flere treff enn vi kan vise. Skriv mer av navnet, eller rett disse og søk igjen.",
             "Det er fleire treff enn vi kan vise. Skriv meir av namnet, eller rett desse og søk igjen.",
-            "There are too many results to show. Enter more of the name, or edit these texts and search again."];
+            "There are too many results to show. Enter more of the name, or edit these items and search again."];
         public string HitIsPublic => words["Offentlig", "Offentleg", "Public"];
         public string HitIsInternal => words["Internt", "Internt", "Not public"];
         public string HitInEarlierVersion => words["Tidligere versjon", "Tidlegare versjon", "Earlier version"];

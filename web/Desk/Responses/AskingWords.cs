@@ -18,7 +18,7 @@ internal static class AskingWords
         public string FewerSpeakForThemselves => words[
             "Blir det færre, taler teksten bare for dem som har signert.",
             "Blir det færre, talar teksten berre for dei som har signert.",
-            "If fewer sign, the text will only speak for its signatories."];
+            "If fewer sign, the text will only represent those who did."];
         public string AlsoPrinted => words[
             "Dette blir også offentlig:",
             "Dette blir òg offentleg:",
@@ -71,7 +71,7 @@ internal static class AskingWords
         public string LaterDateResumes => words[
             "Siste dag for å signere er over. Velger de som leder arbeidet en senere dag, kan dere fortsette.",
             "Siste dag for å signere er over. Vel dei som leier arbeidet ein seinare dag, kan de halde fram.",
-            "The signing deadline has passed. Work can continue if the lead extends it."];
+            "The signing deadline has passed. The lead needs to extend it before you can continue."];
         public string SignaturesToFinishNotice(int count) => words[
             $"Dere kan gjøre teksten ferdig når minst {count} har sagt ja til den slik den er nå.",
             $"De kan gjere teksten ferdig når minst {count} har sagt ja til han slik han er no.",
@@ -91,7 +91,7 @@ internal static class AskingWords
         public string QuorumIsMissed => words[
             "Dere har ikke alle signaturene dere ble enige om. Teksten taler bare for dem som har signert.",
             "De har ikkje alle signaturane de vart samde om. Teksten talar berre for dei som har signert.",
-            "You have fewer signatures than you agreed on, so the text will only speak for its signatories."];
+            "You have fewer signatures than you agreed on, so the text will only represent those who signed."];
         public string LeadIsNoSender => words[
             "Dere har ikke signert selv. Oppgi noen hos dem som står bak teksten, eller la feltene stå tomme.",
             "De har ikkje signert sjølve. Oppgi nokon hos dei som står bak teksten, eller lat felta stå tomme.",

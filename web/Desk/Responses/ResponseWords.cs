@@ -57,7 +57,7 @@ internal static class ResponseWords
         public string OnlyPartiesSee => words[
             "Bare de som er med, ser kronikken før den står på trykk. Den nevner bare dem som signerer.",
             "Berre dei som er med, ser kronikken før han står på trykk. Han nemner berre dei som signerer.",
-            "Only invited organisations can see the op-ed before it is printed. Only the signatories are named."];
+            "Only invited organisations can see the op-ed before it is printed. Only the signatories will be named."];
         public string TheseTakePart => words["Disse er med", "Desse er med", "Participating organisations"];
         public string TheConsultation => words["Høringen", "Høyringa", "The consultation"];
         public string WhatIsItAbout => words[
@@ -77,7 +77,7 @@ internal static class ResponseWords
         public string OthersHaveAnswered => words[
             "Andre sentre har gjort en felles tekst ferdig.",
             "Andre senter har gjort ein felles tekst ferdig.",
-            "Other centres have finished a joint text."];
+            "Other centres have already finished a joint text."];
         public string AnswerTogether => words["Svar sammen", "Svar saman", "Respond together"];
         public string OtherOrganisations => words["Andre organisasjoner", "Andre organisasjonar", "Other organisations"];
         public string HowManySign => words["Hvor mange må signere?", "Kor mange må signere?", "How many signatures do you need?"];
@@ -141,7 +141,7 @@ internal static class ResponseWords
             "Teksten blir offentleg. Sjå på kvar av desse. Rett teksten, eller sei at det kan stå.",
             "This text will be made public. Edit each passage, or confirm that it can be published."];
         public string MayBePublished => words["Dette kan stå", "Dette kan stå", "OK to publish"];
-        public string HasAnswered => words["har svart", "har svart", "has answered"];
+        public string HasAnswered => words["har svart", "har svart", "answered"];
         public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "no answer"];
         public string MissingAnswersLabel(int count) => words[
             $"Mangler svar ({count})", $"Manglar svar ({count})", $"No answer ({count})"];
@@ -155,7 +155,7 @@ internal static class ResponseWords
         public string SigningMeans => words[
             "Sentrene får beskjed om at de kan lese og signere. Da kan ikke teksten endres lenger.",
             "Sentera får beskjed om at dei kan lese og signere. Då kan ikkje teksten endrast lenger.",
-            "The centres will be asked to read and sign. After that, the text cannot be changed."];
+            "The centres will be asked to read and sign the text. After that, it cannot be changed."];
         public string AskForSignatures => words["Be sentrene signere", "Be sentera signere", "Ask for signatures"];
         public string WriteMore => words["Skriv mer", "Skriv meir", "Reopen for editing"];
         public string GiveUp => words["Ikke svar likevel", "Ikkje svar likevel", "Abandon this response"];

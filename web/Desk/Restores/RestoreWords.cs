@@ -41,7 +41,7 @@ internal static class RestoreWords
             "Teksten er slettet, så nettstedet sier at saken er fjernet. Skriv den på nytt hvis den skal vises.",
             "Teksten er sletta, så nettstaden seier at saka er fjerna. Skriv ho på nytt om ho skal visast.",
             "The text has been erased, so the site shows this update as removed. Rewrite it to put it back on the site."];
-        public string FieldsAreRewritten => words["Tekstene er i orden", "Tekstane er i orden", "Mark texts as checked"];
+        public string FieldsAreRewritten => words["Tekstene er i orden", "Tekstane er i orden", "Mark text as checked"];
         public string RemovedContactsLead => words[
             "Disse fikk ny e-postadresse, nytt nummer eller ny lenke etter at kopien ble tatt. Det gamle er fjernet. Legg inn det som mangler, og gi dem en ny lenke.",
             "Desse fekk ny e-postadresse, nytt nummer eller ny lenke etter at kopien vart teken. Det gamle er fjerna. Legg inn det som manglar, og gi dei ei ny lenke.",

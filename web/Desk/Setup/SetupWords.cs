@@ -38,7 +38,7 @@ internal static class SetupWords
             "This centre is ready to go."];
         public string OpenTheirDesk => words[
             "Arbeid som dette senteret", "Arbeid som dette senteret", "Open this centre’s desk"];
-        public string LeadersAndLinks => words["Ledere og lenker", "Leiarar og lenker", "Leaders and links"];
+        public string LeadersAndLinks => words["Ledere og lenker", "Leiarar og lenker", "Leaders and sign-in links"];
         public string NewNetwork => words["Nytt nettverk", "Nytt nettverk", "New network"];
         public string LastDayOfNetwork => words[
             "Siste dag, hvis det er et læringsnettverk",

@@ -76,7 +76,7 @@ internal static class SignUpWords
         public string AnythingToKnow => words[
             "Er det noe vi bør vite? For eksempel at du bruker rullestol",
             "Er det noko vi bør vite? Til dømes at du bruker rullestol",
-            "Is there anything we should know? For example, if you use a wheelchair"];
+            "Is there anything we should know (for example, if you use a wheelchair)?"];
         public string SayHowItWas => words[
             "Si hva du synes om aktiviteten",
             "Sei kva du synest om aktiviteten",

@@ -58,7 +58,7 @@ internal static class ErasingWords
         public string ErasingVersionMeans => words[
             "Sletter du versjonen, kan ingen lese denne teksten eller se bildet igjen, heller ikke dere.",
             "Slettar du versjonen, kan ingen lese denne teksten eller sjå bildet att, heller ikkje de.",
-            "If you erase this version, no one will be able to see its text or photo again, including you."];
+            "If you erase this version, no one, including you, will be able to see its text or photo again."];
         public string SameAsNow => words[
             "Saken har fortsatt denne teksten og dette bildet.",
             "Saka har framleis denne teksten og dette bildet.",

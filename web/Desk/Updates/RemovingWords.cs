@@ -21,7 +21,7 @@ internal static class RemovingWords
         public string ErasingDraftMeans => words[
             "Da kan ingen hente teksten eller bildet fram igjen, heller ikke dere.",
             "Då kan ingen hente teksten eller bildet fram att, heller ikkje de.",
-            "No one will be able to recover the text or photos, including you."];
+            "No one, including you, will be able to recover the text or photos."];
 
         /// <summary>Above a withdrawn update; the day follows.</summary>
         public string TakenBackOn => words[

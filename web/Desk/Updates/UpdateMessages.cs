@@ -160,7 +160,7 @@ internal sealed class UpdateMessages : IDeskMessages
             "update.text_still_stands",
             "Teksten står fortsatt i saken. Ta den ut der først.",
             "Teksten står framleis i saka. Ta han ut der først.",
-            "This text is still in the update. Remove it from there first."),
+            "This text still appears in the update. Edit it out first."),
         new("update.no_reason", "Skriv hvorfor.", "Skriv kvifor.", "Enter a reason."),
     ];
 }

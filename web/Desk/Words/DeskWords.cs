@@ -161,7 +161,7 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
         RefusalKind.Conflict => this[
             "Det går ikke slik det står nå. Åpne siden på nytt, og se hva som er endret.",
             "Det går ikkje slik det står no. Opne sida på nytt, og sjå kva som er endra.",
-            "This is not possible right now. Reload the page to see what has changed."],
+            "You cannot do this right now. Reload the page to see what has changed."],
         RefusalKind.InProgress => this[
             "Vent litt, og prøv igjen.", "Vent litt, og prøv att.", "Wait a moment and try again."],
         _ => $"{this["Det gikk ikke.", "Det gjekk ikkje.", "Something went wrong."]} {refusal.Detail.Replace("`", "", StringComparison.Ordinal)}",

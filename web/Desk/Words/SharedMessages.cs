@@ -19,7 +19,7 @@ internal sealed class SharedMessages : IDeskMessages
         "endret",
         "Dette kan ikke besvares lenger.",
         "Dette kan ikkje svarast på lenger.",
-        "It is too late to answer this.");
+        "You can no longer respond to this.");
 
     public static DeskMessage VersionRestored { get; } =
         new("versjon-ok", "Versjonen er tatt tilbake.", "Versjonen er teken tilbake.", "Version restored.");

@@ -12,7 +12,7 @@ internal static class LocationWords
             "Opne kvar av desse. Sei kvar det er, med by, og korleis folk blir med. Til då kan dei vere vanskelege å finne.",
             "Open each one and add the location, the town and how to join. Until you do, they may be hard to find."];
         public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not set"];
-        public string InOurHouse => words["Hos oss", "Hos oss", "At our centre"];
+        public string InOurHouse => words["Hos oss", "Hos oss", "At your centre"];
         public string AtCentreLabel(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
         public string AtAnotherPlace => words["Et annet sted", "Ein annan stad", "Somewhere else"];
         public string OnlyOnline => words["Bare på nett", "Berre på nett", "Online only"];

@@ -50,8 +50,8 @@ internal static class ConsultationListWords
             "Hvilket nettverk skriver dere for?", "Kva nettverk skriv de for?", "Which network are you writing for?"];
         public string TextOfNoNetwork => words["Ikke noe nettverk", "Ikkje noko nettverk", "No network"];
         public string WriteJointText => words["Høring eller kronikk", "Høyring eller kronikk", "Consultation or op-ed"];
-        public string OurConsultations => words["Våre høringer", "Våre høyringar", "Our consultations"];
-        public string OurOpEds => words["Våre kronikker", "Våre kronikkar", "Our op-eds"];
+        public string OurConsultations => words["Våre høringer", "Våre høyringar", "Your consultations"];
+        public string OurOpEds => words["Våre kronikker", "Våre kronikkar", "Your op-eds"];
         public string ClosedJointTexts => words["Avsluttet", "Avslutta", "Closed"];
         public string OtherConsultations => words["Andre åpne høringer", "Andre opne høyringar", "Other open consultations"];
     }

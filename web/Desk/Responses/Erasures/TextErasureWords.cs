@@ -9,12 +9,12 @@ internal static class TextErasureWords
 {
     extension(DeskWords words)
     {
-        public string SearchOurTexts => words["Søk i tekstene våre", "Søk i tekstane våre", "Search our texts"];
+        public string SearchOurTexts => words["Søk i tekstene våre", "Søk i tekstane våre", "Search your joint texts"];
         public string NameOrWords => words["Navn eller ord", "Namn eller ord", "Name or keywords"];
         public string NoTextHasThat => words[
             "Ingen av tekstene deres har disse ordene.",
             "Ingen av tekstane dykkar har desse orda.",
-            "No matches in your texts."];
+            "No matches in your joint texts."];
         public string MustSomethingGo => words[
             "Må noe i teksten bort?",
             "Må noko i teksten bort?",

@@ -45,11 +45,11 @@ internal static class SigningWords
         public string WordlessNoIsPrinted => words[
             "Et nei uten ord står som «Signerer ikke».",
             "Eit nei utan ord står som «Signerer ikkje».",
-            "If you decline without giving a reason, the letter will say ‘Does not sign’."];
+            "If you decline without giving a reason, the letter will say ‘Did not sign’."];
         public string WordlessNoAbstains => words[
             "Er dere uenige, må dere skrive hvorfor. Et nei uten ord står som «Avstår», under «Uten standpunkt».",
             "Er de usamde, må de skrive kvifor. Eit nei utan ord står som «Avstår», under «Utan standpunkt».",
-            "To object, give a reason. Otherwise the letter will say ‘Abstains’, under ‘No position taken’."];
+            "To object, give a reason. Otherwise the letter will say ‘Abstained’, under ‘No position taken’."];
         public string NoIsLeftOutBelowQuorum => words[
             "Mangler noen av signaturene dere ble enige om, nevner teksten bare dem som sa ja.",
             "Manglar nokre av signaturane de vart samde om, nemner teksten berre dei som sa ja.",
