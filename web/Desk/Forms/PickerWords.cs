@@ -12,7 +12,7 @@ internal static class PickerWords
         /// <summary>For the script, which puts a number or a name in place of <c>#</c>.</summary>
         public string PickerTexts => string.Join(
             '|',
-            words["Søk etter andre", "Søk etter andre", "Search by name"],
+            words["Søk etter andre", "Søk etter andre", "Find another organisation"],
             words["Fant ingen med det navnet.", "Fann ingen med det namnet.", "No matches."],
             words["# treff.", "# treff.", "# found."],
             words["Skriv mer for å finne resten.", "Skriv meir for å finne resten.", "Keep typing to see more."],

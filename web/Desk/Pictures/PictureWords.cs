@@ -56,7 +56,7 @@ internal static class PictureWords
         public string WhatItShows => words[
             "Hva viser bildet? For dem som ikke ser det",
             "Kva viser bildet? For dei som ikkje ser det",
-            "Describe the photo for people who cannot see it"];
+            "Describe the photo"];
         public string OnlyDecorates => words[
             "Bildet er bare til pynt", "Bildet er berre til pynt", "This photo is decorative"];
         public string DescribePicture => words[

@@ -25,6 +25,15 @@ internal static class FirstPageWords
             "Et høringssvar eller en kronikk", "Eit høyringssvar eller ein kronikk", "A response or op-ed"];
         public string OpenTask => words["Åpne", "Opne", "Open"];
 
+        /// <summary>What a task is about. It stands in place of the sender, if there is none.</summary>
+        public string? SubjectKindOf(WaitingTask task) => task switch
+        {
+            { Consultation: not null } => words["Felles tekst", "Felles tekst", "Joint text"],
+            { Activity: not null } => words["Aktivitet", "Aktivitet", "Activity"],
+            { Update: not null } => words["Sak", "Sak", "Update"],
+            _ => null,
+        };
+
         /// <summary>The button that leads to the page of a task.</summary>
         public string TaskButtonLabel(WaitingTask task) => task.Type switch
         {

@@ -41,7 +41,7 @@ internal static class UnsavedWords
         public string StatesOfSaving => words[
             $"Tatt vare på|Tatt vare på her i nettleseren|Ikke nett: tatt vare på her i nettleseren|{words.NotSent}|{words.NotAnswered}|{words.Full}",
             $"Teke vare på|Teke vare på her i nettlesaren|Ikkje nett: teke vare på her i nettlesaren|{words.NotSent}|{words.NotAnswered}|{words.Full}",
-            $"Kept|Kept in this browser|Offline: kept in this browser|{words.NotSent}|{words.NotAnswered}|{words.Full}"];
+            $"Autosaved|Autosaved in this browser|Offline: autosaved in this browser|{words.NotSent}|{words.NotAnswered}|{words.Full}"];
 
         private string NotSent => words[
             "Ikke sendt, for du har ikke nett. Det du skrev, er tatt vare på. Trykk en gang til når du har nett.",

@@ -15,6 +15,7 @@ internal static class UpdateRowWords
         public string SearchOrPasteLink => words["Søk eller lim inn en lenke", "Søk eller lim inn ei lenke", "Search or paste a link"];
         public string DraftsFilter => words["Utkast", "Utkast", "Drafts"];
         public string RemovedFilter => words["Fjernet", "Fjerna", "Removed"];
+        public string UpdatedToday => words["I dag", "I dag", "Today"];
         public string PublishedAloneBy(string name) => words[$"Bare {name}", $"Berre {name}", $"{name} only"];
 
         public string ShowAllWithStatus(UpdateStatus status) => status switch
