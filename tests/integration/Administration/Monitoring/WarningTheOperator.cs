@@ -35,7 +35,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     public async Task an_old_copy_is_shown_above_the_checklist_until_the_operator_stops_copying()
     {
         const string Warning = "ikke kopiert til den andre maskinen";
-        var copied = TestClock.Now.AddDays(-3);
+        DateTimeOffset copied = new(TestClock.Now.UtcDateTime.Date.AddDays(-3));
         await BackupTimestamp.LastCopy.WriteTime(gateway.Services.GetRequiredService<IDatabase>(), copied);
 
         using var visitor = await SignedInOperator.At(gateway);
