@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the linter and the tests. The last line is the total: "N passed, N failed".
+# Runs the tests. The last line is the total: "N passed, N failed".
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/program.sh"
@@ -14,12 +14,12 @@ usage() {
   cat <<'TEXT'
 bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
 
-  no option  the linter, the unit tests, the API, site and desk over HTTP, who sees what, e-mail and webhooks, storage
-             and kill -9 on SQLite and PostgreSQL, and a joint update across two silos; for every change
-  --rest     the other short tests: sweeps, scenarios with servers of their own, the remaining cases on PostgreSQL,
+  no option  the quick unit tests, news, responses and activities over HTTP, who sees what, storage and kill -9 on
+             SQLite and PostgreSQL, and a joint update across two silos; for every change. With CI=true, the linter too
+  --rest     the linter and the other short tests: slower scenarios, sweeps, the remaining cases on PostgreSQL,
              browsers, other programs, the clients, earlier releases, the code's format, and the audit of dependencies
-  --long     every scenario with new random seeds, the scripts for benchmarks and releases, and the areas that depend
-             on dates on three other days
+  --long     the linter, every scenario with new random seeds, the scripts for benchmarks and releases, and the areas
+             that depend on dates on three other days
   --soak     the same with about six times as many repetitions
   --only     builds what has changed, without the linter, and runs one class, method or folder of tests:
              TellingTheOrganisers, TellingTheOrganisers.every, Activities, or unit/Activities
@@ -71,6 +71,7 @@ usual_filter() {
 }
 
 # The short tests that those filters leave out.
+unit_of_rest='Size!=long&Size=rest'
 system_of_rest='Size!=long'
 integration_of_rest='Size!=long&(Size=rest|Database=either)'
 
@@ -84,7 +85,7 @@ run_usual() {
   start_tests unit unit "$(usual_filter unit)" "xUnit.MaxParallelThreads=$(nproc)"
   start_tests integration integration "$(usual_filter integration)"
   finish_tests
-  echo "== --rest runs the other short tests, and --long the long ones"
+  echo "== --rest runs the linter and the other short tests, and --long the long ones"
 }
 
 run_rest() {
@@ -97,6 +98,7 @@ run_rest() {
   audit warn
   finish_tests
 
+  start_tests 'other unit' unit "$unit_of_rest" "xUnit.MaxParallelThreads=$(nproc)"
   # These often wait, so three run on each core.
   start_tests 'other integration' integration "$integration_of_rest" "xUnit.MaxParallelThreads=$(($(nproc) * 3))"
   finish_tests

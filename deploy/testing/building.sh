@@ -71,40 +71,49 @@ sdk() {
   exit 1
 }
 
-# is_linted PROJECT…
-is_linted() {
+# are_unchanged PROJECT…
+are_unchanged() {
   local project
-  for project in "$@"; do
-    grep -qsx "$project" "$inputs/linted" && is_unchanged "$project" || return 1
-  done
+  for project in "$@"; do is_unchanged "$project" || return 1; done
 }
 
-# Builds with the analyzers, which are the linter: build_with_linter SOLUTION ITS-PROJECT…
-build_with_linter() {
-  local solution=$1 project began=$SECONDS
-  shift
-  if is_linted "$@"; then echo "== nothing has changed since the last build"; return; fi
+# were_linted PROJECT…
+were_linted() {
+  local project
+  for project in "$@"; do grep -qsx "$project" "$inputs/linted" || return 1; done
+}
+
+# Builds with the linter or without it: build_solution with|without SOLUTION ITS-PROJECT…
+build_solution() {
+  local linter=$1 solution=$2 project began=$SECONDS
+  shift 2
+  if { [ "$linter" = without ] || were_linted "$@"; } && are_unchanged "$@"; then
+    echo "== nothing has changed since the last build"
+    return
+  fi
   echo "== building"
   rm -rf "$inputs"
   mkdir -p "$inputs"
   for project in "$@"; do before_building "$project"; done
   package_inputs >"$work/packages"
-  sdk build "$root/$solution"
+  sdk build "$root/$solution" -p:Linter="$linter"
   for project in "$@"; do
     after_building "$project"
     cp "$work/packages" "$inputs/${project//\//-}.packages"
   done
-  printf '%s\n' "$@" >"$inputs/linted"
-  echo "== built with the linter in $((SECONDS - began)) s"
+  if [ "$linter" = with ]; then printf '%s\n' "$@" >"$inputs/linted"; fi
+  echo "== built $linter the linter in $((SECONDS - began)) s"
 }
 
-build_all() { build_with_linter NetworkBackend.sln "${all_projects[@]}"; }
+build_all() { build_solution with NetworkBackend.sln "${all_projects[@]}"; }
 
 # Leaves out the system tests, whose browser driver is a large download, and what only they use.
+# CI lints here, because --rest follows and would otherwise compile everything again.
 build_usual() {
-  local projects
+  local projects linter=without
+  if [ "${CI:-}" = true ]; then linter=with; fi
   mapfile -t projects < <(references_of tests/integration)
-  build_with_linter tests/usual.slnf "${projects[@]}" tests/unit tests/integration
+  build_solution "$linter" tests/usual.slnf "${projects[@]}" tests/unit tests/integration
 }
 
 # Counts a failure if CSharpier would change a file.
@@ -127,7 +136,7 @@ restore_changed() {
   package_inputs >"$stamp"
 }
 
-# Builds those of a project and its references whose inputs have changed, without the analyzers: build_changed tests/unit
+# Builds those of a project and its references whose inputs have changed, without the linter: build_changed tests/unit
 build_changed() {
   local project
   mkdir -p "$inputs"
@@ -138,18 +147,10 @@ build_changed() {
     echo "== building $project"
     rm -f "$inputs/linted" "$inputs/machine-code"
     before_building "$project"
-    build_quickly "$project"
+    sdk build "$root/$project" --no-dependencies --no-restore -p:Linter=without
     pass_on "$project"
     after_building "$project"
   done
-}
-
-# Builds one project without what only finds warnings. The next build with the linter compiles it again.
-build_quickly() {
-  local options=(-p:RunAnalyzers=false -p:Nullable=annotations)
-  # The API's description is made from the comments of these two.
-  case "$1" in api | grains.interfaces) ;; *) options+=(-p:GenerateDocumentationFile=false) ;; esac
-  sdk build "$root/$1" --no-dependencies --no-restore "${options[@]}"
 }
 
 # Copies a project's new assembly to the projects that have an older copy, so that they need not be built.
