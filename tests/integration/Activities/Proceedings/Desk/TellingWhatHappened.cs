@@ -1,4 +1,5 @@
 using NetworkBackend.Tests.Activities;
+using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Networks;
 
@@ -221,6 +222,39 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await Waiting.Until(async () => !await PublicPageHas("Vi talte"));
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_guest_who_is_added_afterwards_gets_no_email_about_a_seat(bool isReported)
+    {
+        var address = gateway.Mailbox("gjest");
+        await Publish();
+        if (isReported)
+        {
+            await Report(count: "");
+        }
+
+        await staff.Follow("Hvem kom?");
+        await staff.Press("Legg til", ("navn", "Liv Prøve"), ("kontakt", address));
+        await staff.Press("Send til alle", ("beskjed", "Noen glemte et skjerf."));
+
+        await Waiting.Until(() => MailsTo(address).Any(it => it.Contains("skjerf", StringComparison.Ordinal)));
+        Assert.Single(MailsTo(address));
+    }
+
+    [Fact]
+    public async Task a_guest_counts_although_every_seat_was_taken()
+    {
+        await Publish();
+        await staff.Press("Lagre", ("plasser", "1"));
+        await Report(count: "");
+        await staff.Follow("Hvem kom?");
+
+        await staff.Press("Legg til", ("navn", "Liv Prøve"));
+        await staff.Press("Legg til", ("navn", "Eva Prøve"));
+
+        staff.Shows("Har plass (2)");
+        await Waiting.Until(() => PublicPageHas("Vi talte 2 deltakere."));
+    }
+
     [Fact]
     public async Task the_list_has_no_form_for_adding_after_the_retention_period()
     {
@@ -322,6 +356,9 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         var page = await gateway.Public.Http.GetStringAsync(new Uri($"/aktiviteter/{id}", UriKind.Relative));
         return page.Contains(text, StringComparison.Ordinal);
     }
+
+    private IEnumerable<string> MailsTo(string address) =>
+        gateway.Post.Sent.Where(it => it.RecipientAddress == address).Select(it => it.Text);
 
     private async Task Report(string count)
     {
