@@ -16,7 +16,7 @@ internal static partial class AttendeeLists
     /// <summary>Groups and roles, which stand above and beside the names of a list.</summary>
     private const string Group =
         "ansatte|tilsette|bruk(?:ere|arar)|gjest(?:er|ar)|frivillige|pårørande|pårørende|styret|andre|øvrige|digitalt"
-        + "|(?:møte|nest)?le(?:der|iar)|referent|navn|namn|staff|guests|volunteers";
+        + "|(?:møte|nest)?le(?:der|iar)|bruk[ae]rrådet|referent|navn|namn|staff|guests|volunteers";
 
     private const string From = "fra|frå|from";
 
@@ -39,7 +39,7 @@ internal static partial class AttendeeLists
                     continue;
                 }
 
-                list = new(AcceptsLowerCase: !label.Groups["inSentence"].Success, HasBullets: null);
+                list = new(AcceptsLowerCase: !label.Groups["inSentence"].Success, HeadingLevelOf(clause.Value));
                 start = label.Index + label.Length;
             }
 
@@ -50,10 +50,11 @@ internal static partial class AttendeeLists
                 yield return (offset + entry.Index, offset + entry.Index + entry.Length);
             }
 
-            list = new(
-                AcceptsLowerCase: list.AcceptsLowerCase && entries.All(it => char.IsLower(it.Value[0])),
-                HasBullets: entries.Count == 0 ? null : isBullet
-            );
+            list = list with
+            {
+                AcceptsLowerCase = list.AcceptsLowerCase && entries.All(it => char.IsLower(it.Value[0])),
+                HasBullets = entries.Count == 0 ? null : isBullet,
+            };
         }
     }
 
@@ -78,12 +79,20 @@ internal static partial class AttendeeLists
 
         if (HeadingPattern().IsMatch(clause))
         {
-            return GroupHeadingPattern().IsMatch(clause);
+            var isSubheading = list.HeadingLevel > 0 && HeadingLevelOf(clause) > list.HeadingLevel;
+            return isSubheading || GroupHeadingPattern().IsMatch(clause) || IsGivenName(clause);
+        }
+
+        if (beginsParagraph && clause.TrimEnd().EndsWith('.') && LowerCasePhrasePattern().IsMatch(clause))
+        {
+            return false;
         }
 
         var changesLayout = list.HasBullets is { } hasBullets && hasBullets != BulletPattern().IsMatch(clause);
         return !(beginsParagraph && changesLayout) || clause.Contains(':') || GroupHeadingPattern().IsMatch(clause);
     }
+
+    private static int HeadingLevelOf(string clause) => clause.TakeWhile(it => it == '#').Count();
 
     /// <summary>Judged by the first entry, because a later one can be a remark of any length.</summary>
     private static bool IsProse(string clause)
@@ -157,7 +166,7 @@ internal static partial class AttendeeLists
     private static partial Regex SubLabelPattern();
 
     /// <summary>Where somebody comes from, or takes part: "fra Sagatun", "på Teams".</summary>
-    [GeneratedRegex($@"\b(?i:{From}|på|via|ved|hos) \p{{L}}[\p{{L}}-]*")]
+    [GeneratedRegex($@"\b(?i:{From}|på|via|ved|hos) (?:\p{{Lu}}[\p{{L}}-]*|\p{{Ll}}+(?: \p{{Ll}}+)*)")]
     private static partial Regex OriginPattern();
 
     /// <summary>A count with the rest of its entry, a label, a group or a role.</summary>
@@ -167,6 +176,10 @@ internal static partial class AttendeeLists
         RegexOptions.IgnoreCase
     )]
     private static partial Regex NoNamePattern();
+
+    /// <summary>Four words in lower case, outside brackets.</summary>
+    [GeneratedRegex(@"(?: \p{Ll}+){4}(?![^(]*\))")]
+    private static partial Regex LowerCasePhrasePattern();
 
     [GeneratedRegex(@"\p{L}[^,:]*")]
     private static partial Regex EntryPattern();
@@ -184,6 +197,7 @@ internal static partial class AttendeeLists
     private static partial Regex LowerCaseEntryPattern();
 
     /// <param name="AcceptsLowerCase">True until an entry shows that the writer capitalises names.</param>
+    /// <param name="HeadingLevel">The level of its label; 0 if that is no heading.</param>
     /// <param name="HasBullets">The layout of the last line; null if it had no entries.</param>
-    private sealed record OpenList(bool AcceptsLowerCase, bool? HasBullets);
+    private sealed record OpenList(bool AcceptsLowerCase, int HeadingLevel, bool? HasBullets = null);
 }
