@@ -78,7 +78,7 @@ public sealed record MarkedPassage(
             var from = Math.Max(text.LastIndexOf('\n', finding.From) + 1, finding.From - Around);
             var end = text.IndexOf('\n', finding.To);
             var to = Math.Min(end < 0 ? text.Length : end, finding.To + Around);
-            if (parts.Count > 0 && from <= parts[^1].To)
+            if (parts.Count > 0 && (from <= parts[^1].To || ContinuesListOfNames(finding.Kind, from)))
             {
                 parts[^1].Found.Add(finding);
                 parts[^1] = parts[^1] with { To = Math.Max(to, parts[^1].To) };
@@ -94,5 +94,11 @@ public sealed record MarkedPassage(
             [.. part.Found.Select(it => (it.From - part.From, it.To - part.From))],
             [.. part.Found.Select(it => it.Kind).Distinct()]
         ));
+
+        // With one name on each line, the same explanation would otherwise stand below every name.
+        bool ContinuesListOfNames(FindingKind kind, int from) =>
+            kind == FindingKind.NameOfAPerson
+            && parts[^1].Found[^1].Kind == kind
+            && text.AsSpan(parts[^1].To..from).IsWhiteSpace();
     }
 }

@@ -36,4 +36,13 @@ public class AskingAtTheDesk
             passages.SelectMany(it => it.FindingRanges.Select(mark => it.Text[mark.From..mark.To]))
         );
     }
+
+    [Fact]
+    public void names_on_consecutive_lines_are_one_passage()
+    {
+        const string text = "Eva\n\nOla\n\nVi spiste.\n\nPer";
+        var names = from start in new[] { 0, 5, 22 } select (FindingKind.NameOfAPerson, start, start + 3);
+
+        Assert.Equal(["Eva\n\nOla", "Per"], MarkedPassage.ExtractPassages(text, names).Select(it => it.Text));
+    }
 }

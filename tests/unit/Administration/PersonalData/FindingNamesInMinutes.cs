@@ -55,7 +55,10 @@ public partial class FindingNamesInMinutes
     {
         var missed = minutes.SelectMany(it => NamesIn(it).Where(name => !FindIn(it).Any(name.Overlaps)));
 
-        Assert.Equal("Ingrid, Gunnhild Rønningen, Hege, Tor, Ali, Odd, Lillian, Espen, Signe, Halvard", string.Join(", ", missed.Select(it => it.Text)));
+        Assert.Equal(
+            "Ingrid, Gunnhild Rønningen, Hege, Tor, Ali, Odd, Lillian, Espen, Signe, Halvard",
+            string.Join(", ", missed.Select(it => it.Text))
+        );
     }
 
     [Fact]

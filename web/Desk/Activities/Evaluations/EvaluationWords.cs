@@ -1,3 +1,4 @@
+using NetworkBackend.Evaluations;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Evaluations;
@@ -44,8 +45,15 @@ internal static class EvaluationWords
             "Ingen ser kven som svarer kva. Hopp over det du vil.",
             "Your answers are anonymous. Skip any question you like."];
         public string CodeOnSlip => words["Koden på lappen", "Koden på lappen", "Code on your slip"];
-        public string NotAtAll => words["(ikke i det hele tatt)", "(ikkje i det heile)", "(not at all)"];
-        public string VeryMuch => words["(veldig)", "(veldig)", "(very much)"];
+        public string NotAtAll => words["ikke i det hele tatt", "ikkje i det heile", "not at all"];
+        public string VeryMuch => words["veldig", "veldig", "very much"];
+        public string AnswerLabel(EvaluationQuestion question, int value) => value switch
+        {
+            _ when question.Kind == QuestionKind.Choice => question.Options[value - 1],
+            1 => $"1 ({words.NotAtAll})",
+            _ when value == question.Highest => $"{value} ({words.VeryMuch})",
+            _ => $"{value}",
+        };
         public string SendAnswers => words["Send svarene", "Send svara", "Submit answers"];
         public string NothingIsAsked => words[
             "Det er ingen spørsmål å svare på nå.",
