@@ -45,7 +45,7 @@ internal static class MaintenanceWords
         public string WeStoppedCopying => words[
             "Vi har sluttet å kopiere dit",
             "Vi har slutta å kopiere dit",
-            "We have stopped copying"];
+            "We no longer copy backups"];
         public string WeBackUpElsewhere => words[
             "Vi tar kopier på en annen måte",
             "Vi tek kopiar på ein annan måte",

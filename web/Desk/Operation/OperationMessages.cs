@@ -39,7 +39,7 @@ internal sealed class OperationMessages : IDeskMessages
         "kopiering-stoppet-ok",
         "Varselet er slått av til dere kopierer til en annen maskin igjen.",
         "Varselet er slått av til de kopierer til ei anna maskin igjen.",
-        "Warning turned off until you copy to another machine again.");
+        "Warning turned off until you next copy a backup to another machine.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

@@ -75,7 +75,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "foreslatt-samlet",
         "Forslaget er sendt. Endringene ble ett forslag, fordi de hører sammen eller er svært mange.",
         "Forslaget er sendt. Endringane vart eitt forslag, fordi dei høyrer saman eller er svært mange.",
-        "Your changes were sent as one suggestion, because they belong together or are too many to split.");
+        "Your changes were sent as one suggestion because they are related or there are too many to split up.");
 
     public static DeskMessage SuggestedSeveral { get; } = new(
         "foreslatt-flere",

@@ -32,7 +32,7 @@ internal static class ProceedingsWords
         public string CountNeedsTheEnd => words[
             "Aktiviteten pågår, så antallet kan ikke lagres ennå. Tøm feltet for å lagre teksten, eller avslutt aktiviteten.",
             "Aktiviteten er i gang, så talet kan ikkje lagrast enno. Tøm feltet for å lagre teksten, eller avslutt aktiviteten.",
-            "You cannot save a head count while the activity is under way. Clear it to save your text, or end the activity."];
+            "You cannot save attendance while the activity is still under way. Clear the number to save your text, or end the activity."];
         public string UpdateReport => words["Oppdater rapporten", "Oppdater rapporten", "Update report"];
         public string PhotosInTheNews => words["Sak med bilder", "Sak med bilete", "Share it with photos"];
         public string NewsFromReportMeans => words[

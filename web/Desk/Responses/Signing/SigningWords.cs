@@ -41,7 +41,7 @@ internal static class SigningWords
         public string EarlierAnswerStands => words[
             "Svaret dere har gitt, står til dere endrer det.",
             "Svaret de har gitt, står til de endrar det.",
-            "Your earlier answer stands until you change it."];
+            "Your earlier answer still counts until you change it."];
         public string WordlessNoIsPrinted => words[
             "Et nei uten ord står som «Signerer ikke».",
             "Eit nei utan ord står som «Signerer ikkje».",
