@@ -307,7 +307,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 
         await lead.Press("Be om svar", ("tekst-del", Draft), ("med", others));
 
-        Assert.Equal(8, lead.Page.QuerySelectorAll("details:not([open]) > .who li").Length);
+        Assert.Equal(8, lead.Page.QuerySelectorAll(".folds > details:not([open]) > .who li").Length);
     }
 
     [Fact]
