@@ -44,7 +44,9 @@ public class LendingAHouse(RunningGateway gateway)
                         isDeclined,
                         agenda.Json.ToString().Contains("host-declined", StringComparison.Ordinal)
                     );
-                    Assert.Equal(isDeclined, staff.Text.Contains("om det blir noe av", StringComparison.Ordinal));
+                    var task = isOffering ? "nei til å låne huset" : "om det blir noe av";
+                    Assert.Equal(isDeclined, staff.Text.Contains(task, StringComparison.Ordinal));
+                    Assert.Equal(isDeclined, staff.Text.Contains("Dere har fått nei", StringComparison.Ordinal));
                     Assert.Equal(
                         !isDeclined,
                         Encoding.UTF8.GetString(calendar.Body).Contains("CONFIRMED", StringComparison.Ordinal)

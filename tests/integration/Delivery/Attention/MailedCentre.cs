@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Desk;
 
@@ -46,7 +47,7 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
     public async Task<Reply> Does(Func<Client, Task<Reply>> request)
     {
         var reply = await request(Key);
-        Assert.True(reply.Status < 300, $"{reply.Status} {reply.Json}");
+        Assert.True(reply.Status < 300, $"{reply.Status} {Encoding.UTF8.GetString(reply.Body)}");
         await WaitForMail();
         return reply;
     }

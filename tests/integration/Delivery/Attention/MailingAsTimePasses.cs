@@ -44,20 +44,24 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
     [Fact]
     public async Task a_scheduled_update_that_could_not_be_published_is_mailed_at_once()
     {
-        var draft = await fyret.Does(it => RunningGateway.Draft(it, fyret.Id));
+        var network = await gateway.Network();
+        var membership = $"/v1/networks/{network}/members/{fyret.Id}";
+        await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = fyret.Id }).IsStatus(201);
+        await fyret.Does(it => it.Post($"{membership}/accept", new { }));
+        var draft = await fyret.Does(it => it.Post("/v1/updates", ExampleItems.Update(fyret.Id, networks: [network])));
         var path = draft.Header("Location")!;
         var publishAt = gateway.Clock.Now.AddSeconds(2);
         await fyret.Does(it => it.Put($"{path}/schedule", new { publishAt }, IfMatch.Any));
-        await fyret.Does(it => it.Post($"{path}/redactions", new { revision = 0, reason = "Et navn" }));
+        await fyret.Does(it => it.Post($"{membership}/leave", null));
 
         gateway.Clock.Now = publishAt.AddMinutes(1);
 
         await Waiting.Until(async () =>
         {
             await fyret.WaitForMail();
-            return fyret.Subjects.Any();
+            return fyret.Subjects.Contains(Draft);
         });
-        fyret.WasMailed([Draft]);
+        Assert.Contains(Reminder, fyret.MailText, StringComparison.Ordinal);
     }
 
     [Fact]
