@@ -21,7 +21,7 @@ internal static partial class LanguageGuess
     /// <summary>Common words and endings that Norwegian lacks. "For", "at", "to" and "by" are in both.</summary>
     [GeneratedRegex(
         @"\b(?:[Tt]he|an?|and|of|[Ii]n|on|or|with|from|about|[Ww]e|us|[Yy]our?|[Oo]ur|[Ii]t|are|will|not|that|"
-            + @"[Tt]his|[Ww]h(?:at|o|en|ere))\b|\p{Ll}{2}(?:tions?|sions?|ness|ity|ices?|ealth|ills|ly)\b",
+            + @"[Tt]his|[Hh]ealth|[Ww]h(?:at|o|en|ere))\b|\p{Ll}{2}(?:tions?|sions?|ness|ity|ices?|ills|ly)\b",
         RegexOptions.CultureInvariant
     )]
     private static partial Regex EnglishSigns();
