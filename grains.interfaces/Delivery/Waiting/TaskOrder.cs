@@ -6,10 +6,15 @@ namespace NetworkBackend.Waiting;
 public static class TaskOrder
 {
     /// <summary>
-    /// Calls and objections, then invitations with the newest update first, the rest as given, and notices.
+    /// Objections and calls, then invitations with the newest update first, the rest as given, and notices.
     /// </summary>
     public static ImmutableArray<WaitingTask> Sort(IEnumerable<WaitingTask> tasks) =>
-        [.. tasks.OrderBy(GroupOf).ThenByDescending(it => it.UpdateTime)];
+        [
+            .. tasks
+                .OrderBy(GroupOf)
+                .ThenByDescending(it => it.TellsOf(TaskEventKind.Objected))
+                .ThenByDescending(it => it.UpdateTime),
+        ];
 
     /// <summary>True for a task that only tells of something, and needs no answer.</summary>
     public static bool IsNotice(WaitingTask task) => GroupOf(task) == TaskGroup.Notice;

@@ -156,11 +156,8 @@ internal sealed class MailText(
                 "Les kva dei skreiv:",
                 "Read what they wrote:"
             ],
-            { Type: not WaitingTypes.Parties } when task.TellsOf(TaskEventKind.Declined) => _say[
-                "Se svaret her:",
-                "Sjå svaret her:",
-                "See the answer:"
-            ],
+            { Type: not (WaitingTypes.Parties or WaitingTypes.RingFirst) } when task.TellsOf(TaskEventKind.Declined) =>
+                _say["Se svaret her:", "Sjå svaret her:", "See the answer:"],
             { Type: WaitingTypes.Answered } => _say[
                 "Se om de står bak nyhetssaken deres:",
                 "Sjå om dei står bak nyheitssaka dykkar:",

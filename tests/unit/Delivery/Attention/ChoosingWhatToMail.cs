@@ -92,7 +92,8 @@ public class ChoosingWhatToMail
         WaitingTask objection = new(WaitingTypes.Answered, "Tur") { Events = [new(TaskEventKind.Objected, varden, 1)] };
 
         Assert.False(TaskOrder.IsNotice(objection));
-        Assert.Same(objection, TaskOrder.Sort([AboutText(WaitingTypes.Consent), objection])[0]);
+        WaitingTask[] others = [AboutText(WaitingTypes.Consent), AboutText(WaitingTypes.RingFirst)];
+        Assert.Same(objection, TaskOrder.Sort([.. others, objection])[0]);
     }
 
     private static WaitingTask AboutText(string type) =>
