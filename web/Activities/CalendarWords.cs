@@ -61,7 +61,7 @@ internal static class CalendarWords
             "haldne av til folk frå arrangørane",
             "reserved for people from the organising centres"];
         public string WaitingList => words["på venteliste", "på venteliste", "on the waiting list"];
-        public string AsManyAsCome => words["plass til alle", "plass til alle", "no limit"];
+        public string AsManyAsCome => words["plass til alle", "plass til alle", "unlimited"];
         public string Subscribe => words["Abonner i kalenderen", "Abonner i kalenderen", "Subscribe in your calendar"];
         public string SubscriptionMeans => words[
             "Et abonnement får med endringer, men kan ligge et døgn etter.",

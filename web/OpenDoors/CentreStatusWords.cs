@@ -10,7 +10,7 @@ internal static class CentreStatusWords
     extension(SiteWords words)
     {
         public string OpenToday => words["Åpent i dag", "Ope i dag", "Open today"];
-        public string HouseIsOpen => words["Huset er åpent:", "Huset er ope:", "The centre is open:"];
+        public string HouseIsOpen => words["Huset er åpent:", "Huset er ope:", "Centre open:"];
         public string WhereToGo => words["Steder å gå", "Stader å gå", "Places to go"];
 
         /// <summary>Promises open centres only if all of them are open.</summary>

@@ -19,7 +19,9 @@ internal sealed class AnnouncementWords(string language)
     public string IsPostponed => _say[
         "Det er utsatt, og ny tid er ikke bestemt.", "Det er utsett, og ny tid er ikkje bestemt.",
         "Dat lea maŋiduvvon, ja ođđa áigi ii leat mearriduvvon.", "This activity has been postponed until further notice."];
-    public string IsResumed => _say["Det blir noe av likevel.", "Det blir noko av likevel.", "Dat lágiduvvo goittotge.", "This activity is going ahead after all."];
+    public string IsResumed => _say[
+        "Det blir noe av likevel.", "Det blir noko av likevel.",
+        "Dat lágiduvvo goittotge.", "This activity is going ahead after all."];
     public string IsMoved => _say["Tiden er endret.", "Tida er endra.", "Áigi lea rievdaduvvon.", "The time has changed."];
     public string HasOtherSeats => _say[
         "Antall plasser er endret.", "Talet på plassar er endra.", "Sajiid lohku lea rievdaduvvon.", "The number of places has changed."];

@@ -14,6 +14,7 @@ internal static class PartyWords
             "Dei nye får lese teksten. Berre dei får beskjed.",
             "They will be able to read the text. No one else will be notified."];
         public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "is the lead"];
+        public string LeadAfterName => words["leder arbeidet", "leier arbeidet", "lead"];
         public string DescribeLead(string centre, bool hasGivenUp) => hasGivenUp
             ? words[
                 $"{centre} begynte på et felles svar, men arbeidet er gitt opp",
