@@ -46,6 +46,7 @@ internal static class ConsultationWords
         public string Questions => words["Spørsmålene i høringen", "Spørsmåla i høyringa", "Consultation questions"];
         public string WhatBecameOfIt => words[
             "Dette skjedde med forslagene", "Dette skjedde med forslaga", "What happened to our proposals"];
+        public string OpenForResponsesUntil => words["Åpen for svar til", "Open for svar til", "Open for responses until"];
         public string NotYetAnswered => words[
             "Vi har ikke lagt ut noe svar ennå", "Vi har ikkje lagt ut noko svar enno", "No response published yet"];
         public string NotAnswered => words[
@@ -87,6 +88,8 @@ internal static class ConsultationWords
             { State: ConsultationState.Closed } => words.NotAnswered,
             { Response: ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready } =>
                 $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are working on our response."]} {words.Deadline} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
+            _ when consultation.Deadline > at.Now =>
+                $"{words.OpenForResponsesUntil} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
             _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
         };
 

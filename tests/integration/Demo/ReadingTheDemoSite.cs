@@ -80,6 +80,18 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     }
 
     [Fact]
+    public async Task an_open_consultation_says_until_when_it_takes_responses() =>
+        Assert.StartsWith(
+            "Open for responses until ",
+            (await site.Page("/en/horingssvar")).QuerySelector(".card .small")!.TextContent.Trim(),
+            StringComparison.Ordinal
+        );
+
+    [Theory, InlineData("eksempelnettverket", 1), InlineData("laeringsnettverk-rogaland", 0)]
+    public async Task a_network_offers_its_calendar_until_it_has_ended(string network, int links) =>
+        Assert.Equal(links, (await site.Page($"/en/nettverk/{network}")).QuerySelectorAll("a[href^='webcal:']").Length);
+
+    [Fact]
     public async Task the_news_page_has_a_story_before_its_filters() =>
         Assert.Equal("article", (await site.Page("/en/nyheter")).QuerySelector("main article, main nav")!.LocalName);
 
