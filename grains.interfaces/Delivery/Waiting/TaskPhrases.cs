@@ -67,7 +67,7 @@ public sealed class TaskPhrases(string language)
         (JointTextKind.OpEd, WaitingTypes.Sent) => this["Kronikken er trykt", "Kronikken er trykt", "The op-ed has been printed"],
         (JointTextKind.OpEd, WaitingTypes.Section) => this["Skriv på kronikken", "Skriv på kronikken", "Help write the op-ed"],
         (JointTextKind.OpEd, WaitingTypes.Signature) => this[
-            "Les kronikken og svar", "Les kronikken og svar", "Will you sign this op-ed?"],
+            "Les kronikken og svar", "Les kronikken og svar", "Sign this op-ed?"],
         (JointTextKind.OpEd, WaitingTypes.Submission) => this[
             "Send kronikken til avisen, og si fra når den er trykt",
             "Send kronikken til avisa, og sei frå når han er trykt",
@@ -83,7 +83,7 @@ public sealed class TaskPhrases(string language)
         (JointTextKind.OralHearing, WaitingTypes.Signature) => this[
             "Les notatet til høringen og svar",
             "Les notatet til høyringa og svar",
-            "Will you sign these hearing notes?"],
+            "Sign these hearing notes?"],
         (JointTextKind.OralHearing, WaitingTypes.Submission) => this[
             "Lag det ferdige notatet til høringen",
             "Lag det ferdige notatet til høyringa",
@@ -129,7 +129,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Call => this[
             "Ring og si at det er en ledig plass",
             "Ring og sei at det er ein ledig plass",
-            "Call someone to offer them a place"],
+            "Call to offer a place"],
         WaitingTypes.Unheard => this[
             "Ring dem som ikke har fått e-post",
             "Ring dei som ikkje har fått e-post",
@@ -141,7 +141,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Invitation => this[
             "Vil dere være med og arrangere?",
             "Vil de vere med og arrangere?",
-            "Will you co-organise this activity?"],
+            "Co-organise this activity?"],
         WaitingTypes.PlaceUnknown => this[
             "Vi finner ikke stedet, så folk ser ikke at dere er nær",
             "Vi finn ikkje staden, så folk ser ikkje at de er nær",
@@ -222,11 +222,11 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Signature => this[
             "Les høringssvaret og svar",
             "Les høyringssvaret og svar",
-            "Will you sign this joint response?"],
+            "Sign this joint response?"],
         WaitingTypes.Section => this[
             "Skriv deres del av høringssvaret",
             "Skriv dykkar del av høyringssvaret",
-            "Write your section of the joint response"],
+            "Write your section"],
         WaitingTypes.Replaced => this[
             "Noen valgte en annen tekst enn deres. Se over den",
             "Nokon valde ein annan tekst enn dykkar. Sjå over han",
@@ -234,7 +234,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Discussion => this[
             "Svar på forslag og kommentarer",
             "Svar på forslag og kommentarar",
-            "Reply to suggestions and comments"],
+            "Review the feedback"],
         WaitingTypes.Signing => this[
             "Når teksten er klar, spør de andre om de står bak den",
             "Når teksten er klar, spør dei andre om dei står bak han",
@@ -288,7 +288,7 @@ public sealed class TaskPhrases(string language)
             "En nyhetskilde er borte. Bytt den ut, eller fjern den",
             "Ei nyheitskjelde er borte. Byt henne ut, eller fjern henne",
             "A news source no longer exists. Replace or remove it"],
-        WaitingTypes.Consent => this["Står dere bak dette?", "Står de bak dette?", "Will you co-publish this update?"],
+        WaitingTypes.Consent => this["Står dere bak dette?", "Står de bak dette?", "Co-publish this update?"],
         WaitingTypes.Changed => this[
             "Nytt innhold. Står dere bak det også?",
             "Nytt innhald. Står de bak det òg?",

@@ -23,6 +23,8 @@ internal static class FirstPageWords
         public string StartAJointText => words["Felles tekster", "Felles tekstar", "Start a joint text"];
         public string JointTextExamples => words[
             "Et høringssvar eller en kronikk", "Eit høyringssvar eller ein kronikk", "A response or op-ed"];
+        public string ShortYes => words["Ja", "Ja", "Yes"];
+        public string ShortNo => words["Nei", "Nei", "No"];
         public string OpenTask => words["Åpne", "Opne", "Open"];
 
         /// <summary>What a task is about. It stands in place of the sender, if there is none.</summary>

@@ -16,6 +16,7 @@ internal static class UpdateRowWords
         public string DraftsFilter => words["Utkast", "Utkast", "Drafts"];
         public string RemovedFilter => words["Fjernet", "Fjerna", "Removed"];
         public string UpdatedToday => words["I dag", "I dag", "Today"];
+        public string WriterCredit(string name) => words[$"Skrevet av {name}", $"Skriven av {name}", $"Written by {name}"];
         public string PublishedAloneBy(string name) => words[$"Bare {name}", $"Berre {name}", $"{name} only"];
 
         public string ShowAllWithStatus(UpdateStatus status) => status switch

@@ -25,7 +25,7 @@ public class ChoosingALanguage(RunningGateway gateway)
         await RunningGateway.Draft(gateway.Operator, await gateway.Centre(), "Bålkveld", [centre]);
 
         Assert.Equal(("en", "nb"), (LanguageOf(elsewhere), LanguageOf(colleague)));
-        Assert.Matches("^Will you co-publish this", (await MailTo($"{centre}@senteret.example")).Subject);
+        Assert.Matches("^Co-publish this", (await MailTo($"{centre}@senteret.example")).Subject);
     }
 
     [Fact]
