@@ -115,7 +115,7 @@ public class PressingButtons(RunningGateway gateway)
 
         await gateway.Begin($"/v1/activities/{activity.Split('/')[^1]}");
         await kari.Open(activity);
-        await kari.Press("Lagre utkastet");
+        await kari.Press("Avslutt uten rapport");
         await kari.Follow("Hvem kom?");
         await kari.Follow("Skriv ut kursbevis til alle");
         Assert.Matches("(?s)Ola.*Åse", kari.Page.Body!.TextContent);
