@@ -22,17 +22,17 @@ internal static class DemoWords
         public string TryUpdateSteps => words[
             "Spør et annet eksempelsenter, bytt dit og si ja.",
             "Spør eit anna eksempelsenter, byt dit og sei ja.",
-            "Invite another example centre, switch to it and accept."];
+            "Invite a centre, switch to it and accept."];
         public string TryResponse => words["Signer et høringssvar", "Signer eit høyringssvar", "Sign a joint response"];
         public string TryResponseSteps => words[
             $"Bytt senter og signer der også. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
             $"Byt senter og signer der òg. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
-            "Switch centre and sign for that one too, then finish the response as Mjøsa."];
+            "Sign as another centre too, then finish it as Mjøsa."];
         public string TryActivity => words["Arranger noe sammen", "Arranger noko saman", "Share an activity"];
         public string TryActivitySteps => words[
             "Inviter et senter, bytt dit og bli med.",
             "Inviter eit senter, byt dit og bli med.",
-            "Invite a centre to co-organise it, switch to that centre and accept."];
+            "Invite a centre to co-organise it."];
         public string NoRealDetails => words[
             "Dette er et eksempel, og skjer ikke på ordentlig. Ikke skriv ekte navn, nummer eller noe om helsa di. De som prøver nettstedet, kan lese det.",
             "Dette er eit eksempel, og skjer ikkje på ordentleg. Ikkje skriv ekte namn, nummer eller noko om helsa di. Dei som prøver nettstaden, kan lese det.",

@@ -16,7 +16,7 @@ internal static class FirstPageWords
         public string NoDeadline => words["Ingen frist", "Ingen frist", "No deadline"];
         public string StartSomething => words["Start noe nytt", "Start noko nytt", "Start something new"];
         public string AloneOrTogether => words[
-            "Alene eller med andre", "Åleine eller med andre", "On your own or with other centres"];
+            "Alene eller med andre", "Åleine eller med andre", "On your own or with others"];
         public string PlanAnActivity => words["Planlegg en aktivitet", "Planlegg ein aktivitet", "Plan an activity"];
         public string ActivityExamples => words[
             "Et kurs, en tur eller et møte", "Eit kurs, ein tur eller eit møte", "A course, trip or meeting"];

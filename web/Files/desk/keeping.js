@@ -145,6 +145,7 @@ function keepTyped(form) {
     const answer = await deliver(...store());
     const arrived = typeof answer === 'string';
     isCutOff = answer === undefined;
+    state.classList.toggle('saved', arrived && !isHeld);
     if (isHeld) state.textContent = navigator.onLine ? noAnswer : notSent;
     else if (answer === insufficientStorage) state.textContent = serverIsFull;
     else state.textContent = arrived ? onTheServer : isCutOff ? offline : inTheBrowser;
