@@ -12,7 +12,7 @@ internal static class DemoWords
         public string DemoLead => words[
             "Her skriver, signerer og arrangerer sentrene sammen. Du blir leder for disse eksemplene. De finnes ikke, så du kan prøve alt.",
             "Her skriv, signerer og arrangerer sentera saman. Du blir leiar for desse eksempla. Dei finst ikkje, så du kan prøve alt.",
-            "This is where centres write, sign and organise things together. You will be signed in as the leader of these example centres. They are made up, so feel free to try anything."];
+            "This is where centres write, sign and organise things together. You will be signed in as the leader of these example organisations. They are made up, so feel free to try anything."];
         public string DemoLinkEnded => words[
             "Lenken er brukt, for gammel eller ikke hel. Start serveren på nytt, så får du en ny. Det du har gjort, blir stående.",
             "Lenka er brukt, for gammal eller ikkje heil. Start tenaren på nytt, så får du ei ny. Det du har gjort, blir ståande.",
