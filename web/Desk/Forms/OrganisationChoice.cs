@@ -48,7 +48,7 @@ internal sealed record OrganisationChoice(
         var all = field
             .Options.Select(option => new OrganisationChoice(
                 option.Value,
-                option.Label,
+                ShortExampleName(at, option.Value) ?? option.Label,
                 regional.Contains(option.Value),
                 members.Contains(option.Value),
                 marked.Contains(option.Value)
@@ -69,6 +69,12 @@ internal sealed record OrganisationChoice(
             && regional.Count > 1
             && regional.IsSubsetOf(unasked);
     }
+
+    /// <summary>The name by which an example centre's desk knows another example; null for all others.</summary>
+    private static string? ShortExampleName(DeskContext at, string value) =>
+        at.IsDemoExample && OrganisationId.TryFrom(value, out var id) && at.Site.IsExampleCentre(id)
+            ? at.ShortNameOf(id)
+            : null;
 
     private static IEnumerable<OrganisationChoice> MostLikelyFirst(
         DeskContext at,
