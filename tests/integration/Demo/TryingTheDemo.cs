@@ -169,6 +169,8 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
             await newcomer.Press("Gi svar", ("svar", "Sign"));
         }
 
+        await newcomer.Open("/desk/eksempel-mjosa");
+        await newcomer.Follow("Signer et høringssvar");
         await newcomer.Press("Lag det ferdige svaret");
         await newcomer.Press("Vi har sendt svaret");
         await Tests.Waiting.Until(async () =>
