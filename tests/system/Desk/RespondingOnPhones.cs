@@ -52,10 +52,12 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await reserving.Answer("Ja, med et forbehold", "Tallet er for lavt.");
         await critic.OpenTask();
         await critic.Answer("Nei", "Loven bør trekkes.");
+        await ReadAndDismiss(lead, "Naustet har sagt nei");
 
         await Pass(id, hours: 4);
         await Correct(lead);
         await AnswerAgainByKeyboard(reserving);
+        await ReadAndDismiss(lead, "Varden har signert med forbehold");
         await Pass(id, hours: 4);
         await silent.Page.GotoAsync(silent.Home);
         await silent.ShowsNo(Title);
@@ -112,6 +114,14 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         Assert.Equal("Det haster veldigmye", (await lead.Page.InnerTextAsync(".runs")).Trim());
         await lead.Examine();
         await lead.Press("Godta");
+    }
+
+    /// <summary>A no or a reservation is a task of its own, until the lead dismisses it on the text's page.</summary>
+    private static async Task ReadAndDismiss(Phone lead, string notice)
+    {
+        await lead.Page.ReloadAsync();
+        await lead.Shows(notice);
+        await lead.Press("Det er greit");
     }
 
     private static async Task Correct(Phone lead)
