@@ -26,10 +26,10 @@ internal sealed class ActivityEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
         group.MapPost("", Propose).WithOperation(ActivityOperations.ProposeActivity);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(ActivityOperations.ListActivities);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(ActivityOperations.GetActivity);
         group.MapPost("/{id}/again", CreateRepeatOfActivity).WithOperation(ActivityOperations.RepeatActivity);
         group.MapPatch("/{id}", Change).WithOperation(ActivityOperations.ChangeActivity);

@@ -10,7 +10,7 @@ internal sealed class ActivityPageEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
         routes
-            .Files.MapMethods("/activities/{id}.html", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .Files.MapMethods("/activities/{id}.html", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(ActivityOperations.GetActivityPage)
             .ProducesFile(DocumentMediaTypes.Html)
             .InChapter(ActivityEndpoints.Chapter);

@@ -8,11 +8,11 @@ internal static class CertificateEndpoints
     // csharpier-ignore
     public static void MapCertificates(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/registrations/{registration}/certificate.md", EndpointMetadataExtensions.GetAndHeadMethods, new Certificate(ActivityFileFormat.Markdown).Download)
+        group.MapMethods("/{id}/registrations/{registration}/certificate.md", Endpoints.GetAndHeadMethods, new Certificate(ActivityFileFormat.Markdown).Download)
             .WithOperation(ActivityOperations.CertifyMarkdown).ProducesFile(DocumentMediaTypes.Markdown);
-        group.MapMethods("/{id}/registrations/{registration}/certificate.html", EndpointMetadataExtensions.GetAndHeadMethods, new Certificate(ActivityFileFormat.Html).Download)
+        group.MapMethods("/{id}/registrations/{registration}/certificate.html", Endpoints.GetAndHeadMethods, new Certificate(ActivityFileFormat.Html).Download)
             .WithOperation(ActivityOperations.CertifyHtml).ProducesFile(DocumentMediaTypes.Html);
-        group.MapMethods("/{id}/registrations/{registration}/certificate.docx", EndpointMetadataExtensions.GetAndHeadMethods, new Certificate(ActivityFileFormat.Docx).Download)
+        group.MapMethods("/{id}/registrations/{registration}/certificate.docx", Endpoints.GetAndHeadMethods, new Certificate(ActivityFileFormat.Docx).Download)
             .WithOperation(ActivityOperations.CertifyDocx).ProducesFile(DocumentMediaTypes.Docx);
     }
 

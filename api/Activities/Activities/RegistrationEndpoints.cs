@@ -14,23 +14,25 @@ internal static class RegistrationEndpoints
     public static void MapRegistrations(this RouteGroupBuilder group)
     {
         group.MapPost("/{id}/registrations", Register).WithOperation(ActivityOperations.Register);
-        group.MapMethods("/{id}/registrations", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(ActivityOperations.ListRegistrations);
+        group.MapMethods("/{id}/registrations", Endpoints.GetAndHeadMethods, List).WithOperation(ActivityOperations.ListRegistrations);
         group.MapPost("/{id}/registrations/list", RegisterEachRowInOrder).WithOperation(ActivityOperations.RegisterSeveral);
-        group.MapMethods("/{id}/registrations.csv", EndpointMetadataExtensions.GetAndHeadMethods, DoorListCsv.Download)
+        group.MapMethods("/{id}/registrations.csv", Endpoints.GetAndHeadMethods, DoorListCsv.Download)
             .WithOperation(ActivityOperations.GetDoorList).ProducesFile(CsvFile.MediaType);
-        group.MapMethods("/{id}/registrations/organisations", EndpointMetadataExtensions.GetAndHeadMethods, CountByOrganisation).WithOperation(ActivityOperations.CountRegistrations);
+        group.MapMethods("/{id}/registrations/organisations", Endpoints.GetAndHeadMethods, CountByOrganisation)
+            .WithOperation(ActivityOperations.CountRegistrations);
         group.MapPatch("/{id}/registrations/{registration}", CorrectRegistrantDetails).WithOperation(ActivityOperations.CorrectRegistration);
         group.MapDelete("/{id}/registrations/{registration}", Erase).WithOperation(ActivityOperations.EraseRegistration);
         group.MapPost("/{id}/registrations/{registration}/private-link", ReplacePrivateLink).WithOperation(ActivityOperations.ReplacePrivateLink);
-        group.MapMethods("/{id}/registrations/own", EndpointMetadataExtensions.GetAndHeadMethods, ListOwn).WithOperation(ActivityOperations.ListOwnRegistrations);
-        group.MapMethods("/{id}/registrations/{registration}", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(ActivityOperations.GetRegistration);
-        group.MapMethods("/{id}/registrations/{registration}/notices", EndpointMetadataExtensions.GetAndHeadMethods, ListParticipantNotifications).WithOperation(ActivityOperations.ListRegistrationNotices);
+        group.MapMethods("/{id}/registrations/own", Endpoints.GetAndHeadMethods, ListOwn).WithOperation(ActivityOperations.ListOwnRegistrations);
+        group.MapMethods("/{id}/registrations/{registration}", Endpoints.GetAndHeadMethods, Get).WithOperation(ActivityOperations.GetRegistration);
+        group.MapMethods("/{id}/registrations/{registration}/notices", Endpoints.GetAndHeadMethods, ListParticipantNotifications).WithOperation(ActivityOperations.ListRegistrationNotices);
         group.MapPost("/{id}/registrations/{registration}/cancel", Cancel).WithOperation(ActivityOperations.CancelRegistration);
         group.MapPost("/{id}/registrations/{registration}/accept", AcceptOffer).WithOperation(ActivityOperations.AcceptOffer);
         group.MapPost("/{id}/registrations/{registration}/choose", ChooseMode).WithOperation(ActivityOperations.ChooseMode);
         group.MapPost("/{id}/registrations/{registration}/attend", RecordAttendance).WithOperation(ActivityOperations.AttendActivity);
         group.MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance).WithOperation(ActivityOperations.TakeBackAttendance);
-        group.MapMethods("/{id}/waitlist/journal", EndpointMetadataExtensions.GetAndHeadMethods, ListRegistrationStateChanges).WithOperation(ActivityOperations.ListWaitlistJournal);
+        group.MapMethods("/{id}/waitlist/journal", Endpoints.GetAndHeadMethods, ListRegistrationStateChanges)
+            .WithOperation(ActivityOperations.ListWaitlistJournal);
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Register(

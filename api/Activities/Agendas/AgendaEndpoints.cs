@@ -70,7 +70,7 @@ internal sealed class AgendaEndpoints : IEndpoints
         routes
             .V1.MapGroup("/agenda")
             .InChapter(Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(AgendaOperations.ListAgenda);
 
     private static async Task<ApiResult<AgendaResponse>> List(

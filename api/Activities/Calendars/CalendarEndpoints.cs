@@ -30,16 +30,17 @@ internal sealed class CalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").InChapter(Chapter);
-        group.MapMethods("/all.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetFullCalendar)
+        group.MapMethods("/all.ics", Endpoints.GetAndHeadMethods, GetFullCalendar)
             .WithOperation(CalendarOperations.GetCalendar).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/agenda.ics", EndpointMetadataExtensions.GetAndHeadMethods, AgendaCalendar.Get).WithOperation(SelectionOperations.GetAgendaCalendar).ProducesFile(MediaType);
-        group.MapMethods("/centres/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetCentreCalendar)
+        group.MapMethods("/agenda.ics", Endpoints.GetAndHeadMethods, AgendaCalendar.Get)
+            .WithOperation(SelectionOperations.GetAgendaCalendar).ProducesFile(MediaType);
+        group.MapMethods("/centres/{id}.ics", Endpoints.GetAndHeadMethods, GetCentreCalendar)
             .WithOperation(CalendarOperations.GetCalendarOfCentre).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/networks/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetNetworkCalendar)
+        group.MapMethods("/networks/{id}.ics", Endpoints.GetAndHeadMethods, GetNetworkCalendar)
             .WithOperation(CalendarOperations.GetCalendarOfNetwork).ProducesFile(MediaType).WithResponseCache();
-        group.MapMethods("/activities/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetActivityCalendar)
+        group.MapMethods("/activities/{id}.ics", Endpoints.GetAndHeadMethods, GetActivityCalendar)
             .WithOperation(CalendarOperations.GetCalendarOfActivity).ProducesFile(MediaType);
-        group.MapMethods("/appointments/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetDiscreetAppointment)
+        group.MapMethods("/appointments/{id}.ics", Endpoints.GetAndHeadMethods, GetDiscreetAppointment)
             .WithOperation(CalendarOperations.GetAppointment).ProducesFile(MediaType);
     }
 

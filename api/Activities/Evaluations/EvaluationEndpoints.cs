@@ -24,17 +24,17 @@ internal sealed class EvaluationEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
-        group.MapMethods("/{id}/evaluation", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(EvaluationOperations.GetEvaluation);
+        group.MapMethods("/{id}/evaluation", Endpoints.GetAndHeadMethods, Get).WithOperation(EvaluationOperations.GetEvaluation);
         group.MapPut("/{id}/evaluation", Put).WithOperation(EvaluationOperations.PutEvaluation);
         group.MapPost("/{id}/evaluation/codes", CreateParticipantCodes).WithOperation(EvaluationOperations.MakeEvaluationCodes);
         group.MapPost("/{id}/evaluation/answers", SubmitAnswers).WithOperation(EvaluationOperations.AnswerEvaluation);
         group.MapPost("/{id}/evaluation/close", Close).WithOperation(EvaluationOperations.CloseEvaluation);
         group.MapPost("/{id}/evaluation/redactions", RedactFreeTextAnswers).WithOperation(EvaluationOperations.RedactEvaluation);
-        group.MapMethods("/{id}/evaluation/results", EndpointMetadataExtensions.GetAndHeadMethods, GetResults).WithOperation(EvaluationOperations.GetEvaluationResults);
+        group.MapMethods("/{id}/evaluation/results", Endpoints.GetAndHeadMethods, GetResults).WithOperation(EvaluationOperations.GetEvaluationResults);
         var all = routes.V1.MapGroup("/evaluations").InChapter(Chapter);
-        all.MapMethods("/questions", EndpointMetadataExtensions.GetAndHeadMethods, ApiResult<ListResponse<CommonQuestionResponse>> () => bank)
+        all.MapMethods("/questions", Endpoints.GetAndHeadMethods, ApiResult<ListResponse<CommonQuestionResponse>> () => bank)
             .WithOperation(EvaluationOperations.ListCommonQuestions);
-        all.MapMethods("/results", EndpointMetadataExtensions.GetAndHeadMethods, CompareAcrossActivities).WithOperation(EvaluationOperations.CompareEvaluations);
+        all.MapMethods("/results", Endpoints.GetAndHeadMethods, CompareAcrossActivities).WithOperation(EvaluationOperations.CompareEvaluations);
     }
 
     private static async Task<ApiResult<EvaluationResponse>> Get(

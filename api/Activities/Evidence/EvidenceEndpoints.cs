@@ -48,8 +48,8 @@ internal sealed class EvidenceEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/evidence").InChapter(Chapter);
-        group.MapMethods("/attendance", EndpointMetadataExtensions.GetAndHeadMethods, GetAttendance).WithOperation(EvidenceOperations.GetAttendance);
-        group.MapMethods("/attendance.csv", EndpointMetadataExtensions.GetAndHeadMethods, GetAttendanceCsv)
+        group.MapMethods("/attendance", Endpoints.GetAndHeadMethods, GetAttendance).WithOperation(EvidenceOperations.GetAttendance);
+        group.MapMethods("/attendance.csv", Endpoints.GetAndHeadMethods, GetAttendanceCsv)
             .WithOperation(EvidenceOperations.GetAttendanceFile).ProducesFile(CsvFile.MediaType);
     }
 

@@ -24,9 +24,9 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").InChapter(CalendarEndpoints.Chapter);
-        group.MapMethods("/offerings/{id}.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetOfferingCalendar)
+        group.MapMethods("/offerings/{id}.ics", Endpoints.GetAndHeadMethods, GetOfferingCalendar)
             .WithOperation(OfferingOperations.GetCalendarOfOffering).ProducesFile(MediaType);
-        group.MapMethods("/centres/{id}/offerings.ics", EndpointMetadataExtensions.GetAndHeadMethods, GetCentreCalendar).WithOperation(OfferingOperations.GetCalendarOfOfferings)
+        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.GetAndHeadMethods, GetCentreCalendar).WithOperation(OfferingOperations.GetCalendarOfOfferings)
             .ProducesFile(MediaType).WithResponseCache();
     }
 

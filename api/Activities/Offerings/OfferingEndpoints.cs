@@ -29,14 +29,14 @@ internal sealed class OfferingEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/offerings").InChapter(Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(OfferingOperations.ListOfferings);
         group.MapPost("", Create).WithOperation(OfferingOperations.CreateOffering);
         group
-            .MapMethods("/dates", EndpointMetadataExtensions.GetAndHeadMethods, ListDates)
+            .MapMethods("/dates", Endpoints.GetAndHeadMethods, ListDates)
             .WithOperation(OfferingOperations.ListOfferingDates);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(OfferingOperations.GetOffering);
         group.MapPut("/{id}", Replace).WithOperation(OfferingOperations.ChangeOffering);
         group.MapPatch("/{id}", Patch).WithOperation(OfferingOperations.PatchOffering);

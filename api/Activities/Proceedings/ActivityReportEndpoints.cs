@@ -9,13 +9,13 @@ internal static class ActivityReportEndpoints
     // csharpier-ignore
     public static void MapReports(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/report.md", EndpointMetadataExtensions.GetAndHeadMethods, new Report(ActivityFileFormat.Markdown).Download)
+        group.MapMethods("/{id}/report.md", Endpoints.GetAndHeadMethods, new Report(ActivityFileFormat.Markdown).Download)
             .WithOperation(ProceedingsOperations.ReportMarkdown)
             .ProducesFile(DocumentMediaTypes.Markdown);
-        group.MapMethods("/{id}/report.html", EndpointMetadataExtensions.GetAndHeadMethods, new Report(ActivityFileFormat.Html).Download)
+        group.MapMethods("/{id}/report.html", Endpoints.GetAndHeadMethods, new Report(ActivityFileFormat.Html).Download)
             .WithOperation(ProceedingsOperations.ReportHtml)
             .ProducesFile(DocumentMediaTypes.Html);
-        group.MapMethods("/{id}/report.docx", EndpointMetadataExtensions.GetAndHeadMethods, new Report(ActivityFileFormat.Docx).Download)
+        group.MapMethods("/{id}/report.docx", Endpoints.GetAndHeadMethods, new Report(ActivityFileFormat.Docx).Download)
             .WithOperation(ProceedingsOperations.ReportDocx)
             .ProducesFile(DocumentMediaTypes.Docx);
     }

@@ -24,21 +24,21 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
-        group.MapMethods("/{id}/groupwork", EndpointMetadataExtensions.GetAndHeadMethods, GetGroupWork).WithOperation(ProceedingsOperations.ListGroupWork);
-        group.MapMethods(Question, EndpointMetadataExtensions.GetAndHeadMethods, GetQuestion).WithOperation(ProceedingsOperations.GetQuestion);
+        group.MapMethods("/{id}/groupwork", Endpoints.GetAndHeadMethods, GetGroupWork).WithOperation(ProceedingsOperations.ListGroupWork);
+        group.MapMethods(Question, Endpoints.GetAndHeadMethods, GetQuestion).WithOperation(ProceedingsOperations.GetQuestion);
         group.MapPut(Question, PutQuestion).WithOperation(ProceedingsOperations.PutQuestion);
-        group.MapMethods($"{Question}/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListQuestionVersions).WithOperation(ProceedingsOperations.ListQuestionVersions);
-        group.MapMethods(Question + OfVersion, EndpointMetadataExtensions.GetAndHeadMethods, GetQuestionVersion).WithOperation(ProceedingsOperations.GetQuestionVersion);
+        group.MapMethods($"{Question}/versions", Endpoints.GetAndHeadMethods, ListQuestionVersions).WithOperation(ProceedingsOperations.ListQuestionVersions);
+        group.MapMethods(Question + OfVersion, Endpoints.GetAndHeadMethods, GetQuestionVersion).WithOperation(ProceedingsOperations.GetQuestionVersion);
         group.MapPost($"{Question}/redactions", RedactQuestion).WithOperation(ProceedingsOperations.RedactQuestion);
-        group.MapMethods(Table, EndpointMetadataExtensions.GetAndHeadMethods, GetTable).WithOperation(ProceedingsOperations.GetTable);
+        group.MapMethods(Table, Endpoints.GetAndHeadMethods, GetTable).WithOperation(ProceedingsOperations.GetTable);
         group.MapPut(Table, PutTable).WithOperation(ProceedingsOperations.PutTable);
-        group.MapMethods($"{Table}/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListTableVersions).WithOperation(ProceedingsOperations.ListTableVersions);
-        group.MapMethods(Table + OfVersion, EndpointMetadataExtensions.GetAndHeadMethods, GetTableVersion).WithOperation(ProceedingsOperations.GetTableVersion);
+        group.MapMethods($"{Table}/versions", Endpoints.GetAndHeadMethods, ListTableVersions).WithOperation(ProceedingsOperations.ListTableVersions);
+        group.MapMethods(Table + OfVersion, Endpoints.GetAndHeadMethods, GetTableVersion).WithOperation(ProceedingsOperations.GetTableVersion);
         group.MapPost($"{Table}/redactions", RedactTable).WithOperation(ProceedingsOperations.RedactTable);
-        group.MapMethods("/{id}/minutes", EndpointMetadataExtensions.GetAndHeadMethods, GetMinutes).WithOperation(ProceedingsOperations.GetMinutes);
+        group.MapMethods("/{id}/minutes", Endpoints.GetAndHeadMethods, GetMinutes).WithOperation(ProceedingsOperations.GetMinutes);
         group.MapPut("/{id}/minutes", PutMinutes).WithOperation(ProceedingsOperations.PutMinutes);
-        group.MapMethods("/{id}/minutes/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListMinutesVersions).WithOperation(ProceedingsOperations.ListMinutesVersions);
-        group.MapMethods("/{id}/minutes" + OfVersion, EndpointMetadataExtensions.GetAndHeadMethods, GetMinutesVersion).WithOperation(ProceedingsOperations.GetMinutesVersion);
+        group.MapMethods("/{id}/minutes/versions", Endpoints.GetAndHeadMethods, ListMinutesVersions).WithOperation(ProceedingsOperations.ListMinutesVersions);
+        group.MapMethods("/{id}/minutes" + OfVersion, Endpoints.GetAndHeadMethods, GetMinutesVersion).WithOperation(ProceedingsOperations.GetMinutesVersion);
         group.MapPost("/{id}/minutes/redactions", RedactMinutes).WithOperation(ProceedingsOperations.RedactMinutes);
         group.MapPost("/{id}/minutes/agree", AgreeToMinutes).WithOperation(ProceedingsOperations.AgreeToMinutes);
         group.MapReports();

@@ -19,14 +19,14 @@ internal static class HealthEndpoints
     {
         var group = routes.MapGroup("/health").WithMetadata(new ExemptFromLimitsMarker()).InChapter(Chapter);
         AddOpenApiMetadata(
-            group.MapMethods("/live", EndpointMetadataExtensions.GetAndHeadMethods, () => ToHealthJsonResult("live")),
+            group.MapMethods("/live", Endpoints.GetAndHeadMethods, () => ToHealthJsonResult("live")),
             "getLive",
             "Checks that the process is running."
         );
 
         var ready = connects
-            ? group.MapMethods("/ready", EndpointMetadataExtensions.GetAndHeadMethods, GetGatewayReadiness)
-            : group.MapMethods("/ready", EndpointMetadataExtensions.GetAndHeadMethods, GetSiloReadiness);
+            ? group.MapMethods("/ready", Endpoints.GetAndHeadMethods, GetGatewayReadiness)
+            : group.MapMethods("/ready", Endpoints.GetAndHeadMethods, GetSiloReadiness);
         ready.Add(builder =>
             builder.DocumentChoiceQueryParameter(
                 Allow,
@@ -40,7 +40,7 @@ internal static class HealthEndpoints
             "Checks that the instance can serve requests. Returns 503 if not, or if it is shutting down."
         );
         AddOpenApiMetadata(
-            group.MapMethods("/overall", EndpointMetadataExtensions.GetAndHeadMethods, GetOverallHealth),
+            group.MapMethods("/overall", Endpoints.GetAndHeadMethods, GetOverallHealth),
             "getOverallHealth",
             "Returns 503 for trouble with the database, disk, clock, backups, erasures or e-mail. Cached for a minute."
         );

@@ -11,7 +11,7 @@ internal sealed class StatusEndpoints : IEndpoints
         routes
             .V1.MapGroup("/status")
             .InChapter(Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(StatusOperations.GetStatus);
 
     private static async Task<ApiResult<StatusResponse>> Get(

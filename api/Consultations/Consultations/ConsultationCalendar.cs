@@ -42,7 +42,7 @@ internal sealed class ConsultationCalendar : IEndpoints
         routes
             .Files.MapGroup("/calendars")
             .InChapter(CalendarEndpoints.Chapter)
-            .MapMethods("/consultations.ics", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/consultations.ics", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(SelectionOperations.GetConsultationCalendar)
             .ProducesFile(CalendarEndpoints.MediaType);
 

@@ -20,21 +20,21 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/consultations").InChapter(Chapter);
         group.MapPost("", RegisterConsultation).WithOperation(ConsultationOperations.DiscoverConsultation);
-        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(ConsultationOperations.ListConsultations);
-        group.MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(ConsultationOperations.GetConsultation);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(ConsultationOperations.ListConsultations);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(ConsultationOperations.GetConsultation);
         group.MapPatch("/{id}", Change).WithOperation(ConsultationOperations.ChangeConsultation);
         group.MapPost("/{id}/open", Open).WithOperation(ConsultationOperations.OpenConsultation);
         group.MapPost("/{id}/close", Close).WithOperation(ConsultationOperations.CloseConsultation);
         group.MapPost("/{id}/centres/{centre}/decline", DeclineToRespond).WithOperation(ConsultationOperations.DeclineConsultation);
         group.MapPost("/{id}/centres/{centre}/reconsider", TakeBackDecline).WithOperation(ConsultationOperations.ReconsiderConsultation);
         group.MapPost("/{id}/response", BeginResponse).WithOperation(ConsultationOperations.BeginResponse);
-        group.MapMethods("/{id}/response", EndpointMetadataExtensions.GetAndHeadMethods, GetResponse).WithOperation(ConsultationOperations.GetResponse);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetSection).WithOperation(ConsultationOperations.GetSection);
+        group.MapMethods("/{id}/response", Endpoints.GetAndHeadMethods, GetResponse).WithOperation(ConsultationOperations.GetResponse);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.GetAndHeadMethods, GetSection).WithOperation(ConsultationOperations.GetSection);
         group.MapPut("/{id}/response/sections/{number:int:min(1)}", WriteSection).WithOperation(ConsultationOperations.PutSection);
         group.MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection).WithOperation(ConsultationOperations.DeleteSection);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection).WithOperation(ConsultationOperations.MoveSection);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", EndpointMetadataExtensions.GetAndHeadMethods, ListSectionVersions).WithOperation(ConsultationOperations.ListSectionVersions);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetSectionVersion)
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.GetAndHeadMethods, ListSectionVersions).WithOperation(ConsultationOperations.ListSectionVersions);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", Endpoints.GetAndHeadMethods, GetSectionVersion)
             .WithOperation(ConsultationOperations.GetSectionVersion);
         group.MapPost("/{id}/response/freeze", FreezeResponseText).WithOperation(ConsultationOperations.FreezeResponse);
         group.MapPost("/{id}/response/signing", BeginSigning).WithOperation(ConsultationOperations.BeginSigning);

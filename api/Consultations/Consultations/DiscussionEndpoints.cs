@@ -58,16 +58,16 @@ internal static class DiscussionEndpoints
     // csharpier-ignore
     public static void MapDiscussion(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", EndpointMetadataExtensions.GetAndHeadMethods, GetSectionDifference).WithOperation(ConsultationOperations.GetSectionDifference);
-        group.MapMethods("/{id}/response/verdicts/{centre}/difference", EndpointMetadataExtensions.GetAndHeadMethods, GetDifferenceSinceVerdict).WithOperation(ConsultationOperations.GetDifferenceSinceVerdict);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.GetAndHeadMethods, GetSectionDifference).WithOperation(ConsultationOperations.GetSectionDifference);
+        group.MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.GetAndHeadMethods, GetDifferenceSinceVerdict).WithOperation(ConsultationOperations.GetDifferenceSinceVerdict);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", ProposeAmendment).WithOperation(ConsultationOperations.ProposeAmendment);
-        group.MapMethods("/{id}/response/amendments", EndpointMetadataExtensions.GetAndHeadMethods, ListAmendments).WithOperation(ConsultationOperations.ListAmendments);
-        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetAmendment).WithOperation(ConsultationOperations.GetAmendment);
+        group.MapMethods("/{id}/response/amendments", Endpoints.GetAndHeadMethods, ListAmendments).WithOperation(ConsultationOperations.ListAmendments);
+        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.GetAndHeadMethods, GetAmendment).WithOperation(ConsultationOperations.GetAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", AcceptAmendment).WithOperation(ConsultationOperations.AcceptAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", RenewAmendment).WithOperation(ConsultationOperations.RenewAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", RejectAmendment).WithOperation(ConsultationOperations.RejectAmendment);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", AddComment).WithOperation(ConsultationOperations.WriteComment);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", EndpointMetadataExtensions.GetAndHeadMethods, ListComments).WithOperation(ConsultationOperations.ListComments);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.GetAndHeadMethods, ListComments).WithOperation(ConsultationOperations.ListComments);
         group.MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", ResolveThread).WithOperation(ConsultationOperations.ResolveThread);
     }
 

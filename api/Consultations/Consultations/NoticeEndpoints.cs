@@ -52,7 +52,7 @@ internal sealed class NoticeEndpoints : IEndpoints
         routes
             .V1.MapGroup("/centres")
             .InChapter(ConsultationEndpoints.Chapter)
-            .MapMethods("/{id}/notices", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("/{id}/notices", Endpoints.GetAndHeadMethods, List)
             .WithOperation(ConsultationOperations.ListNotices);
 
     private static async Task<ApiResult<ListResponse<NoticeResponse>>> List(

@@ -12,25 +12,25 @@ internal sealed class SubmissionEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/consultations").InChapter(ConsultationEndpoints.Chapter);
-        group.MapMethods("/{id}/response/findings", EndpointMetadataExtensions.GetAndHeadMethods, ListPersonalDataFindings).WithOperation(ConsultationOperations.ListFindings);
+        group.MapMethods("/{id}/response/findings", Endpoints.GetAndHeadMethods, ListPersonalDataFindings).WithOperation(ConsultationOperations.ListFindings);
         group.MapPost("/{id}/response/findings/{finding}/confirm", ConfirmPersonalDataFinding).WithOperation(ConsultationOperations.ConfirmFinding);
-        group.MapMethods("/{id}/response/export.md", EndpointMetadataExtensions.GetAndHeadMethods, new Export(ResponseFormat.Markdown).Download)
+        group.MapMethods("/{id}/response/export.md", Endpoints.GetAndHeadMethods, new Export(ResponseFormat.Markdown).Download)
             .WithOperation(ConsultationOperations.ExportMarkdown)
             .ProducesFile(DocumentMediaTypes.Markdown);
-        group.MapMethods("/{id}/response/export.html", EndpointMetadataExtensions.GetAndHeadMethods, new Export(ResponseFormat.Html).Download)
+        group.MapMethods("/{id}/response/export.html", Endpoints.GetAndHeadMethods, new Export(ResponseFormat.Html).Download)
             .WithOperation(ConsultationOperations.ExportHtml)
             .ProducesFile(DocumentMediaTypes.Html);
-        group.MapMethods("/{id}/response/export.docx", EndpointMetadataExtensions.GetAndHeadMethods, new Export(ResponseFormat.Docx).Download)
+        group.MapMethods("/{id}/response/export.docx", Endpoints.GetAndHeadMethods, new Export(ResponseFormat.Docx).Download)
             .WithOperation(ConsultationOperations.ExportDocx)
             .ProducesFile(DocumentMediaTypes.Docx);
         group.MapPost("/{id}/response/submit", Submit).WithOperation(ConsultationOperations.SubmitResponse);
-        group.MapMethods("/{id}/submission", EndpointMetadataExtensions.GetAndHeadMethods, GetSubmission).WithOperation(ConsultationOperations.GetSubmission);
+        group.MapMethods("/{id}/submission", Endpoints.GetAndHeadMethods, GetSubmission).WithOperation(ConsultationOperations.GetSubmission);
         group.MapPatch("/{id}/submission", ChangeSubmission).WithOperation(ConsultationOperations.ChangeSubmission);
-        group.MapMethods("/{id}/submission/file", EndpointMetadataExtensions.GetAndHeadMethods, GetSubmittedFile).WithOperation(ConsultationOperations.GetSubmittedFile)
+        group.MapMethods("/{id}/submission/file", Endpoints.GetAndHeadMethods, GetSubmittedFile).WithOperation(ConsultationOperations.GetSubmittedFile)
             .ProducesFile(DocumentMediaTypes.Docx, DocumentMediaTypes.Html, DocumentMediaTypes.Markdown);
         group.MapPut("/{id}/submission/outcome", RecordOutcome).WithOperation(ConsultationOperations.RecordOutcome);
         routes.V1.MapGroup("/submissions").InChapter(ConsultationEndpoints.Chapter)
-            .MapMethods("/{sha256}", EndpointMetadataExtensions.GetAndHeadMethods, FindByFileHash).WithOperation(ConsultationOperations.FindSubmission);
+            .MapMethods("/{sha256}", Endpoints.GetAndHeadMethods, FindByFileHash).WithOperation(ConsultationOperations.FindSubmission);
     }
 
     private static async Task<ApiResult<ListResponse<FindingResponse>>> ListPersonalDataFindings(

@@ -112,7 +112,7 @@ internal sealed class SubmittedResponseEndpoints : IEndpoints
         routes
             .V1.MapGroup("/responses")
             .InChapter(ConsultationEndpoints.Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(SelectionOperations.ListResponses);
 
     private static async Task<ApiResult<ListResponse<SubmissionSummaryResponse>>> List(

@@ -69,7 +69,7 @@ internal sealed class HubEndpoints : IEndpoints
         callbacks
             .MapMethods(
                 "/{source}/{token}",
-                EndpointMetadataExtensions.GetAndHeadMethods,
+                Endpoints.GetAndHeadMethods,
                 EchoChallengeIfSubscriptionRequested
             )
             .WithOperation(HubOperations.AnswerHub)

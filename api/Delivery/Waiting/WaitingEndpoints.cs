@@ -65,7 +65,7 @@ internal sealed class WaitingEndpoints : IEndpoints
         routes
             .V1.MapGroup("/centres")
             .InChapter(CentreEndpoints.Chapter)
-            .MapMethods("/{id}/waiting", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("/{id}/waiting", Endpoints.GetAndHeadMethods, List)
             .WithOperation(WaitingOperations.ListWaiting);
 
     private static async Task<ApiResult<ListResponse<WaitingResponse>>> List(

@@ -20,18 +20,18 @@ internal sealed class WebhookEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/webhooks").InChapter(Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(WebhookOperations.ListWebhooks);
         group.MapPost("", Register).WithOperation(WebhookOperations.RegisterWebhook);
         group
-            .MapMethods("/{webhook}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{webhook}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(WebhookOperations.GetWebhook);
         group.MapPatch("/{webhook}", Change).WithOperation(WebhookOperations.ChangeWebhook);
         group.MapDelete("/{webhook}", Remove).WithOperation(WebhookOperations.RemoveWebhook);
         group.MapPost("/{webhook}/rotate", RotateSecret).WithOperation(WebhookOperations.RotateWebhookSecret);
         group.MapPost("/{webhook}/test", SendTestDelivery).WithOperation(WebhookOperations.TestWebhook);
         group
-            .MapMethods("/{webhook}/deliveries", EndpointMetadataExtensions.GetAndHeadMethods, ListDeliveries)
+            .MapMethods("/{webhook}/deliveries", Endpoints.GetAndHeadMethods, ListDeliveries)
             .WithOperation(WebhookOperations.ListDeliveries);
         group
             .MapPost("/{webhook}/deliveries/{delivery}/replay", ReplayDelivery)

@@ -16,11 +16,11 @@ internal sealed class FileEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/files").InChapter(Chapter);
         group.MapPost("", Upload).WithOperation(FileOperations.UploadFile);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(FileOperations.GetFile);
         group.MapDelete("/{id}", Delete).WithOperation(FileOperations.DeleteFile);
         routes
-            .Files.MapMethods("/filer/{id}/{name}", EndpointMetadataExtensions.GetAndHeadMethods, Download)
+            .Files.MapMethods("/filer/{id}/{name}", Endpoints.GetAndHeadMethods, Download)
             .WithOperation(FileOperations.DownloadFile)
             .ProducesFile([.. FileKind.All.Select(it => it.MediaType).Distinct()])
             .InChapter(Chapter);

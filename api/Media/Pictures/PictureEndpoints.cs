@@ -31,14 +31,14 @@ internal sealed class PictureEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/pictures").InChapter(Chapter);
         group.MapPost("", Upload).WithOperation(PictureOperations.UploadPicture);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(PictureOperations.GetPicture);
         group.MapPatch("/{id}", ChangeDescription).WithOperation(PictureOperations.DescribePicture);
         group.MapDelete("/{id}", Delete).WithOperation(PictureOperations.DeletePicture);
         routes
             .Files.MapMethods(
                 "/pictures/{id}-{width}.jpg",
-                EndpointMetadataExtensions.GetAndHeadMethods,
+                Endpoints.GetAndHeadMethods,
                 ServeImageIfVisible
             )
             .WithOperation(PictureOperations.GetPictureFile)

@@ -18,10 +18,11 @@ internal sealed class FeedEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/feeds").InChapter(Chapter);
-        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(FeedOperations.ListFeeds);
-        group.MapMethods("/{feed}", EndpointMetadataExtensions.GetAndHeadMethods, GetAllOrJointFeed).WithOperation(FeedOperations.GetFeed).Produces<FeedPageResponse>();
-        group.MapMethods("/{kind}/{key}", EndpointMetadataExtensions.GetAndHeadMethods, GetFeedByKindAndKey).WithOperation(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
-        group.MapMethods("/networks/{id}/members", EndpointMetadataExtensions.GetAndHeadMethods, GetMembersOnlyFeed)
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(FeedOperations.ListFeeds);
+        group.MapMethods("/{feed}", Endpoints.GetAndHeadMethods, GetAllOrJointFeed).WithOperation(FeedOperations.GetFeed).Produces<FeedPageResponse>();
+        group.MapMethods("/{kind}/{key}", Endpoints.GetAndHeadMethods, GetFeedByKindAndKey)
+            .WithOperation(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
+        group.MapMethods("/networks/{id}/members", Endpoints.GetAndHeadMethods, GetMembersOnlyFeed)
             .WithOperation(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
         group.MapPins();
     }

@@ -74,7 +74,7 @@ internal sealed class WallEndpoints : IEndpoints
         routes
             .V1.MapGroup("/wall")
             .InChapter(FeedEndpoints.Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(FeedOperations.GetWall)
             .WithResponseCache();
 

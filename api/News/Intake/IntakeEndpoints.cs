@@ -21,7 +21,7 @@ internal sealed class IntakeEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/centres/{id}/merge-proposals").InChapter(SourceEndpoints.Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ListMergeProposals)
+            .MapMethods("", Endpoints.GetAndHeadMethods, ListMergeProposals)
             .WithOperation(IntakeOperations.ListMergeProposals);
         group.MapDelete("/{update}/{into}", DismissMergeProposal).WithOperation(IntakeOperations.DismissMergeProposal);
     }

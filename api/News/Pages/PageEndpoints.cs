@@ -19,10 +19,10 @@ internal sealed class PageEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/pages").InChapter(Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(PageOperations.ListPages);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(PageOperations.GetPage);
         group.MapPut("/{id}", Put).WithOperation(PageOperations.PutPage);
         group.MapPatch("/{id}", Patch).WithOperation(PageOperations.PatchPage);

@@ -17,7 +17,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/updates").InChapter(UpdateEndpoints.Chapter);
-        group.MapMethods("/{id}/recommendations", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(RecommendationOperations.GetRecommendations);
+        group.MapMethods("/{id}/recommendations", Endpoints.GetAndHeadMethods, Get).WithOperation(RecommendationOperations.GetRecommendations);
         group.MapPut("/{id}/recommendations", Put).WithOperation(RecommendationOperations.PutRecommendations);
         group.MapPut("/{id}/recommendations/{number:int:min(1)}/answer", Answer).WithOperation(RecommendationOperations.AnswerRecommendation);
         group.MapPost("/{id}/recommendations/{number:int:min(1)}/seen", RecordFollowUp).WithOperation(RecommendationOperations.SeeRecommendation);

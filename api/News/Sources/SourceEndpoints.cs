@@ -15,18 +15,18 @@ internal sealed class SourceEndpoints : IEndpoints
     {
         var centres = routes.V1.MapGroup("/centres/{id}").InChapter(Chapter);
         centres
-            .MapMethods("/sources", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("/sources", Endpoints.GetAndHeadMethods, List)
             .WithOperation(SourceOperations.ListSources);
         centres.MapPost("/sources", Register).WithOperation(SourceOperations.RegisterSource);
         var group = routes.V1.MapGroup("/sources").InChapter(Chapter);
         group
-            .MapMethods("/{source}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{source}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(SourceOperations.GetSource);
         group.MapPatch("/{source}", Change).WithOperation(SourceOperations.ChangeSource);
         group.MapDelete("/{source}", Remove).WithOperation(SourceOperations.RemoveSource);
         group.MapPost("/{source}/poll", Poll).WithOperation(SourceOperations.PollSource);
         group
-            .MapMethods("/{source}/health", EndpointMetadataExtensions.GetAndHeadMethods, GetHealth)
+            .MapMethods("/{source}/health", Endpoints.GetAndHeadMethods, GetHealth)
             .WithOperation(SourceOperations.GetSourceHealth);
     }
 

@@ -25,13 +25,14 @@ internal sealed class StreamEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var streams = routes.V1.MapGroup("").InChapter(Chapter);
-        streams.MapMethods("/changes/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamChanges).WithOperation(StreamOperations.StreamChanges).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/joint/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamJointFeed)
+        streams.MapMethods("/changes/stream", Endpoints.GetAndHeadMethods, StreamChanges).WithOperation(StreamOperations.StreamChanges).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/joint/stream", Endpoints.GetAndHeadMethods, StreamJointFeed)
             .WithOperation(StreamOperations.StreamJointFeed).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/all/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamFeedOfAllUpdates).WithOperation(StreamOperations.StreamAllFeed).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/{kind}/{key}/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamFeedByKindAndKey)
+        streams.MapMethods("/feeds/all/stream", Endpoints.GetAndHeadMethods, StreamFeedOfAllUpdates)
+            .WithOperation(StreamOperations.StreamAllFeed).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.GetAndHeadMethods, StreamFeedByKindAndKey)
             .WithOperation(StreamOperations.StreamFeedOf).ProducesFile(MediaType);
-        streams.MapMethods("/feeds/networks/{id}/members/stream", EndpointMetadataExtensions.GetAndHeadMethods, StreamMembersOnlyFeed)
+        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.GetAndHeadMethods, StreamMembersOnlyFeed)
             .WithOperation(StreamOperations.StreamFeedOfMembers)
             .ProducesFile(MediaType);
     }

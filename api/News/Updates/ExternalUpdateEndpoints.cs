@@ -25,11 +25,11 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         var posts = group.MapGroup("/{owner}").AddEndpointFilter(DecodeExternalIdArgument);
         posts.MapPut("/{externalId}", Put).WithOperation(ExternalUpdateOperations.Put);
         posts
-            .MapMethods("/{externalId}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{externalId}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(ExternalUpdateOperations.Get);
         posts.MapDelete("/{externalId}", Delete).WithOperation(ExternalUpdateOperations.Delete);
         group
-            .MapMethods("/{owner}", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("/{owner}", Endpoints.GetAndHeadMethods, List)
             .WithOperation(ExternalUpdateOperations.List);
     }
 

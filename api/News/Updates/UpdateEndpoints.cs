@@ -21,13 +21,13 @@ internal sealed class UpdateEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/updates").InChapter(Chapter);
         group.MapPost("", CreateDraftOrPublish).WithOperation(UpdateOperations.DraftUpdate);
-        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(UpdateOperations.ListUpdates);
-        group.MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get).WithOperation(UpdateOperations.GetUpdate);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(UpdateOperations.ListUpdates);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(UpdateOperations.GetUpdate);
         group.MapPatch("/{id}", Revise).WithOperation(UpdateOperations.ReviseUpdate);
         group.MapPut("/{id}/texts/{language}", PutText).WithOperation(UpdateOperations.PutUpdateText);
         group.MapDelete("/{id}", DeleteDraft).WithOperation(UpdateOperations.DeleteDraft);
-        group.MapMethods("/{id}/revisions", EndpointMetadataExtensions.GetAndHeadMethods, ListRevisions).WithOperation(UpdateOperations.ListRevisions);
-        group.MapMethods("/{id}/revisions/{number:int:min(1)}", EndpointMetadataExtensions.GetAndHeadMethods, GetRevision).WithOperation(UpdateOperations.GetRevision);
+        group.MapMethods("/{id}/revisions", Endpoints.GetAndHeadMethods, ListRevisions).WithOperation(UpdateOperations.ListRevisions);
+        group.MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.GetAndHeadMethods, GetRevision).WithOperation(UpdateOperations.GetRevision);
         group.MapPost("/{id}/publish", Publish).WithOperation(UpdateOperations.PublishUpdate);
         group.MapPut("/{id}/schedule", Schedule).WithOperation(UpdateOperations.ScheduleUpdate);
         group.MapDelete("/{id}/schedule", Unschedule).WithOperation(UpdateOperations.UnscheduleUpdate);

@@ -22,10 +22,10 @@ internal sealed class CentreEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/centres").InChapter(Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(CentreOperations.ListCentres);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(CentreOperations.GetCentre);
         group.MapPut("/{id}", Put).WithOperation(CentreOperations.PutCentre);
         group.MapPatch("/{id}", Patch).WithOperation(CentreOperations.PatchCentre);
@@ -33,7 +33,7 @@ internal sealed class CentreEndpoints : IEndpoints
         group.MapPost("/{id}/close", CloseDown).WithOperation(CentreOperations.CloseCentre);
         group.MapPost("/{id}/reopen", Reopen).WithOperation(CentreOperations.ReopenCentre);
         group
-            .MapMethods("/{id}/staff", EndpointMetadataExtensions.GetAndHeadMethods, StaffEndpoints.List)
+            .MapMethods("/{id}/staff", Endpoints.GetAndHeadMethods, StaffEndpoints.List)
             .WithOperation(CentreOperations.ListStaff);
         group.MapPut("/{id}/staff/{person}", StaffEndpoints.SetRole).WithOperation(CentreOperations.PutStaff);
         group.MapDelete("/{id}/staff/{person}", StaffEndpoints.RemoveRole).WithOperation(CentreOperations.DeleteStaff);

@@ -24,10 +24,10 @@ internal sealed class KeyEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/keys").InChapter(Chapter);
-        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List).WithOperation(KeyOperations.ListKeys);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(KeyOperations.ListKeys);
         group.MapPost("", Issue).WithOperation(KeyOperations.IssueKey);
         group
-            .MapMethods("/current", EndpointMetadataExtensions.GetAndHeadMethods, GetCallersKeyAndPermissions)
+            .MapMethods("/current", Endpoints.GetAndHeadMethods, GetCallersKeyAndPermissions)
             .WithOperation(KeyOperations.GetCurrentKey);
         group.MapPost("/{id}/rotate", Rotate).WithOperation(KeyOperations.RotateKey);
         group.MapDelete("/{id}", Revoke).WithOperation(KeyOperations.RevokeKey);

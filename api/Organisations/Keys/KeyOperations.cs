@@ -6,7 +6,8 @@ namespace NetworkBackend.Api.Keys;
 internal static class KeyOperations
 {
     private static readonly Access leaders = Access.RoleInOrganisationOrOperator(Role.Leader, "the organisation that the key acts for");
-    private static readonly Access leadersOrOneself = Access.RoleInOrganisationOrOperator(Role.Leader, "the organisation that the key acts for") with { Oneself = true };
+    private static readonly Access leadersOrOneself =
+        Access.RoleInOrganisationOrOperator(Role.Leader, "the organisation that the key acts for") with { Oneself = true };
 
     public static Operation ListKeys { get; } = Operation.CreateRead(
         "listKeys", "Lists API keys, without their secrets.", "keys.read").WithAccess(Access.LeadersOfAnyOrganisation) with { Cost = RequestCosts.Page };

@@ -18,10 +18,10 @@ internal sealed class MemberEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/members").InChapter(Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(MemberOperations.ListMembers);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(MemberOperations.GetMember);
         group.MapPut("/{id}", Put).WithOperation(MemberOperations.PutMember);
         group.MapPatch("/{id}", Patch).WithOperation(MemberOperations.PatchMember);

@@ -15,10 +15,10 @@ internal static class MembershipEndpoints
     public static void MapMemberships(this IEndpointRouteBuilder networks)
     {
         networks
-            .MapMethods("/{id}/members", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("/{id}/members", Endpoints.GetAndHeadMethods, List)
             .WithOperation(NetworkOperations.ListMemberships);
         networks
-            .MapMethods("/{id}/members/{member}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}/members/{member}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(NetworkOperations.GetMembership);
         networks.MapPost("/{id}/invitations", Invite).WithOperation(NetworkOperations.InviteMember);
         networks.MapPost("/{id}/applications", ApplyForMembership).WithOperation(NetworkOperations.ApplyForMembership);

@@ -19,10 +19,10 @@ internal sealed class NetworkEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/networks").InChapter(Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(NetworkOperations.ListNetworks);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(NetworkOperations.GetNetwork);
         group.MapPut("/{id}", Put).WithOperation(NetworkOperations.PutNetwork);
         group.MapPatch("/{id}", Patch).WithOperation(NetworkOperations.PatchNetwork);

@@ -8,7 +8,7 @@ internal static class NetworkReportEndpoints
 {
     public static void MapReport(this IEndpointRouteBuilder networks) =>
         networks
-            .MapMethods("/{id}/report", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}/report", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(NetworkOperations.GetNetworkReport);
 
     private static async Task<ApiResult<NetworkReportResponse>> Get(

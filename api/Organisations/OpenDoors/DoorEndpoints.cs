@@ -144,7 +144,7 @@ internal sealed class DoorEndpoints : IEndpoints
         routes
             .V1.MapGroup("/doors")
             .InChapter(CentreEndpoints.Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ListOpeningStatuses)
+            .MapMethods("", Endpoints.GetAndHeadMethods, ListOpeningStatuses)
             .WithOperation(OpenDoorsOperations.ListDoors);
 
     private static async Task<ApiResult<DoorsResponse>> ListOpeningStatuses(

@@ -120,7 +120,7 @@ internal sealed class HelpWordEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/help-words").InChapter(SearchEndpoints.Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(OpenDoorsOperations.GetHelpWords);
         group.MapPut("", Put).WithOperation(OpenDoorsOperations.PutHelpWords);
     }

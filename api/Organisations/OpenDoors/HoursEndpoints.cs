@@ -21,7 +21,7 @@ internal sealed class HoursEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/centres").InChapter(CentreEndpoints.Chapter);
         group
-            .MapMethods("/{id}/hours", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}/hours", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(OpenDoorsOperations.GetHours);
         group.MapPut("/{id}/hours", Put).WithOperation(OpenDoorsOperations.PutHours);
         group.MapPatch("/{id}/hours", Patch).WithOperation(OpenDoorsOperations.PatchHours);

@@ -28,11 +28,11 @@ internal sealed class PersonEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/persons").InChapter(Chapter);
         group.MapPost("", Register).WithOperation(PersonOperations.RegisterPerson);
         group
-            .MapMethods("/{id}", EndpointMetadataExtensions.GetAndHeadMethods, Get)
+            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
             .WithOperation(PersonOperations.GetPerson);
         group.MapPatch("/{id}", CorrectDetails).WithOperation(PersonOperations.CorrectPerson);
         group
-            .MapMethods("/{id}/export", EndpointMetadataExtensions.GetAndHeadMethods, ExportPersonalData)
+            .MapMethods("/{id}/export", Endpoints.GetAndHeadMethods, ExportPersonalData)
             .WithOperation(PersonOperations.ExportPerson);
         group.MapPost("/{id}/erase", Erase).WithOperation(PersonOperations.ErasePerson);
         group.MapPost("/{id}/identities", LinkIdentity).WithOperation(PersonOperations.LinkIdentity);

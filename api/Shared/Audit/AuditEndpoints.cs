@@ -10,10 +10,10 @@ internal sealed class AuditEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/audit").InChapter(Chapter);
         group
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(AuditOperations.ListAudit);
         group
-            .MapMethods("/verify", EndpointMetadataExtensions.GetAndHeadMethods, VerifyEventLog)
+            .MapMethods("/verify", Endpoints.GetAndHeadMethods, VerifyEventLog)
             .WithOperation(AuditOperations.VerifyAudit);
     }
 

@@ -28,8 +28,8 @@ internal sealed class ChangeEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/changes").InChapter(Chapter);
-        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ListPublic).WithOperation(ChangeOperations.ListChanges);
-        group.MapMethods("/networks/{id}/members", EndpointMetadataExtensions.GetAndHeadMethods, ListMembersOnlyChanges).WithOperation(ChangeOperations.ListChangesOfMembers);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, ListPublic).WithOperation(ChangeOperations.ListChanges);
+        group.MapMethods("/networks/{id}/members", Endpoints.GetAndHeadMethods, ListMembersOnlyChanges).WithOperation(ChangeOperations.ListChangesOfMembers);
     }
 
     private static Task<ApiResult<ChangeListResponse>> ListPublic(

@@ -21,8 +21,9 @@ internal sealed class ExportEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/export").InChapter(ChangeEndpoints.Chapter);
-        group.MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ListParts).WithOperation(ChangeOperations.ListExportParts);
-        group.MapMethods("/{type}", EndpointMetadataExtensions.GetAndHeadMethods, DownloadPart).WithOperation(ChangeOperations.GetExportPart).ProducesFile(ExportedLines.MediaType);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, ListParts).WithOperation(ChangeOperations.ListExportParts);
+        group.MapMethods("/{type}", Endpoints.GetAndHeadMethods, DownloadPart)
+            .WithOperation(ChangeOperations.GetExportPart).ProducesFile(ExportedLines.MediaType);
     }
 
     private static async Task<ApiResult<ExportResponse>> ListParts(

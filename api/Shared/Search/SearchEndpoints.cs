@@ -15,7 +15,7 @@ internal sealed class SearchEndpoints : IEndpoints
         routes
             .V1.MapGroup("/search")
             .InChapter(Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, Search)
+            .MapMethods("", Endpoints.GetAndHeadMethods, Search)
             .WithOperation(SearchOperations.Search);
 
     private static async Task<ApiResult<ListResponse<FoundThingResponse>>> Search(

@@ -23,7 +23,7 @@ internal sealed class TagEndpoints : IEndpoints
         routes
             .V1.MapGroup("/tags")
             .InChapter(TopicEndpoints.Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, List)
+            .MapMethods("", Endpoints.GetAndHeadMethods, List)
             .WithOperation(SelectionOperations.ListTags)
             .WithResponseCache();
 

@@ -21,7 +21,7 @@ internal sealed class TopicEndpoints : IEndpoints
         routes
             .V1.MapGroup("/topics")
             .InChapter(Chapter)
-            .MapMethods("", EndpointMetadataExtensions.GetAndHeadMethods, ApiResult<ListResponse<TopicResponse>> () =>
+            .MapMethods("", Endpoints.GetAndHeadMethods, ApiResult<ListResponse<TopicResponse>> () =>
                 all
             )
             .WithOperation(TopicOperations.ListTopics);

@@ -82,16 +82,24 @@ internal static partial class ListHeadings
     /// <summary>Headings of several words that mean something else than their first word.</summary>
     private static readonly Dictionary<string, ListColumnMeaning> phrases = new(StringComparer.Ordinal)
     {
-        ["for hvem"] = ListColumnMeaning.ForWhom, ["for kven"] = ListColumnMeaning.ForWhom, ["for whom"] = ListColumnMeaning.ForWhom, ["passer for"] = ListColumnMeaning.ForWhom,
+        ["for hvem"] = ListColumnMeaning.ForWhom, ["for kven"] = ListColumnMeaning.ForWhom,
+        ["for whom"] = ListColumnMeaning.ForWhom, ["passer for"] = ListColumnMeaning.ForWhom,
         ["hvor ofte"] = ListColumnMeaning.When, ["kor ofte"] = ListColumnMeaning.When, ["how often"] = ListColumnMeaning.When,
-        ["hva koster"] = ListColumnMeaning.Price, ["kva kostar"] = ListColumnMeaning.Price, ["hva skjer"] = ListColumnMeaning.About, ["kva skjer"] = ListColumnMeaning.About,
-        ["fra dato"] = ListColumnMeaning.First, ["frå dato"] = ListColumnMeaning.First, ["start dato"] = ListColumnMeaning.First, ["start date"] = ListColumnMeaning.First,
-        ["første gang"] = ListColumnMeaning.First, ["første gong"] = ListColumnMeaning.First, ["neste gang"] = ListColumnMeaning.First, ["neste gong"] = ListColumnMeaning.First,
-        ["til dato"] = ListColumnMeaning.Last, ["end date"] = ListColumnMeaning.Last, ["siste gang"] = ListColumnMeaning.Last, ["siste gong"] = ListColumnMeaning.Last,
+        ["hva koster"] = ListColumnMeaning.Price, ["kva kostar"] = ListColumnMeaning.Price,
+        ["hva skjer"] = ListColumnMeaning.About, ["kva skjer"] = ListColumnMeaning.About,
+        ["fra dato"] = ListColumnMeaning.First, ["frå dato"] = ListColumnMeaning.First,
+        ["start dato"] = ListColumnMeaning.First, ["start date"] = ListColumnMeaning.First,
+        ["første gang"] = ListColumnMeaning.First, ["første gong"] = ListColumnMeaning.First,
+        ["neste gang"] = ListColumnMeaning.First, ["neste gong"] = ListColumnMeaning.First,
+        ["til dato"] = ListColumnMeaning.Last, ["end date"] = ListColumnMeaning.Last,
+        ["siste gang"] = ListColumnMeaning.Last, ["siste gong"] = ListColumnMeaning.Last,
         ["type tilbud"] = ListColumnMeaning.Kind, ["type tilbod"] = ListColumnMeaning.Kind, ["hvordan komme"] = ListColumnMeaning.Access,
-        ["dato fra"] = ListColumnMeaning.First, ["dato frå"] = ListColumnMeaning.First, ["dato til"] = ListColumnMeaning.Last, ["slutt dato"] = ListColumnMeaning.Last,
-        ["gjelder fra"] = ListColumnMeaning.First, ["gjeld frå"] = ListColumnMeaning.First, ["gjelder til"] = ListColumnMeaning.Last, ["gjeld til"] = ListColumnMeaning.Last,
-        ["første dag"] = ListColumnMeaning.First, ["siste dag"] = ListColumnMeaning.Last, ["til hvem"] = ListColumnMeaning.ForWhom, ["til kven"] = ListColumnMeaning.ForWhom,
+        ["dato fra"] = ListColumnMeaning.First, ["dato frå"] = ListColumnMeaning.First,
+        ["dato til"] = ListColumnMeaning.Last, ["slutt dato"] = ListColumnMeaning.Last,
+        ["gjelder fra"] = ListColumnMeaning.First, ["gjeld frå"] = ListColumnMeaning.First,
+        ["gjelder til"] = ListColumnMeaning.Last, ["gjeld til"] = ListColumnMeaning.Last,
+        ["første dag"] = ListColumnMeaning.First, ["siste dag"] = ListColumnMeaning.Last,
+        ["til hvem"] = ListColumnMeaning.ForWhom, ["til kven"] = ListColumnMeaning.ForWhom,
         ["om tilbudet"] = ListColumnMeaning.About, ["om tilbodet"] = ListColumnMeaning.About,
     };
 

@@ -88,7 +88,8 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
     [
         new("closingPage", "GET", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Reader,
             renderer.CreateShowPageHandler<ClosingPage, ShownClosing>(LoadClosing)),
-        new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Editor, WithRouteItemOrRedirect(LoadClosing, SetOfferingDespiteClosing))
+        new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Editor,
+            WithRouteItemOrRedirect(LoadClosing, SetOfferingDespiteClosing))
             { ButtonName = "svar", AllowedButtonValues = ClosingButtons.All },
     ];
 

@@ -18,9 +18,11 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("partnerListPage", "GET", ActivityLinks.Route.PartnerSignUpList, Role.Editor, renderer.CreateShowPageHandler<PartnerListPage, PartnerListModel>(LoadModel))
+        new("partnerListPage", "GET", ActivityLinks.Route.PartnerSignUpList, Role.Editor,
+            renderer.CreateShowPageHandler<PartnerListPage, PartnerListModel>(LoadModel))
             { NeedsRecentSignIn = true },
-        new("changePartnerList", "POST", ActivityLinks.Route.PartnerSignUpList, Role.Editor, DeskHandlers.WithRouteItemOrRedirect<PartnerListModel>(LoadModel, RegisterOrCancelParticipant))
+        new("changePartnerList", "POST", ActivityLinks.Route.PartnerSignUpList, Role.Editor,
+            DeskHandlers.WithRouteItemOrRedirect<PartnerListModel>(LoadModel, RegisterOrCancelParticipant))
         {
             NeedsRecentSignIn = true,
             DropsFormFromHistory = true,

@@ -35,7 +35,8 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     public ImmutableArray<DeskPage> Pages =>
     [
         new("helpWordsPage", "GET", DeskLinks.Routes.HelpWords, Role.Reader, renderer.CreateShowPageHandler<HelpWordsPage, HelpWordsModel>(LoadModel)),
-        new("saveHelpWords", "POST", DeskLinks.Routes.HelpWords, Role.Editor, editor.CreateMergeAndSaveHandler<HelpWordsPage, HelpWordsModel>(LoadModel, SaveEntry)),
+        new("saveHelpWords", "POST", DeskLinks.Routes.HelpWords, Role.Editor,
+            editor.CreateMergeAndSaveHandler<HelpWordsPage, HelpWordsModel>(LoadModel, SaveEntry)),
     ];
 
     private async Task<HelpWordsModel?> LoadModel(DeskRequest request, CancellationToken cancellation)

@@ -19,7 +19,8 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("requestSignInLink", "POST", SignInMailPaths.RequestLink, Role.None, SendLinkToTypedAddress) { SkipsKeepingUnsavedText = true, CountsAsSignUp = _ => true },
+        new("requestSignInLink", "POST", SignInMailPaths.RequestLink, Role.None,
+            SendLinkToTypedAddress) { SkipsKeepingUnsavedText = true, CountsAsSignUp = _ => true },
         new("requestOwnSignInLink", "POST", DeskLinks.Routes.SignInAddress.SendLink, Role.Reader, SendLinkToOwnAddress) { SkipsKeepingUnsavedText = true },
     ];
 

@@ -53,7 +53,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
     public ImmutableArray<DeskPage> Pages =>
     [
         new("sitePagesPage", "GET", DeskLinks.Routes.SitePages, Role.Reader, List),
-        new("sitePagePage", "GET", DeskLinks.Routes.SitePage(new("{side}")), Role.Reader, renderer.CreateShowPageHandler<SitePagePage, StaticPageForm>(LoadFormModel)),
+        new("sitePagePage", "GET", DeskLinks.Routes.SitePage(new("{side}")), Role.Reader,
+            renderer.CreateShowPageHandler<SitePagePage, StaticPageForm>(LoadFormModel)),
         new("saveSitePage", "POST", DeskLinks.Routes.SitePage(new("{side}")), Role.Editor,
             editor.CreateMergeAndSaveHandler<SitePagePage, StaticPageForm>(LoadFormModel, SavePage))
             { AcceptsFileUploads = true },

@@ -63,32 +63,33 @@ internal sealed class SyndicationEndpoints : IEndpoints
         var feeds = routes.Files.MapGroup("/feeds").InChapter(Chapter);
 
         // These come first, because "/{feed}.{format}" fits them too.
-        feeds.MapMethods("/activities.rss", EndpointMetadataExtensions.GetAndHeadMethods, GetAgendaAsRss)
+        feeds.MapMethods("/activities.rss", Endpoints.GetAndHeadMethods, GetAgendaAsRss)
             .WithOperation(FeedOperations.GetActivityFeed).ProducesFile(FeedFormat.Rss.MediaType)
             .WithOrder(-1);
-        feeds.MapMethods("/activities.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetAgendaFeed)
+        feeds.MapMethods("/activities.{format}", Endpoints.GetAndHeadMethods, GetAgendaFeed)
             .WithOperation(SelectionOperations.GetAgendaFeed).ProducesFile(mediaTypes).WithOrder(-1);
-        feeds.MapMethods("/consultations.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetConsultationsFeed)
+        feeds.MapMethods("/consultations.{format}", Endpoints.GetAndHeadMethods, GetConsultationsFeed)
             .WithOperation(SelectionOperations.GetConsultationFeed).ProducesFile(mediaTypes)
             .WithOrder(-1);
-        feeds.MapMethods("/responses.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetSubmittedResponsesFeed)
+        feeds.MapMethods("/responses.{format}", Endpoints.GetAndHeadMethods, GetSubmittedResponsesFeed)
             .WithOperation(SelectionOperations.GetResponseFeed).ProducesFile(mediaTypes).WithOrder(-1);
-        feeds.MapMethods("/{feed}.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetAllOrJointFeed).WithOperation(FeedOperations.GetFeedFile).ProducesFile(mediaTypes);
-        feeds.MapMethods("/{kind}/{key}.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetFeedByKindAndKey)
+        feeds.MapMethods("/{feed}.{format}", Endpoints.GetAndHeadMethods, GetAllOrJointFeed).WithOperation(FeedOperations.GetFeedFile).ProducesFile(mediaTypes);
+        feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.GetAndHeadMethods, GetFeedByKindAndKey)
             .WithOperation(FeedOperations.GetFeedFileOf).ProducesFile(mediaTypes);
-        feeds.MapMethods("/networks/{id}/members.{format}", EndpointMetadataExtensions.GetAndHeadMethods, GetMembersOnlyFeed)
+        feeds.MapMethods("/networks/{id}/members.{format}", Endpoints.GetAndHeadMethods, GetMembersOnlyFeed)
             .WithOperation(FeedOperations.GetFeedFileOfMembers).ProducesFile(mediaTypes);
-        feeds.MapMethods("/{feed}/archives/{archive}.atom", EndpointMetadataExtensions.GetAndHeadMethods, GetAllOrJointFeedArchive).WithOperation(FeedOperations.GetFeedArchive)
+        feeds.MapMethods("/{feed}/archives/{archive}.atom", Endpoints.GetAndHeadMethods, GetAllOrJointFeedArchive).WithOperation(FeedOperations.GetFeedArchive)
             .ProducesFile(FeedFormat.Atom.MediaType);
-        feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", EndpointMetadataExtensions.GetAndHeadMethods, GetArchiveByKindAndKey).WithOperation(FeedOperations.GetFeedArchiveOf)
+        feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", Endpoints.GetAndHeadMethods, GetArchiveByKindAndKey)
+            .WithOperation(FeedOperations.GetFeedArchiveOf)
             .ProducesFile(FeedFormat.Atom.MediaType);
-        feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", EndpointMetadataExtensions.GetAndHeadMethods, GetMembersOnlyArchive).WithOperation(FeedOperations.GetFeedArchiveOfMembers)
+        feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", Endpoints.GetAndHeadMethods, GetMembersOnlyArchive).WithOperation(FeedOperations.GetFeedArchiveOfMembers)
             .ProducesFile(FeedFormat.Atom.MediaType);
-        routes.Files.MapMethods("/feeds.opml", EndpointMetadataExtensions.GetAndHeadMethods, GetOpml).WithOperation(FeedOperations.GetFeedDirectory)
+        routes.Files.MapMethods("/feeds.opml", Endpoints.GetAndHeadMethods, GetOpml).WithOperation(FeedOperations.GetFeedDirectory)
             .ProducesFile(OpmlList.MediaType).InChapter(Chapter).WithResponseCache();
-        routes.Files.MapMethods("/feeds.html", EndpointMetadataExtensions.GetAndHeadMethods, GetFeedDirectoryHtml).WithOperation(FeedOperations.GetFeedsPage)
+        routes.Files.MapMethods("/feeds.html", Endpoints.GetAndHeadMethods, GetFeedDirectoryHtml).WithOperation(FeedOperations.GetFeedsPage)
             .ProducesFile(FeedFormat.Html.MediaType).InChapter(Chapter).WithResponseCache();
-        routes.Files.MapMethods("/updates/{id}.html", EndpointMetadataExtensions.GetAndHeadMethods, GetUpdatePage).WithOperation(FeedOperations.GetUpdatePage)
+        routes.Files.MapMethods("/updates/{id}.html", Endpoints.GetAndHeadMethods, GetUpdatePage).WithOperation(FeedOperations.GetUpdatePage)
             .ProducesFile(FeedFormat.Html.MediaType).InChapter(Chapter);
     }
 

@@ -72,7 +72,8 @@ internal sealed class ActivityEditPages(
         new("unclearPage", "GET", DeskLinks.Routes.UnclearActivities, Role.Reader, ShowUnclearActivities),
         new("activityPage", "GET", ActivityLinks.Route, Role.Reader, Show),
         new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { AllowedButtonValues = buttons },
-        new("moveActivity", "POST", ActivityLinks.Route.ChangeStatePath, Role.Editor, SaveReportOrChangeState) { AllowedButtonValues = ActivityButtons.StateChangeButtons },
+        new("moveActivity", "POST", ActivityLinks.Route.ChangeStatePath, Role.Editor,
+            SaveReportOrChangeState) { AllowedButtonValues = ActivityButtons.StateChangeButtons },
         new("startAgain", "POST", ActivityLinks.Route.ProposeAgainPath, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ProposeAgain)),
         new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ChangeDatePoll))
             { AllowedButtonValues = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },

@@ -3,7 +3,7 @@ using NetworkBackend.Api.Http.Auth;
 namespace NetworkBackend.Api.Http;
 
 /// <summary>Connects endpoints with their operations.</summary>
-internal static class EndpointMetadataExtensions
+internal static class Endpoints
 {
     /// <summary>The methods of a read.</summary>
     public static IReadOnlyList<string> GetAndHeadMethods { get; } = [HttpMethods.Get, HttpMethods.Head];
