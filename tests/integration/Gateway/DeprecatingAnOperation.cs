@@ -24,9 +24,9 @@ public class DeprecatingAnOperation
         await using var app = builder.Build();
         app.UseRouting();
         app.UseMiddleware<DeprecationMiddleware>();
-        app.MapMethods("/old", EndpointMetadataExtensions.GetAndHeadMethods, () => Results.StatusCode(404))
+        app.MapMethods("/old", Endpoints.GetAndHeadMethods, () => Results.StatusCode(404))
             .WithOperation(old);
-        app.MapMethods("/new", EndpointMetadataExtensions.GetAndHeadMethods, () => Results.Ok())
+        app.MapMethods("/new", Endpoints.GetAndHeadMethods, () => Results.Ok())
             .WithOperation(TopicOperations.ListTopics);
         await app.StartAsync();
         using HttpClient client = new(new SocketsHttpHandler { UseProxy = false })

@@ -302,7 +302,7 @@ public class ReadingTheSite(RunningGateway gateway)
         }
 
         if (
-            page.QuerySelectorAll("a, button")
+            page.QuerySelectorAll("a[href], button")
                 .FirstOrDefault(element =>
                     string.IsNullOrWhiteSpace(element.TextContent)
                     && !element.HasAttribute("aria-label")
