@@ -25,12 +25,8 @@ internal sealed class ActivityEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
         group.MapPost("", Propose).WithOperation(ActivityOperations.ProposeActivity);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(ActivityOperations.ListActivities);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(ActivityOperations.GetActivity);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(ActivityOperations.ListActivities);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(ActivityOperations.GetActivity);
         group.MapPost("/{id}/again", CreateRepeatOfActivity).WithOperation(ActivityOperations.RepeatActivity);
         group.MapPatch("/{id}", Change).WithOperation(ActivityOperations.ChangeActivity);
         group

@@ -28,16 +28,12 @@ internal sealed class OfferingEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/offerings").InChapter(Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(OfferingOperations.ListOfferings);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(OfferingOperations.ListOfferings);
         group.MapPost("", Create).WithOperation(OfferingOperations.CreateOffering);
         group
             .MapMethods("/dates", Endpoints.GetAndHeadMethods, ListDates)
             .WithOperation(OfferingOperations.ListOfferingDates);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(OfferingOperations.GetOffering);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(OfferingOperations.GetOffering);
         group.MapPut("/{id}", Replace).WithOperation(OfferingOperations.ChangeOffering);
         group.MapPatch("/{id}", Patch).WithOperation(OfferingOperations.PatchOffering);
         group.MapPost("/{id}/publish", Publish).WithOperation(OfferingOperations.PublishOffering);

@@ -67,11 +67,7 @@ internal sealed class HubEndpoints : IEndpoints
             );
         var callbacks = routes.Callbacks.MapGroup($"{Path}/callbacks").InChapter(Chapter);
         callbacks
-            .MapMethods(
-                "/{source}/{token}",
-                Endpoints.GetAndHeadMethods,
-                EchoChallengeIfSubscriptionRequested
-            )
+            .MapMethods("/{source}/{token}", Endpoints.GetAndHeadMethods, EchoChallengeIfSubscriptionRequested)
             .WithOperation(HubOperations.AnswerHub)
             .ProducesFile("text/plain; charset=utf-8")
             .WithMetadata(

@@ -19,13 +19,9 @@ internal sealed class WebhookEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/webhooks").InChapter(Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(WebhookOperations.ListWebhooks);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(WebhookOperations.ListWebhooks);
         group.MapPost("", Register).WithOperation(WebhookOperations.RegisterWebhook);
-        group
-            .MapMethods("/{webhook}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(WebhookOperations.GetWebhook);
+        group.MapMethods("/{webhook}", Endpoints.GetAndHeadMethods, Get).WithOperation(WebhookOperations.GetWebhook);
         group.MapPatch("/{webhook}", Change).WithOperation(WebhookOperations.ChangeWebhook);
         group.MapDelete("/{webhook}", Remove).WithOperation(WebhookOperations.RemoveWebhook);
         group.MapPost("/{webhook}/rotate", RotateSecret).WithOperation(WebhookOperations.RotateWebhookSecret);

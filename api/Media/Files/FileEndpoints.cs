@@ -15,9 +15,7 @@ internal sealed class FileEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/files").InChapter(Chapter);
         group.MapPost("", Upload).WithOperation(FileOperations.UploadFile);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(FileOperations.GetFile);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(FileOperations.GetFile);
         group.MapDelete("/{id}", Delete).WithOperation(FileOperations.DeleteFile);
         routes
             .Files.MapMethods("/filer/{id}/{name}", Endpoints.GetAndHeadMethods, Download)

@@ -30,17 +30,11 @@ internal sealed class PictureEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/pictures").InChapter(Chapter);
         group.MapPost("", Upload).WithOperation(PictureOperations.UploadPicture);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(PictureOperations.GetPicture);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(PictureOperations.GetPicture);
         group.MapPatch("/{id}", ChangeDescription).WithOperation(PictureOperations.DescribePicture);
         group.MapDelete("/{id}", Delete).WithOperation(PictureOperations.DeletePicture);
         routes
-            .Files.MapMethods(
-                "/pictures/{id}-{width}.jpg",
-                Endpoints.GetAndHeadMethods,
-                ServeImageIfVisible
-            )
+            .Files.MapMethods("/pictures/{id}-{width}.jpg", Endpoints.GetAndHeadMethods, ServeImageIfVisible)
             .WithOperation(PictureOperations.GetPictureFile)
             .ProducesFile(MediaType)
             .InChapter(Chapter);

@@ -18,12 +18,8 @@ internal sealed class PageEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/pages").InChapter(Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(PageOperations.ListPages);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(PageOperations.GetPage);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(PageOperations.ListPages);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(PageOperations.GetPage);
         group.MapPut("/{id}", Put).WithOperation(PageOperations.PutPage);
         group.MapPatch("/{id}", Patch).WithOperation(PageOperations.PatchPage);
         group.MapDelete("/{id}", Delete).WithOperation(PageOperations.DeletePage);

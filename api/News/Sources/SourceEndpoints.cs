@@ -14,14 +14,10 @@ internal sealed class SourceEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var centres = routes.V1.MapGroup("/centres/{id}").InChapter(Chapter);
-        centres
-            .MapMethods("/sources", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(SourceOperations.ListSources);
+        centres.MapMethods("/sources", Endpoints.GetAndHeadMethods, List).WithOperation(SourceOperations.ListSources);
         centres.MapPost("/sources", Register).WithOperation(SourceOperations.RegisterSource);
         var group = routes.V1.MapGroup("/sources").InChapter(Chapter);
-        group
-            .MapMethods("/{source}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(SourceOperations.GetSource);
+        group.MapMethods("/{source}", Endpoints.GetAndHeadMethods, Get).WithOperation(SourceOperations.GetSource);
         group.MapPatch("/{source}", Change).WithOperation(SourceOperations.ChangeSource);
         group.MapDelete("/{source}", Remove).WithOperation(SourceOperations.RemoveSource);
         group.MapPost("/{source}/poll", Poll).WithOperation(SourceOperations.PollSource);

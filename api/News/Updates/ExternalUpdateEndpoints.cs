@@ -24,13 +24,9 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/external-updates").InChapter(Chapter);
         var posts = group.MapGroup("/{owner}").AddEndpointFilter(DecodeExternalIdArgument);
         posts.MapPut("/{externalId}", Put).WithOperation(ExternalUpdateOperations.Put);
-        posts
-            .MapMethods("/{externalId}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(ExternalUpdateOperations.Get);
+        posts.MapMethods("/{externalId}", Endpoints.GetAndHeadMethods, Get).WithOperation(ExternalUpdateOperations.Get);
         posts.MapDelete("/{externalId}", Delete).WithOperation(ExternalUpdateOperations.Delete);
-        group
-            .MapMethods("/{owner}", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(ExternalUpdateOperations.List);
+        group.MapMethods("/{owner}", Endpoints.GetAndHeadMethods, List).WithOperation(ExternalUpdateOperations.List);
     }
 
     private static async Task<ApiResult<UpdateResponse>> Put(

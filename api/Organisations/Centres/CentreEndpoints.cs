@@ -21,12 +21,8 @@ internal sealed class CentreEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/centres").InChapter(Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(CentreOperations.ListCentres);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(CentreOperations.GetCentre);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(CentreOperations.ListCentres);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(CentreOperations.GetCentre);
         group.MapPut("/{id}", Put).WithOperation(CentreOperations.PutCentre);
         group.MapPatch("/{id}", Patch).WithOperation(CentreOperations.PatchCentre);
         group.MapPost("/{id}/redactions", Redact).WithOperation(CentreOperations.RedactCentre);

@@ -17,12 +17,8 @@ internal sealed class MemberEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/members").InChapter(Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(MemberOperations.ListMembers);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(MemberOperations.GetMember);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(MemberOperations.ListMembers);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(MemberOperations.GetMember);
         group.MapPut("/{id}", Put).WithOperation(MemberOperations.PutMember);
         group.MapPatch("/{id}", Patch).WithOperation(MemberOperations.PatchMember);
     }

@@ -18,12 +18,8 @@ internal sealed class NetworkEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/networks").InChapter(Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(NetworkOperations.ListNetworks);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(NetworkOperations.GetNetwork);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(NetworkOperations.ListNetworks);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(NetworkOperations.GetNetwork);
         group.MapPut("/{id}", Put).WithOperation(NetworkOperations.PutNetwork);
         group.MapPatch("/{id}", Patch).WithOperation(NetworkOperations.PatchNetwork);
         group.MapMemberships();

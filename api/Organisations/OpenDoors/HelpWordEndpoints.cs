@@ -119,9 +119,7 @@ internal sealed class HelpWordEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/help-words").InChapter(SearchEndpoints.Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(OpenDoorsOperations.GetHelpWords);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, Get).WithOperation(OpenDoorsOperations.GetHelpWords);
         group.MapPut("", Put).WithOperation(OpenDoorsOperations.PutHelpWords);
     }
 

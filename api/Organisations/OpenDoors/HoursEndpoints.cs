@@ -20,9 +20,7 @@ internal sealed class HoursEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/centres").InChapter(CentreEndpoints.Chapter);
-        group
-            .MapMethods("/{id}/hours", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(OpenDoorsOperations.GetHours);
+        group.MapMethods("/{id}/hours", Endpoints.GetAndHeadMethods, Get).WithOperation(OpenDoorsOperations.GetHours);
         group.MapPut("/{id}/hours", Put).WithOperation(OpenDoorsOperations.PutHours);
         group.MapPatch("/{id}/hours", Patch).WithOperation(OpenDoorsOperations.PatchHours);
         group.MapPost("/{id}/hours/check", ConfirmHoursStillCorrect).WithOperation(OpenDoorsOperations.CheckHours);

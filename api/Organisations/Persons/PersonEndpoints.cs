@@ -27,9 +27,7 @@ internal sealed class PersonEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/persons").InChapter(Chapter);
         group.MapPost("", Register).WithOperation(PersonOperations.RegisterPerson);
-        group
-            .MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get)
-            .WithOperation(PersonOperations.GetPerson);
+        group.MapMethods("/{id}", Endpoints.GetAndHeadMethods, Get).WithOperation(PersonOperations.GetPerson);
         group.MapPatch("/{id}", CorrectDetails).WithOperation(PersonOperations.CorrectPerson);
         group
             .MapMethods("/{id}/export", Endpoints.GetAndHeadMethods, ExportPersonalData)

@@ -9,9 +9,7 @@ internal sealed class AuditEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/audit").InChapter(Chapter);
-        group
-            .MapMethods("", Endpoints.GetAndHeadMethods, List)
-            .WithOperation(AuditOperations.ListAudit);
+        group.MapMethods("", Endpoints.GetAndHeadMethods, List).WithOperation(AuditOperations.ListAudit);
         group
             .MapMethods("/verify", Endpoints.GetAndHeadMethods, VerifyEventLog)
             .WithOperation(AuditOperations.VerifyAudit);

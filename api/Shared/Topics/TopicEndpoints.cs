@@ -21,8 +21,6 @@ internal sealed class TopicEndpoints : IEndpoints
         routes
             .V1.MapGroup("/topics")
             .InChapter(Chapter)
-            .MapMethods("", Endpoints.GetAndHeadMethods, ApiResult<ListResponse<TopicResponse>> () =>
-                all
-            )
+            .MapMethods("", Endpoints.GetAndHeadMethods, ApiResult<ListResponse<TopicResponse>> () => all)
             .WithOperation(TopicOperations.ListTopics);
 }

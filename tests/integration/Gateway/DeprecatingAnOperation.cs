@@ -24,8 +24,7 @@ public class DeprecatingAnOperation
         await using var app = builder.Build();
         app.UseRouting();
         app.UseMiddleware<DeprecationMiddleware>();
-        app.MapMethods("/old", Endpoints.GetAndHeadMethods, () => Results.StatusCode(404))
-            .WithOperation(old);
+        app.MapMethods("/old", Endpoints.GetAndHeadMethods, () => Results.StatusCode(404)).WithOperation(old);
         app.MapMethods("/new", Endpoints.GetAndHeadMethods, () => Results.Ok())
             .WithOperation(TopicOperations.ListTopics);
         await app.StartAsync();
