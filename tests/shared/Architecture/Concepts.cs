@@ -35,7 +35,10 @@ internal static class Concepts
 
     /// <summary>Whether what happens to it is told to others.</summary>
     public static bool HasOutbox(Type concept) =>
-        (bool)Contract(concept)!.GetProperty("HasOutbox")!.GetValue(Activator.CreateInstance(concept))!;
+        (bool)
+            Contract(concept)!
+                .GetProperty(nameof(IAggregateDefinition<,>.HasOutbox))!
+                .GetValue(Activator.CreateInstance(concept))!;
 
     /// <summary>Where its events have texts that can be erased.</summary>
     public static EventTexts TextsOf(Type concept) =>
@@ -47,7 +50,9 @@ internal static class Concepts
     /// <summary>The tables that its events are written to.</summary>
     public static IReadOnlyCollection<string> TablesOf(Type concept) =>
         (System.Collections.Immutable.ImmutableArray<string>)
-            Contract(concept)!.GetProperty("Tables")!.GetValue(Activator.CreateInstance(concept))!;
+            Contract(concept)!
+                .GetProperty(nameof(IAggregateDefinition<,>.ReadModelTableNames))!
+                .GetValue(Activator.CreateInstance(concept))!;
 
     /// <summary>The grain type that a class is pinned to; null when it is not.</summary>
     public static string? GrainTypeOf(Type grain) =>
