@@ -136,7 +136,9 @@ internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, Ti
         {
             SourceState.Failing => WaitingTypes.Failing,
             SourceState.Silent => WaitingTypes.Silent,
-            SourceState.Stopped when source.Reason is not null => WaitingTypes.Stopped, // not stopped by the centre itself
+
+            // A source that the centre has stopped itself has no reason.
+            SourceState.Stopped when source.Reason is not null => WaitingTypes.Stopped,
             _ => null,
         }
         where type is not null
