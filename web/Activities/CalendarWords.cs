@@ -12,7 +12,7 @@ internal static class CalendarWords
         public string JustComeMeans => words[
             "Står det «Bare kom», er det bare å komme.",
             "Står det «Berre kom», er det berre å kome.",
-            "Anything marked ‘Drop in’ needs no booking."];
+            "You do not need to book for anything marked ‘Drop in’."];
         public string SeeWhatIsOpen => words[
             "Se hvilke sentre som har åpent", "Sjå kva senter som har ope", "See which centres are open"];
         public string HereItIs => words["Her er det", "Her er det", "Location"];
@@ -23,7 +23,7 @@ internal static class CalendarWords
         public string OnlyAppointment => words[
             "Der står det bare «Avtale» og stedet, så andre kan se kalenderen din.",
             "Der står det berre «Avtale» og staden, så andre kan sjå kalenderen din.",
-            "The entry only shows ‘Appointment’ and the location, in case anyone else can see your calendar."];
+            "The calendar entry shows only ‘Appointment’ and the location, in case anyone else can see your calendar."];
         public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Call us."];
         public string ThisIsOver => words["Dette er over", "Dette er over", "This activity has ended"];
         public string HowItWent => words["Slik gikk det", "Slik gjekk det", "How it went"];

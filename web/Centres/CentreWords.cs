@@ -37,11 +37,11 @@ internal static class CentreWords
         public string OneSheet => words[
             "Denne siden kan skrives ut på ett ark.",
             "Denne sida kan skrivast ut på eitt ark.",
-            "This page prints on a single sheet."];
+            "This page prints on a single sheet of paper."];
         public string NoNumber => words[
             "Vi har ikke telefonnummeret til senteret ennå.",
             "Vi har ikkje telefonnummeret til senteret enno.",
-            "We do not have the centre’s phone number yet."];
+            "The centre’s phone number is not available yet."];
         public string OtherCentres => words[
             "Finn andre sentre i nærheten", "Finn andre senter i nærleiken", "Find other centres nearby"];
         public string IsClosedForGood => words[
@@ -77,7 +77,7 @@ internal static class CentreWords
         public string DisplayName(StepFreeEntrance answer) => answer switch
         {
             StepFreeEntrance.Yes => words["Trinnfri", "Trinnfri", "Step-free"],
-            StepFreeEntrance.No => words["Har trinn", "Har trinn", "Has steps"],
+            StepFreeEntrance.No => words["Har trinn", "Har trinn", "Access via steps"],
             _ => words["Ikke oppgitt om den er trinnfri", "Ikkje oppgitt om han er trinnfri", "No information on step-free access"],
         };
 
@@ -85,7 +85,7 @@ internal static class CentreWords
         public string? EntranceSentence(StepFreeEntrance answer) => answer switch
         {
             StepFreeEntrance.Yes => words["Inngangen er trinnfri.", "Inngangen er trinnfri.", "The entrance is step-free."],
-            StepFreeEntrance.No => words["Inngangen har trinn.", "Inngangen har trinn.", "The entrance has steps."],
+            StepFreeEntrance.No => words["Inngangen har trinn.", "Inngangen har trinn.", "There are steps at the entrance."],
             _ => null,
         };
 

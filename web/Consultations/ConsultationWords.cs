@@ -10,7 +10,7 @@ internal static class ConsultationWords
     extension(SiteWords words)
     {
         public string AskedAndAnswered => words[
-            "spurte. Svaret ble sendt", "spurde. Svaret vart sendt", "asked for views. The response was sent on"];
+            "spurte. Svaret ble sendt", "spurde. Svaret vart sendt", "asked for views. The response was submitted on"];
         public string NoResponseWasPublished => words[
             "Sentrene har ikke lagt ut noen felles tekst til denne høringen.",
             "Sentera har ikkje lagt ut nokon felles tekst til denne høyringa.",
@@ -18,7 +18,7 @@ internal static class ConsultationWords
         public string ResponseWillAppearHere => words[
             "Her er det ikke noe svar å lese ennå. Sender sentrene et felles svar, legger vi det ut her.",
             "Her er det ikkje noko svar å lese enno. Sender sentera eit felles svar, legg vi det ut her.",
-            "There is no response to read yet. If the centres send one, it will appear here."];
+            "There is no response yet. If the centres submit one, it will appear here."];
         public string OfEarlierDraft => words[
             "gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "applies to an earlier draft"];
         public string Asks => words["spør.", "spør.", "is asking for views."];
@@ -27,7 +27,7 @@ internal static class ConsultationWords
         public string AskUs => words[
             "Vil du spørre oss om dette?",
             "Vil du spørje oss om dette?",
-            "Questions about this?"];
+            "Have a question?"];
         public string Responses => words["Høringssvar", "Høyringssvar", "Responses"];
         public string NoResponses => words[
             "Det er ingen høringer her ennå.",
@@ -40,7 +40,7 @@ internal static class ConsultationWords
             "The centres respond to public consultations together and write joint op-eds."];
         public string Deadline => words["Frist", "Frist", "Deadline"];
         public string IsReady => words["Svaret er ferdig", "Svaret er ferdig", "The response is ready"];
-        public string AnsweredAt => words["Svart", "Svart", "Sent on"];
+        public string AnsweredAt => words["Svart", "Svart", "Submitted on"];
         public string ResponseText => words["Svaret", "Svaret", "The response"];
         public string HearingDocuments => words["Høringens dokumenter", "Dokumenta i høyringa", "Consultation documents"];
         public string Questions => words["Spørsmålene i høringen", "Spørsmåla i høyringa", "Consultation questions"];

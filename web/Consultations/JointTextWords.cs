@@ -21,7 +21,7 @@ internal static class JointTextWords
         public string OpEdInNewspaperText(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
         public string Speaking => words["Har ordet", "Har ordet", "Speakers"];
         public string DeadlineForNotes =>
-            words["Frist for skriftlig notat", "Frist for skriftleg notat", "Deadline for written notes"];
+            words["Frist for skriftlig notat", "Frist for skriftleg notat", "Deadline for written submissions"];
         public string DeadlineToTakePart => words[
             "Frist for å be om å delta",
             "Frist for å be om å delta",
@@ -37,21 +37,21 @@ internal static class JointTextWords
         public string HeadingOfText(JointTextKind kind) => kind switch
         {
             JointTextKind.OpEd => words["Kronikken", "Kronikken", "The op-ed"],
-            JointTextKind.OralHearing => words["Notatet", "Notatet", "The notes"],
+            JointTextKind.OralHearing => words["Notatet", "Notatet", "The submission"],
             _ => words.ResponseText,
         };
 
         public string ReadLinkLabel(JointTextKind kind) => kind switch
         {
             JointTextKind.OpEd => words["Les kronikken", "Les kronikken", "Read the op-ed"],
-            JointTextKind.OralHearing => words["Les notatet", "Les notatet", "Read the notes"],
+            JointTextKind.OralHearing => words["Les notatet", "Les notatet", "Read the submission"],
             _ => words.ReadResponse,
         };
 
         public string DownloadLinkLabel(JointTextKind kind) => kind switch
         {
             JointTextKind.OpEd => words["Last ned kronikken", "Last ned kronikken", "Download the op-ed"],
-            JointTextKind.OralHearing => words["Last ned notatet", "Last ned notatet", "Download the notes"],
+            JointTextKind.OralHearing => words["Last ned notatet", "Last ned notatet", "Download the submission"],
             _ => words.DownloadAnswer,
         };
 
@@ -74,7 +74,7 @@ internal static class JointTextWords
             JointTextKind.OralHearing => words[
                 $"{names} står bak et notat til muntlig høring hos {issuer}.",
                 $"{names} står bak eit notat til munnleg høyring hos {issuer}.",
-                $"{names} signed notes for an oral hearing held by {issuer}."],
+                $"{names} signed a submission to an oral hearing held by {issuer}."],
             _ => words.CentresHaveResponded(names, issuer),
         };
 

@@ -14,7 +14,7 @@ internal static class NetworkWords
         public string Goals => words["Mål", "Mål", "Goals"];
         public string Members => words["Hvem er med", "Kven er med", "Members"];
         public string ClosedNetwork => words[
-            "Nettverket er avsluttet.", "Nettverket er avslutta.", "This network has ended."];
+            "Nettverket er avsluttet.", "Nettverket er avslutta.", "This network has closed."];
         public string ShowAllLabel(int count) => words[$"Vis alle {count}", $"Vis alle {count}", $"Show all {count}"];
         public string FormerMembers => words["Hvem var med", "Kven var med", "Former members"];
         public string AccordingToCoordinator => words[

@@ -91,7 +91,7 @@ internal static class OccurrenceWords
             OccurrenceCause.ShorterHours => words[
                 "Senteret har andre åpningstider denne dagen.",
                 "Senteret har andre opningstider denne dagen.",
-                "The centre has different opening hours on this day."],
+                "The centre’s opening hours are different on this day."],
             OccurrenceCause.Eve => words[
                 "Mange holder stengt denne dagen.",
                 "Mange held stengt denne dagen.",

@@ -41,7 +41,7 @@ internal static class OfferingWords
         public string NothingNear => words[
             "Det er langt til nærmeste senter, og vi vet ikke om noe i nærheten disse dagene.",
             "Det er langt til nærmaste senter, og vi veit ikkje om noko i nærleiken desse dagane.",
-            "The nearest centre is quite far away, and nothing is listed nearby on these days."];
+            "The nearest centre is some distance away, and nothing is listed nearby on these days."];
         public string OnlineOrByTelephone => words["på nett eller telefon", "på nett eller telefon", "online or by phone"];
         public string FromWhereverYouAre => words["På nett og telefon", "På nett og telefon", "Online and by phone"];
         public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "By appointment"];
@@ -65,18 +65,18 @@ internal static class OfferingWords
         public string IsFree => words["Gratis", "Gratis", "Free"];
         public string SpokenThere => words["Språk", "Språk", "Languages"];
         public string TextMessageTo => words["Send SMS", "Send SMS", "Send a text"];
-        public string NoMoreDates => words["Ingen flere datoer", "Ingen fleire datoar", "No more dates"];
+        public string NoMoreDates => words["Ingen flere datoer", "Ingen fleire datoar", "No upcoming dates"];
         public string AskIfItResumes => words[
             "Spør senteret om det begynner igjen.",
             "Spør senteret om det byrjar igjen.",
-            "Ask the centre whether it will start again."];
-        public string TakesABreak => words["Tar en pause", "Tek ein pause", "Taking a break"];
+            "Ask the centre whether there are plans to restart it."];
+        public string TakesABreak => words["Tar en pause", "Tek ein pause", "Temporarily paused"];
         public string BreakMeans => words[
             "Ring og spør når det begynner igjen.",
             "Ring og spør når det byrjar igjen.",
-            "Call to ask when it starts again."];
+            "Call to find out when it restarts."];
         public string MayBeOutdated => words[
-            "Noe av det som står her, kan være endret.", "Noko av det som står her, kan vere endra.", "Some of this may have changed."];
+            "Noe av det som står her, kan være endret.", "Noko av det som står her, kan vere endra.", "This information may be out of date."];
         public string DoubtMeans => words[
             "Det er lenge siden noen sjekket om dette fortsatt stemmer.",
             "Det er lenge sidan nokon sjekka om dette framleis stemmer.",

@@ -31,7 +31,7 @@ internal static class CentreStatusWords
         public string AskFirst => words[
             "Spør senteret før du kommer", "Spør senteret før du kjem", "Contact the centre before you come"];
         public string HoursUnknown => words[
-            "Vi vet ikke når det er åpent", "Vi veit ikkje når det er ope", "Opening hours not known"];
+            "Vi vet ikke når det er åpent", "Vi veit ikkje når det er ope", "Opening hours not available"];
         public string NoVisits => words["Tar ikke imot besøk", "Tek ikkje imot besøk", "Not open to visitors"];
         public string AnswersNow => words["svarer nå:", "svarer no:", "is taking calls now:"];
         public string Closed => words["Stengt", "Stengt", "Closed"];

@@ -14,7 +14,7 @@ internal static class PlaceWords
         public string FarFromEveryCentre => words[
             "Det er langt til nærmeste senter:",
             "Det er langt til nærmaste senter:",
-            "The nearest centre is quite far away:"];
+            "The nearest centre is some distance away:"];
         public string ByTelephoneAndVideo => words[
             "Se tilbud på telefon og video",
             "Sjå tilbod på telefon og video",

@@ -14,12 +14,12 @@ internal static class OutageWords
         public string OnlyDoors => words[
             "Du ser bare adresser, telefon og tider. Grupper og kafeer kan være i gang selv om det står stengt.",
             "Du ser berre adresser, telefon og tider. Grupper og kafear kan vere i gang sjølv om det står stengt.",
-            "Only addresses, phone numbers and opening hours are available. Groups and cafés may be running even if a centre is shown as closed."];
+            "We can only show addresses, phone numbers and opening hours. Groups and cafés may be running even if a centre is shown as closed."];
         public string RingFirstNow => words["Ring først.", "Ring først.", "Call first."];
         public string NobodyKnowsWhatIsOpen => words[
             "Nettstedet har en feil, så vi vet ikke sikkert hva som er åpent.",
             "Nettstaden har ein feil, så vi veit ikkje sikkert kva som er ope.",
             "The site is having technical problems, so we cannot be sure what is open."];
-        public string DataIsFrom => words["Opplysningene er fra", "Opplysningane er frå", "This information is from"];
+        public string DataIsFrom => words["Opplysningene er fra", "Opplysningane er frå", "This information was last updated"];
     }
 }

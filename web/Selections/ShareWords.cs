@@ -116,7 +116,7 @@ internal static class ShareWords
         public string ReadersKeepCopies => words[
             "Programmet lagrer kopier. Det som blir rettet eller trukket tilbake, kan bli liggende der til du sletter det.",
             "Programmet lagrar kopiar. Det som blir retta eller trekt tilbake, kan bli liggjande der til du slettar det.",
-            "The app keeps its own copies, so corrected or withdrawn items may stay there until you delete them."];
+            "The app keeps its own copies, so corrected or withdrawn items may remain there until you delete them."];
         public string SeeTheWholeList => words["Se hele lista", "Sjå heile lista", "See the full list"];
         public string BeforeYouCopy => words[
             "Vil du kopiere tekst eller bilder?",

@@ -8,7 +8,7 @@ public static class ScheduleAspectWords
         (ScheduleAspects.Time, "tid", "tid", "the time"),
         (ScheduleAspects.Place, "sted", "stad", "the location"),
         (ScheduleAspects.Format, "om det er på nett", "om det er på nett", "whether it is online"),
-        (ScheduleAspects.State, "om det blir noe av", "om det blir noko av", "whether it is going ahead"),
+        (ScheduleAspects.State, "om det blir noe av", "om det blir noko av", "whether it will take place"),
         (ScheduleAspects.Seat, "plassen", "plassen", "your place"),
     ];
 

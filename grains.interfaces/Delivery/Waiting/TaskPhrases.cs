@@ -17,7 +17,7 @@ public sealed class TaskPhrases(string language)
     public string LeadAsks(string lead) => this[
         $"{lead} spør. Svar så snart dere kan, for de kan gjøre teksten ferdig før fristen.",
         $"{lead} spør. Svar så snart de kan, for dei kan gjere teksten ferdig før fristen.",
-        $"{lead} would like your signature. Please answer soon, as they may finish before the deadline."];
+        $"{lead} would like your signature. Please reply soon, as they may finalise the text before the deadline."];
 
     /// <summary>
     /// Says what to do, or what has happened. It is also an e-mail's subject, so it must make sense without the title.
@@ -27,7 +27,7 @@ public sealed class TaskPhrases(string language)
         _ when task.IsAskedAgain => this[
             "Teksten er endret. Svar på nytt",
             "Teksten er endra. Svar på nytt",
-            "The text has changed. Please answer again"],
+            "The text has changed. Please confirm your answer"],
         (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Objected) => this[
             "Nei til en sak dere har publisert. Les hvorfor",
             "Nei til ei sak de har publisert. Les kvifor",
@@ -47,7 +47,7 @@ public sealed class TaskPhrases(string language)
         (_, WaitingTypes.Parties) when task.TellsOf(TaskEventKind.Declined) => this[
             "Noen har trukket seg fra den felles teksten",
             "Nokon har trekt seg frå den felles teksten",
-            "A centre has left your joint text"],
+            "A centre has withdrawn from your joint text"],
         (_, WaitingTypes.RingFirst) when task.TellsOf(TaskEventKind.Declined) => this[
             "Dere har fått nei til å låne huset. Skriv hvor tilbudet er",
             "De har fått nei til å låne huset. Skriv kvar tilbodet er",
@@ -79,19 +79,19 @@ public sealed class TaskPhrases(string language)
         (JointTextKind.OralHearing, WaitingTypes.Section) => this[
             "Skriv på notatet til høringen",
             "Skriv på notatet til høyringa",
-            "Help write the hearing notes"],
+            "Help write the hearing submission"],
         (JointTextKind.OralHearing, WaitingTypes.Signature) => this[
             "Les notatet til høringen og svar",
             "Les notatet til høyringa og svar",
-            "Sign these hearing notes?"],
+            "Sign this hearing submission?"],
         (JointTextKind.OralHearing, WaitingTypes.Submission) => this[
             "Lag det ferdige notatet til høringen",
             "Lag det ferdige notatet til høyringa",
-            "Finish the hearing notes"],
+            "Finalise the hearing submission"],
         (JointTextKind.OralHearing, WaitingTypes.Sending) => this[
             "Notatet er ferdig. Send det, og merk det som sendt",
             "Notatet er ferdig. Send det, og merk det som sendt",
-            "Send the finished notes, then mark them as sent"],
+            "Send the final submission, then mark it as sent"],
         _ => Heading(task.Type),
     };
 
@@ -125,7 +125,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Unclear => this[
             "Si hvor det er, og hvem som kan komme",
             "Sei kvar det er, og kven som kan kome",
-            "Add the location and how to join"],
+            "Add the location and joining details"],
         WaitingTypes.Call => this[
             "Ring og si at det er en ledig plass",
             "Ring og sei at det er ein ledig plass",
@@ -133,7 +133,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Unheard => this[
             "Ring dem som ikke har fått e-post",
             "Ring dei som ikkje har fått e-post",
-            "Call participants who did not get the e-mail"],
+            "Call participants who did not receive the e-mail"],
         WaitingTypes.Reshaped => this[
             "En aktivitet dere arrangerer, er endret",
             "Ein aktivitet de arrangerer, er endra",
@@ -189,7 +189,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Parties => this[
             "Se hvem som er med nå på den felles teksten",
             "Sjå kven som er med no på den felles teksten",
-            "The centres working on the joint text have changed"],
+            "The list of centres working on the joint text has changed"],
         WaitingTypes.Joined => this[
             "Dere er tatt med på en felles tekst. Les den",
             "De er tekne med på ein felles tekst. Les han",
@@ -218,7 +218,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Finishing => this[
             "Se hvem som står bak teksten, og gjør den ferdig eller gi opp",
             "Sjå kven som står bak teksten, og gjer han ferdig eller gi opp",
-            "Review the signatures, then finish or abandon the text"],
+            "Review the signatures, then finalise or abandon the text"],
         WaitingTypes.Signature => this[
             "Les høringssvaret og svar",
             "Les høyringssvaret og svar",
@@ -246,8 +246,8 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Sending => this[
             "Svaret er ferdig. Send det, og merk det som sendt",
             "Svaret er ferdig. Send det, og merk det som sendt",
-            "Send the finished response, then mark it as sent"],
-        WaitingTypes.Submission => this["Lag det ferdige svaret", "Lag det ferdige svaret", "Finish the response"],
+            "Send the final response, then mark it as sent"],
+        WaitingTypes.Submission => this["Lag det ferdige svaret", "Lag det ferdige svaret", "Finalise the response"],
         WaitingTypes.Hearing => this[
             "Vil dere svare på denne høringen?",
             "Vil de svare på denne høyringa?",
@@ -267,7 +267,7 @@ public sealed class TaskPhrases(string language)
         RestoreTaskTypes.Texts => this[
             "Noen tekster har gått tapt. Skriv dem på nytt",
             "Nokre tekstar har gått tapt. Skriv dei på nytt",
-            "Some text was lost and needs rewriting"],
+            "Some text was lost and needs to be re-entered"],
         RestoreTaskTypes.Contacts => this[
             "Deltakere mangler lenke eller kontaktopplysninger. Snakk med dem",
             "Deltakarar manglar lenke eller kontaktopplysningar. Snakk med dei",
@@ -279,7 +279,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Failing => this[
             "Vi får ikke hentet nyheter fra en kilde. Sjekk adressen",
             "Vi får ikkje henta nyheiter frå ei kjelde. Sjekk adressa",
-            "A news source is not responding. Check its address"],
+            "A news source is not responding. Check its URL"],
         WaitingTypes.Silent => this[
             "En nyhetskilde har vært stille lenge. Sjekk at den virker",
             "Ei nyheitskjelde har vore stille lenge. Sjekk at ho verkar",
@@ -292,7 +292,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Changed => this[
             "Nytt innhold. Står dere bak det også?",
             "Nytt innhald. Står de bak det òg?",
-            "The update has new content. Will you still co-publish it?"],
+            "The update has been revised. Do you still want to co-publish it?"],
         WaitingTypes.Answered => this[
             "Dere har fått svar om saken deres",
             "De har fått svar om saka dykkar",

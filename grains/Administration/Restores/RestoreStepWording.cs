@@ -63,7 +63,7 @@ internal static class RestoreStepWording
             "ended" when concept == "membership" => say[
                 "Avsluttede medlemskap",
                 "Avslutta medlemskap",
-                "Ended memberships"
+                "Cancelled memberships"
             ],
             "yes-taken-back" or "invitation-declined" => say[
                 "Inviterte som ikke er med i et nettverk",
@@ -108,7 +108,7 @@ internal static class RestoreStepWording
             "party-left" => say[
                 "Felles tekster som noen gikk ut av",
                 "Felles tekstar som nokon gjekk ut av",
-                "Joint texts that an organisation left"
+                "Joint texts that an organisation withdrew from"
             ],
             "party-taken-off" => say[
                 "Felles tekster som noen ble tatt ut av",

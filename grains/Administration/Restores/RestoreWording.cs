@@ -8,8 +8,12 @@ namespace NetworkBackend.Restores;
 internal static class RestoreWording
 {
     /// <summary>A task has one title for both Bokmål and Nynorsk.</summary>
-    public static string LostPeriodTitle(LostPeriod period, PhraseSelector say) =>
-        $"{say["Tapt", "Lost"]}: {MailDates.FormatTime(period.From, say)} – {MailDates.FormatTime(period.Until, say)}";
+    public static string LostPeriodTitle(LostPeriod period, PhraseSelector say)
+    {
+        var from = MailDates.FormatTime(period.From, say);
+        var until = MailDates.FormatTime(period.Until, say);
+        return say[$"Tapt: {from} – {until}", $"Changes lost between {from} and {until}"];
+    }
 
     /// <summary>Null for an item that its name describes, such as the centre or its opening hours.</summary>
     public static string? DatedItemLabel(string grainType, PhraseSelector say) =>

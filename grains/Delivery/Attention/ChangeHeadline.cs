@@ -34,7 +34,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         if (schedule.Activity.State == ActivityState.Cancelled)
         {
             var cancelled = $"{say["Avlyst", "Cancelled"]}: {days}";
-            var advice = say["Du trenger ikke å komme.", "Du treng ikkje å kome.", "You do not need to come."];
+            var advice = say["Du trenger ikke å komme.", "Du treng ikkje å kome.", "There is no need to come."];
             return new(cancelled, $"A{days[1..]} {say["er avlyst", "er avlyste", "are cancelled"]}. {advice}");
         }
 
@@ -68,7 +68,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         }
         else if (aspects == ScheduleAspects.State)
         {
-            sentences.Add(say["Det blir noe av", "Det blir noko av", "It is going ahead"]);
+            sentences.Add(say["Det blir noe av", "Det blir noko av", "This will go ahead as planned"]);
         }
 
         if (schedule.Occurrences.Length > 1)

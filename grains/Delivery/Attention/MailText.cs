@@ -35,7 +35,7 @@ internal sealed class MailText(
         _say[
             "Svar på denne e-posten kommer ikke fram til noe senter, så bruk lenken over.",
             "Svar på denne e-posten kjem ikkje fram til noko senter, så bruk lenka over.",
-            "Replies to this e-mail do not reach any centre, so please use the link above."
+            "This mailbox is not monitored, so please use the link above."
         ];
 
     /// <param name="tasks">At least one task, earliest deadline first.</param>
@@ -157,7 +157,7 @@ internal sealed class MailText(
                 "Read what they wrote:"
             ],
             { Type: not (WaitingTypes.Parties or WaitingTypes.RingFirst) } when task.TellsOf(TaskEventKind.Declined) =>
-                _say["Se svaret her:", "Sjå svaret her:", "See the answer:"],
+                _say["Se svaret her:", "Sjå svaret her:", "View their reply:"],
             { Type: WaitingTypes.Answered } => _say[
                 "Se om de står bak nyhetssaken deres:",
                 "Sjå om dei står bak nyheitssaka dykkar:",
@@ -166,7 +166,7 @@ internal sealed class MailText(
             { Type: WaitingTypes.Draft, Origin: TaskOrigin.Elsewhere } => _say[
                 "Alle dere spurte, har svart. Åpne utkastet her:",
                 "Alle de spurde, har svara. Opne utkastet her:",
-                "Everyone you invited has answered. Open the draft:"
+                "Everyone you invited has replied. Open the draft:"
             ],
             _ when TaskOrder.IsRequest(task) => _say[
                 "Les, og svar ja eller nei her:",
@@ -185,7 +185,7 @@ internal sealed class MailText(
             { Type: WaitingTypes.Unclear } => _say[
                 "Se hvilke aktiviteter og tilbud som mangler dette:",
                 "Sjå kva aktivitetar og tilbod som manglar dette:",
-                "See which activities and offerings need this:"
+                "See which activities and offerings are affected:"
             ],
             _ when IsReminder(task) => _say[
                 "Dette er en automatisk påminnelse. Åpne oppgaven her:",

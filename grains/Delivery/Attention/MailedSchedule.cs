@@ -59,7 +59,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
             OccurrenceCause.ShorterHours => say[
                 "Huset har andre åpningstider.",
                 "Huset har andre opningstider.",
-                "The building has different opening hours."
+                "The building’s opening hours have changed."
             ],
             OccurrenceCause.ScheduleLost => say[
                 "Tid og sted kan være endret.",

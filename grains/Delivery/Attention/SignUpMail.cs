@@ -147,7 +147,7 @@ internal static class SignUpMail
         say[
             "Svar på denne e-posten kommer ikke fram til arrangøren, så bruk lenken over hvis du vil si fra om noe.",
             "Svar på denne e-posten kjem ikkje fram til arrangøren, så bruk lenka over om du vil seie frå om noko.",
-            "Replies to this e-mail do not reach the organisers, so use the link above to cancel or get in touch."
+            "The organisers will not see replies to this e-mail. Use the link above to cancel or get in touch."
         ];
 
     private static string OrganisersMessageHeading(PhraseSelector say) =>
@@ -168,7 +168,7 @@ internal static class SignUpMail
                 say[
                     "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
                     "Du har fått ein beskjed om avtala. Han står lenger nede. Her er sida di:",
-                    "There is a message about your appointment below. View your sign-up here:"
+                    "You have a message about your appointment below. View your sign-up here:"
                 ]
             ),
             (NewLink, _) => (
@@ -184,7 +184,7 @@ internal static class SignUpMail
                 say[
                     "Noen har bedt om lenken til siden din. Bare du får den:",
                     "Nokon har bede om lenka til sida di. Berre du får ho:",
-                    "Someone asked for the link to your sign-up. We have not sent it to anyone else:"
+                    "Someone requested the link to your sign-up. We have not sent it to anyone else:"
                 ]
             ),
             (Tomorrow, _) when schedule.NextOrLastOccurrence.State == OccurrenceState.RingFirst => (
@@ -232,7 +232,7 @@ internal static class SignUpMail
                 say[
                     "Avtalen er avlyst. Du trenger ikke å komme.",
                     "Avtala er avlyst. Du treng ikkje å kome.",
-                    "Your appointment has been cancelled. You do not need to come."
+                    "Your appointment has been cancelled, so there is no need to come."
                 ]
             ),
             (SignedUp or Reshaped, ActivityState.Postponed) => (
@@ -261,7 +261,7 @@ internal static class SignUpMail
             ),
             (Seated, _) => (
                 say["Du har plass", "You have a place"],
-                say["Du har fått plass:", "You now have a place:"]
+                say["Du har fått plass:", "Your place is confirmed:"]
             ),
             (DuplicateEnded, _) => (
                 say["Fortsatt påmeldt", "Framleis påmeld", "Still signed up"],
@@ -336,7 +336,7 @@ internal static class SignUpMail
 
         if (!isHalted && schedule.UnmailedChanges.Aspects != ScheduleAspects.None)
         {
-            yield return say["Dette gjelder nå:", "Dette gjeld no:", "The new details:"];
+            yield return say["Dette gjelder nå:", "Dette gjeld no:", "Updated details:"];
         }
 
         if (time is not null && isHalted)

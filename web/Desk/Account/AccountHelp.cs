@@ -13,7 +13,7 @@ internal static class AccountHelp
     {
         public ImmutableArray<HelpTopic> HelpWithAccount =>
         [
-            new(words["Slippe å be om en ny lenke", "Sleppe å be om ei ny lenke", "Sign in without asking for a link"],
+            new(words["Slippe å be om en ny lenke", "Sleppe å be om ei ny lenke", "Sign in without requesting a link"],
                 words[
                     $"Velg **{words.MakePasskey}**. Neste gang logger du inn med fingeravtrykk, ansikt eller skjermlås.",
                     $"Vel **{words.MakePasskey}**. Neste gong loggar du inn med fingeravtrykk, ansikt eller skjermlås.",
@@ -21,7 +21,7 @@ internal static class AccountHelp
                 words[
                     "Adressen til skrivebordet er nettstedets adresse med **/desk** bak.",
                     "Adressa til skrivebordet er adressa til nettstaden med **/desk** bak.",
-                    "To get to the desk, add **/desk** to the end of the site’s address."]),
+                    "To open the desk, add **/desk** to the end of the site’s address."]),
             new(words.SignInWithMail,
                 words[
                     $"Sender nettstedet e-post, trykker du på **{words.SetSignInAddress}** innen 12 timer etter at du logget inn.",
@@ -35,7 +35,7 @@ internal static class AccountHelp
             new(words[
                 "Logge ut en telefon du har mistet",
                 "Logge ut ein telefon du har mista",
-                "Sign out of a lost phone"],
+                "Sign out on a lost phone"],
                 words[
                     $"Finn den i lista, og trykk på **{words.SignOutThere}**.",
                     $"Finn han i lista, og trykk på **{words.SignOutThere}**.",

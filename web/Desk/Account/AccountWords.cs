@@ -29,7 +29,7 @@ internal static class AccountWords
         public string AskTheOperator => words[
             "Den som drifter nettstedet, kan gi deg en lenke.",
             "Den som driftar nettstaden, kan gi deg ei lenke.",
-            "The site’s operator can give you a link."];
+            "The site’s operator can send you a sign-in link."];
         public string MailTitle => words[
             "E-post når noe venter", "E-post når noko ventar", "E-mail me about new tasks"];
         public string IsAddressRight => words[

@@ -35,7 +35,7 @@ internal static class ActivityHelp
                 words[
                     $"Hver dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legger til en dag.",
                     $"Kvar dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legg til ein dag.",
-                    $"The dates are listed under **{words.ChangeShape}**. To add one, use **{words.OneMoreDate}**."],
+                    $"The dates are listed under **{words.ChangeShape}**. To add one, choose **{words.OneMoreDate}**."],
                 words[
                     "Gjelder det resten av kurset? Endre neste dag, og kryss av over lista.",
                     "Gjeld det resten av kurset? Endre neste dag, og kryss av over lista.",
@@ -52,7 +52,7 @@ internal static class ActivityHelp
                 words[
                     $"Andre som arrangerer eller låner ut huset, ser endringen under **{words.Waiting}**.",
                     $"Andre som arrangerer eller låner ut huset, ser endringa under **{words.Waiting}**.",
-                    $"The other organisers and the host centre will see the change under **{words.Waiting}**."]),
+                    $"The other organisers and the host centre will be notified of the change under **{words.Waiting}**."]),
             new(words[
                 "Se hvem som kommer, og krysse av i døra",
                 "Sjå kven som kjem, og krysse av i døra",
@@ -109,7 +109,7 @@ internal static class ActivityHelp
                 words[
                     $"Skal dere holde det samme igjen? **{words.StartAgain}** tar med alt unntatt de påmeldte.",
                     $"Skal de halde det same igjen? **{words.StartAgain}** tek med alt utanom dei påmelde.",
-                    $"To run it again, use **{words.StartAgain}**. It copies everything except the participants."]),
+                    $"To repeat the activity, use **{words.StartAgain}**. It copies everything except the participants."]),
             new(words[
                 "La brukere si hva de mener om en tjeneste",
                 "La brukarar seie kva dei meiner om ei teneste",

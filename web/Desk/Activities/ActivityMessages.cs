@@ -27,13 +27,13 @@ internal sealed class ActivityMessages : IDeskMessages
         "avsluttet-uten-rapport",
         "Aktiviteten er avsluttet. Rapporten er ikke publisert.",
         "Aktiviteten er avslutta. Rapporten er ikkje publisert.",
-        "Activity ended. The report is not public yet.");
+        "Activity marked as ended. The report has not been published yet.");
 
     public static DeskMessage ReportSaved { get; } = new(
         "rapport-utkast",
         "Utkastet er lagret. Rapporten er ikke publisert.",
         "Utkastet er lagra. Rapporten er ikkje publisert.",
-        "Draft saved. The report is not public yet.");
+        "Draft saved. The report has not been published yet.");
 
     public static DeskMessage ReportPublished { get; } =
         new("rapport-publisert", "Rapporten er publisert.", "Rapporten er publisert.", "Report published.");
@@ -74,7 +74,7 @@ internal sealed class ActivityMessages : IDeskMessages
     public static DeskMessage Cancelled { get; } = new("aktivitet-avlyst", "Avlyst.", "Avlyst.", "Activity cancelled.");
 
     public static DeskMessage Postponed { get; } =
-        new("aktivitet-utsatt", "Utsatt, uten ny dato.", "Utsett, utan ny dato.", "Activity postponed. It has no new date yet.");
+        new("aktivitet-utsatt", "Utsatt, uten ny dato.", "Utsett, utan ny dato.", "Activity postponed until further notice.");
 
     public static DeskMessage Rescheduled { get; } =
         new("aktivitet-flyttet", "Flyttet til ny tid.", "Flytta til ny tid.", "Activity rescheduled.");
@@ -86,7 +86,7 @@ internal sealed class ActivityMessages : IDeskMessages
         "aktivitet-gjenopptatt",
         "Den blir noe av likevel.",
         "Han blir noko av likevel.",
-        "The activity is back on.");
+        "Activity reinstated.");
 
     public static DeskMessage Declined { get; } = new(
         "ikke-arrangor",
@@ -110,7 +110,7 @@ internal sealed class ActivityMessages : IDeskMessages
         "lenke-byttet",
         "Lagret. Den gamle lenken til personen virker ikke mer. Får ikke personen e-post herfra, så gi hen en ny.",
         "Lagra. Den gamle lenka til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så gi hen ei ny.",
-        "Details saved. Their old link no longer works. If they do not get our e-mails, give them a new link.");
+        "Details saved. Their old link no longer works. If they do not receive our e-mails, give them a new link.");
 
     public static DeskMessage MessageSent { get; } = new(
         "beskjed-sendt",
@@ -134,12 +134,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.partner_declined",
             "En av partnerne har sagt nei til å bli nevnt. Ta bort krysset, eller be dem si ja først.",
             "Ein av partnarane har sagt nei til å bli nemnd. Ta bort krysset, eller be dei seie ja først.",
-            "One of the partners has asked not to be named. Untick them, or get their agreement first."),
+            "One of the partners has asked not to be named. Untick them, or ask for their permission first."),
         new(
             "activity.day_was_held",
             "Dager som er holdt, må bli stående. Endre bare dagene som er igjen.",
             "Dagar som er haldne, må bli ståande. Endre berre dagane som er att.",
-            "You cannot change days that have already taken place. Change only the remaining days."),
+            "You cannot change dates that have already passed. Edit only the upcoming ones."),
         new(
             "shape.days",
             "Hver dag må ha sin egen dato, og minst én må bli igjen.",
@@ -227,7 +227,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "evaluation.answered",
             "Du har allerede svart. Takk!",
             "Du har alt svara. Takk!",
-            "You have already answered. Thank you!"),
+            "You have already completed this evaluation. Thank you!"),
         new(
             "evaluation.answers",
             "Svar på minst ett spørsmål.",
@@ -247,7 +247,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "evaluation.not_begun",
             "Du kan svare når aktiviteten har begynt.",
             "Du kan svare når aktiviteten har byrja.",
-            "You can answer once the activity has started."),
+            "The evaluation opens when the activity starts."),
         new(
             "activity.has_begun",
             "Aktiviteten har begynt, så det er for sent.",
@@ -257,7 +257,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "certificate.after",
             "Beviset kan ikke kreve flere dager enn det er.",
             "Beviset kan ikkje krevje fleire dagar enn det er.",
-            "A certificate cannot require more days than the activity runs for."),
+            "The attendance needed for a certificate cannot exceed the number of days in the activity."),
         new(
             "registration.not_a_day",
             "Aktiviteten er ikke den dagen. Velg en av dagene.",
@@ -297,7 +297,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "seats.fewer",
             "Flere enn det har allerede plass. Gjør det med «Endre eller avlys», så ser du først hvem det gjelder.",
             "Fleire enn det har alt plass. Gjer det med «Endre eller avlys», så ser du først kven det gjeld.",
-            "That is fewer places than are already taken. Use ‘Change or cancel’ to see who would be affected."),
+            "More places than that have already been booked. Use ‘Change or cancel’ to see who would be affected."),
         new("shape.year", "Se på årstallet.", "Sjå på årstalet.", "Check the year."),
         new(
             "time.skipped_hour",
@@ -333,7 +333,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "proceedings.text_redacted",
             "Denne teksten er slettet for godt og kan ikke brukes igjen.",
             "Denne teksten er sletta for godt og kan ikkje brukast att.",
-            "This text was permanently erased and cannot be used again."),
+            "This text was permanently erased and cannot be reused."),
         new("proceedings.no_question", "Skriv spørsmålet først.", "Skriv spørsmålet først.", "Enter the question first."),
         new(
             "proceedings.not_one_line",
@@ -344,6 +344,6 @@ internal sealed class ActivityMessages : IDeskMessages
             "proceedings.too_long",
             "Teksten er for lang. Del den.",
             "Teksten er for lang. Del han.",
-            "The text is too long. Split it up."),
+            "The text is too long. Split it into shorter parts."),
     ];
 }

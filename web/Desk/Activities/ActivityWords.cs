@@ -14,7 +14,7 @@ internal static class ActivityWords
     {
         public string WhatIsOn => words["Det som skjer", "Det som skjer", "What’s on"];
         public string HowOftenIsIt => words[
-            "Noe nytt? Hvor ofte skjer det?", "Noko nytt? Kor ofte skjer det?", "To add something, choose how often it takes place."];
+            "Noe nytt? Hvor ofte skjer det?", "Noko nytt? Kor ofte skjer det?", "To add something, start by choosing how often it takes place."];
         public string Once => words["Én gang", "Éin gong", "One-off"];
         public string SeveralTimes => words["Flere ganger", "Fleire gonger", "Several sessions"];
         public string HowManyTimes => words[
@@ -32,7 +32,7 @@ internal static class ActivityWords
         public string NoDateYet => words["Ingen dato ennå", "Ingen dato enno", "No date yet"];
         public string NoSignUp => words["Ingen påmelding", "Inga påmelding", "No sign-up needed"];
         public string SeatsTakenText(int taken, int capacity) => words[
-            $"{taken} av {capacity} er tatt", $"{taken} av {capacity} er tekne", $"{taken} of {capacity} taken"];
+            $"{taken} av {capacity} er tatt", $"{taken} av {capacity} er tekne", $"{taken} of {capacity} booked"];
         public string SignedUpCountText(int people) => words[$"{people} påmeldt", $"{people} påmelde", $"{people} signed up"];
         public string AttendedCountText(int people) => words[$"{people} var med", $"{people} var med", $"{people} attended"];
         public string ParticipantList => words["Deltakerliste", "Deltakarliste", "Participant list"];
@@ -150,7 +150,7 @@ internal static class ActivityWords
         {
             ConsentState.Owner => words["Hovedarrangør", "Hovudarrangør", "Lead"],
             ConsentState.Accepted => words["Medarrangør", "Medarrangør", "Co-organiser"],
-            ConsentState.Invited => words["Har ikke svart", "Har ikkje svara", "No answer yet"],
+            ConsentState.Invited => words["Har ikke svart", "Har ikkje svara", "Awaiting reply"],
             ConsentState.Declined => words["Sa nei", "Sa nei", "Declined"],
             _ => words["Trakk seg", "Trekte seg", "Withdrew"],
         };

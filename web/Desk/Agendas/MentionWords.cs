@@ -30,7 +30,7 @@ internal static class MentionWords
         public string ChangedWhileReading => words[
             "Dette ble endret mens du leste. Se over dagene, og svar på nytt.",
             "Dette vart endra medan du las. Sjå over dagane, og svar på nytt.",
-            "This changed while you were reading it. Check the dates and answer again."];
+            "The details changed while you were viewing this page. Check the dates before you reply."];
         public string NoLongerInOurHouse => words[
             "Det skal ikke lenger være hos dere.",
             "Det skal ikkje lenger vere hos dykk.",
@@ -43,7 +43,7 @@ internal static class MentionWords
         public string EarlierNoApplies => words[
             "Dere har sagt nei før. Det gjelder til dere sier ja.",
             "De har sagt nei før. Det gjeld til de seier ja.",
-            "You declined earlier. That still applies unless you accept now."];
+            "You declined earlier, and that decision stands unless you accept now."];
         public string HostsNoMeans => words[
             "Dette er i huset deres. Sier dere nei, ber vi de påmeldte og alle andre ringe arrangøren først.",
             "Dette er i huset dykkar. Seier de nei, ber vi dei påmelde og alle andre ringje arrangøren først.",
@@ -61,7 +61,7 @@ internal static class MentionWords
         public string HostIsClosed => words[
             "De har stengt da, så snakk med dem først. De får beskjed om svaret ditt, og kan si nei.",
             "Dei har stengt då, så snakk med dei først. Dei får beskjed om svaret ditt, og kan seie nei.",
-            "The centre is closed at that time, so speak to them first. They will be notified of your answer and can decline."];
+            "The centre is closed at that time, so check with its staff first. They will be notified and can decline."];
         public string HostHasAgreed => words["Ja, de har sagt ja", "Ja, dei har sagt ja", "Yes, they have agreed"];
         public string HostNotAskedYet => words["Nei, ikke ennå", "Nei, ikkje enno", "Not yet"];
         public string GoesOnInClosedHouse => words[

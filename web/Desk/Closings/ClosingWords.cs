@@ -11,7 +11,7 @@ internal static class ClosingWords
         public string ClosingLead => words[
             "Har dere stengt hele dagen, er det som er på senteret, avlyst. Ved det andre står det «Ring først». Si fra om noe går likevel.",
             "Har de stengt heile dagen, er det som er på senteret, avlyst. Ved det andre står det «Ring først». Sei frå om noko går likevel.",
-            "If you close for the whole day, everything at the centre is cancelled. Anything else is marked ‘Call first’. You can choose what still goes ahead."];
+            "If you close for the whole day, everything at the centre is cancelled. Everything else is marked ‘Call first’. You can choose what still goes ahead."];
         public string DateHasSeats => words[
             "Denne gangen har påmelding. Endre eller avlys den der.",
             "Denne gongen har påmelding. Endre eller avlys han der.",
@@ -27,9 +27,9 @@ internal static class ClosingWords
         public string ActivitiesStay => words[
             "Aktiviteter blir ikke avlyst av seg selv, for de påmeldte må få beskjed. Åpne aktiviteten for å avlyse, flytte eller holde den likevel.",
             "Aktivitetar blir ikkje avlyste av seg sjølv, for dei påmelde må få beskjed. Opne aktiviteten for å avlyse, flytte eller halde han likevel.",
-            "Activities are not cancelled automatically, because participants need to be notified. Open each one to cancel it, move it or go ahead."];
+            "Activities are not cancelled automatically, because participants need to be notified. Open each one to cancel it, reschedule it or confirm that it is going ahead."];
         public string SiteSays => words["Nettsiden sier", "Nettsida seier", "The site shows"];
-        public string AsPlanned => words["Står som planlagt.", "Står som planlagt.", "Shown as planned."];
+        public string AsPlanned => words["Står som planlagt.", "Står som planlagt.", "Still shown as going ahead."];
         public string BackToHours => words[
             "Tilbake til åpningstidene", "Tilbake til opningstidene", "Back to opening hours"];
         public string OpenOnEasterSaturday => words[

@@ -66,7 +66,7 @@ internal static class SignOutEverywhereWords
         public string CheckWhatWasAdded => words[
             "Sjekk om noen har lagt til noe",
             "Sjekk om nokon har lagt til noko",
-            "Check for anything unfamiliar"];
+            "Check for changes you do not recognise"];
         public string IntruderMayHaveAdded => words[
             "Den som var inne som leder, kan ha lagt til kolleger og API-nøkler, eller laget lenker til andre kolleger.",
             "Den som var inne som leiar, kan ha lagt til kollegaer og API-nøklar, eller laga lenker til andre kollegaer.",

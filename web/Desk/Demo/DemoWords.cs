@@ -16,7 +16,7 @@ internal static class DemoWords
         public string DemoLinkEnded => words[
             "Lenken er brukt, for gammel eller ikke hel. Start serveren på nytt, så får du en ny. Det du har gjort, blir stående.",
             "Lenka er brukt, for gammal eller ikkje heil. Start tenaren på nytt, så får du ei ny. Det du har gjort, blir ståande.",
-            "This link is incomplete, has expired or has already been used. Restart the server to get a new one. Your work will be kept."];
+            "This link is incomplete, has expired or has already been used. Restart the server to generate a new one. Your work will be kept."];
         public string TryTogether => words["Noe å prøve", "Noko å prøve", "Things to try"];
         public string TryUpdate => words["Skriv en felles sak", "Skriv ei felles sak", "Publish together"];
         public string TryUpdateSteps => words[
@@ -27,7 +27,7 @@ internal static class DemoWords
         public string TryResponseSteps => words[
             $"Bytt senter og signer der også. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
             $"Byt senter og signer der òg. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
-            "Sign as another centre too, then finish it as Mjøsa."];
+            "Sign as another centre too, then finalise the response as Mjøsa."];
         public string TryActivity => words["Arranger noe sammen", "Arranger noko saman", "Share an activity"];
         public string TryActivitySteps => words[
             "Inviter et senter, bytt dit og bli med.",

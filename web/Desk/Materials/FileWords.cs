@@ -17,7 +17,7 @@ internal static class FileWords
         public string AddressStays => words[
             "Lenka til fila er den samme når du legger inn en ny versjon. Den kan stå på papir.",
             "Lenkja til fila er den same når du legg inn ein ny versjon. Ho kan stå på papir.",
-            "The link stays the same when you upload a new version, so it is safe to use in print."];
+            "The link stays the same when you upload a new version, so it is safe to use in printed materials."];
         public string CannotReadText => words[
             "Vi kan ikke lese teksten i denne fila. Søket finner den ikke, og du må selv se etter at den ikke har opplysninger om noen. "
                 + "Er den ikke skannet eller låst, kan du prøve å legge den ved en gang til.",
@@ -37,7 +37,7 @@ internal static class FileWords
         public string RemovingProperties => words[
             "Alle som laster ned fila, kan se dette. I Word tar du det bort under Fil, Informasjon, Undersøk dokumentet. Legg så inn den nye fila.",
             "Alle som lastar ned fila, kan sjå dette. I Word tek du det bort under Fil, Informasjon, Undersøk dokumentet. Legg så inn den nye fila.",
-            "Anyone who downloads the file can see this. To remove it in Word, go to File, Info, Inspect Document, then upload the file again."];
+            "Anyone who downloads the file can see these details. To remove them in Word, go to File, Info, Inspect Document, then upload the file again."];
         public string IsMaterial => words[
             "Er dette noe folk kan bruke lenge?",
             "Er dette noko folk kan bruke lenge?",
@@ -72,7 +72,7 @@ internal static class FileWords
             FileFault.TooLarge => words[
                 $"Fila «{name}» er for stor. Den kan være {Most} MB. Gjør bildene i den mindre, eller legg film på nett og lim inn lenka.",
                 $"Fila «{name}» er for stor. Ho kan vere {Most} MB. Gjer bilda i ho mindre, eller legg film på nett og lim inn lenkja.",
-                $"The file ‘{name}’ is over the {Most} MB limit. Compress its images or, if it is a video, put it online and paste the link."],
+                $"The file ‘{name}’ is over the {Most} MB limit. Compress its images or, if it is a video, upload it to a video site and paste the link."],
             FileFault.OtherKind => words[
                 $"Fila «{name}» er noe annet enn navnet sier. Åpne den, og lagre den som PDF.",
                 $"Fila «{name}» er noko anna enn namnet seier. Opne ho, og lagre ho som PDF.",

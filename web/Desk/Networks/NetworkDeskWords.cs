@@ -73,7 +73,7 @@ internal static class NetworkDeskWords
         public string RecordingYesMeans => words[
             "Spør dem, og trykk når de har sagt ja. Da viser nettstedet at de er med «ifølge koordinatoren». De får ingen tilgang.",
             "Spør dei, og trykk når dei har sagt ja. Då viser nettstaden at dei er med «ifølgje koordinatoren». Dei får ingen tilgang.",
-            "Ask them directly, and record it here when they accept. The site will list them as ‘confirmed by the coordinator’. This does not give them access."];
+            "Ask them directly, and record their acceptance here. The site will list them as ‘confirmed by the coordinator’. This does not give them access."];
         public string AcceptedInvitationLabel(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has accepted"];
         public string TakeBackYes => words["Ta tilbake svaret", "Ta tilbake svaret", "Undo acceptance"];
         public string DenyRecordedYes => words[
@@ -86,7 +86,7 @@ internal static class NetworkDeskWords
         public string LeavingNetworkMeans => words[
             "Det dere har lagt ut, blir stående. Dere kan ikke legge ut mer her, eller lese saker for medlemmer.",
             "Det de har lagt ut, blir ståande. De kan ikkje leggje ut meir her, eller lese saker for medlemmer.",
-            "Your posts will stay, but you will no longer be able to post here or read members-only updates."];
+            "Your existing posts will remain, but you will no longer be able to post here or read members-only updates."];
         public string ConfirmLeaving => words["Ja, gå ut", "Ja, gå ut", "Yes, leave"];
         public string LeaderAnswers => words[
             "En leder hos dere svarer på dette.",
@@ -119,7 +119,7 @@ internal static class NetworkDeskWords
         public string CentresPostHere => words[
             "Her legger bare sentrene ut. Koordinatoren kan åpne for alle som er med.",
             "Her legg berre sentera ut. Koordinatoren kan opne for alle som er med.",
-            "Only centres can post here, unless the coordinator opens it to all members."];
+            "Only centres can post here, unless the coordinator allows all members to post."];
         public string NeedsOpenNetwork => words[
             "For å legge ut noe selv må dere være med i et nettverk som åpner for det. Spør koordinatoren.",
             "For å leggje ut noko sjølve må de vere med i eit nettverk som opnar for det. Spør koordinatoren.",
@@ -173,7 +173,7 @@ internal static class NetworkDeskWords
         public string TakingOutKeepsPage => words[
             "Dette kan ikke angres. Siden blir stående, men vises ikke lenger hos nettverket.",
             "Dette kan ikkje angrast. Sida blir ståande, men viser ikkje lenger hos nettverket.",
-            "This cannot be undone. The page will stay, but will no longer appear in the network."];
+            "This cannot be undone. The page will remain online, but will no longer appear in the network."];
         public string AcknowledgeRemoval => words[
             "Greit, slett begrunnelsen",
             "Greitt, slett grunngivinga",

@@ -64,7 +64,7 @@ internal static class NetworkHelp
                 words[
                     "Koordinatorene styrer nettverket. Medlem, observatør og støttespiller har de samme rettighetene. Det de har lagt ut, blir stående når de går ut.",
                     "Koordinatorane styrer nettverket. Medlem, observatør og støttespelar har dei same rettane. Det dei har lagt ut, blir ståande når dei går ut.",
-                    "Coordinators manage the network. Members, observers and supporters all have the same rights, and their posts stay if they leave."],
+                    "Coordinators manage the network. Members, observers and supporters all have the same rights, and their posts are kept if they leave."],
                 words[
                     "Skal andre ta over nettverket? Gjør dem til koordinator, og gå ut etterpå.",
                     "Skal andre ta over nettverket? Gjer dei til koordinator, og gå ut etterpå.",

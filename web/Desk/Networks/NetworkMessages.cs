@@ -32,7 +32,7 @@ internal sealed class NetworkMessages : IDeskMessages
         "ikke-med-ok",
         "Dere står ikke lenger på lista til nettverket.",
         "De står ikkje lenger på lista til nettverket.",
-        "You are no longer listed in the network.");
+        "You are no longer a member of this network.");
 
     public static DeskMessage MemberAdded { get; } = new(
         "medlem-ok",
@@ -44,7 +44,7 @@ internal sealed class NetworkMessages : IDeskMessages
         "medlem-fjernet-ok",
         "Organisasjonen står ikke lenger på lista til nettverket.",
         "Organisasjonen står ikkje lenger på lista til nettverket.",
-        "The organisation is no longer listed in the network.");
+        "Organisation removed from the network.");
 
     public static DeskMessage MembersSaved { get; } =
         new("medlemmer-ok", "Medlemslista er oppdatert.", "Medlemslista er oppdatert.", "Member list updated.");
@@ -86,7 +86,7 @@ internal sealed class NetworkMessages : IDeskMessages
             "network.not_a_member",
             "Dere er ikke med i dette nettverket, eller det er avsluttet. Velg et annet, eller ingen.",
             "De er ikkje med i dette nettverket, eller det er avslutta. Vel eit anna, eller ingen.",
-            "You are not a member of this network, or it has ended. Choose another network, or none."),
+            "You are not a member of this network, or it has closed. Choose another network, or none."),
         new(
             "member.name_taken",
             "En annen organisasjon eller et nettverk har dette navnet. Velg et annet.",
@@ -102,7 +102,7 @@ internal sealed class NetworkMessages : IDeskMessages
             "Koordinatoren har tatt dette ut av nettverket for godt.",
             "Koordinatoren har teke dette ut av nettverket for godt.",
             "The coordinator has permanently removed this from the network."),
-        new("network.closed", "Nettverket er avsluttet.", "Nettverket er avslutta.", "The network has ended."),
+        new("network.closed", "Nettverket er avsluttet.", "Nettverket er avslutta.", "This network has closed."),
         new(
             "update.members_of_nothing",
             "Kryss av for nettverket som skal få lese saken.",
@@ -112,7 +112,7 @@ internal sealed class NetworkMessages : IDeskMessages
             "update.audience_fixed",
             "Saken kan ikke få flere lesere nå. Skriv en ny sak til dem.",
             "Saka kan ikkje få fleire lesarar no. Skriv ei ny sak til dei.",
-            "You cannot widen this update’s audience now. Write a new update instead."),
+            "You can no longer widen this update’s audience. Write a new update instead."),
         new(
             "member.organisation_number",
             "Organisasjonsnummeret stemmer ikke.",

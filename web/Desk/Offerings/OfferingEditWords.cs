@@ -114,11 +114,11 @@ internal static class OfferingEditWords
         public string EndingMeans => words[
             "Tilbudet forsvinner fra nettsiden, og kan ikke startes igjen. Er det bare borte en stund, kan det heller ta en pause.",
             "Tilbodet forsvinn frå nettsida, og kan ikkje startast igjen. Er det berre borte ei stund, kan det heller ta ein pause.",
-            "The offering will be removed from the site and cannot be restarted. If it is only stopping for a while, pause it instead."];
+            "The offering will be removed from the site and cannot be reinstated. If the break is only temporary, pause it instead."];
         public string EndedButCorrectable => words[
             "Du kan rette tekstene. Det som sto før, blir slettet, og tilbudet er fortsatt avsluttet.",
             "Du kan rette tekstane. Det som stod før, blir sletta, og tilbodet er framleis avslutta.",
-            "You can still edit the text. This erases the previous wording but does not restart the offering."];
+            "You can still edit the text. This erases the previous wording but does not reinstate the offering."];
         public string TextsLostInRestore => words[
             "Tilbudet er hentet fra en sikkerhetskopi, og noe tekst mangler. Se over alt og lagre, så vises det i listene igjen.",
             "Tilbodet er henta frå ein tryggleikskopi, og noko tekst manglar. Sjå over alt og lagre, så blir det vist i listene igjen.",
@@ -126,7 +126,7 @@ internal static class OfferingEditWords
         public string StillRightOffering => words[
             "Ingen har sjekket dette på 90 dager. Etter 180 dager vises det ikke i listene på nettsiden.",
             "Ingen har sjekka dette på 90 dagar. Etter 180 dagar blir det ikkje vist i listene på nettsida.",
-            "This has not been checked for 90 days. After 180 days, it will be hidden from the site’s listings."];
+            "These details have not been checked for 90 days. After 180 days, the offering will be hidden from the site’s listings."];
         public string OpenOnChristmasEve => words[
             "Det er julaften. Er det åpent?", "Det er julaftan. Er det ope?", "Are you open on Christmas Eve?"];
         public string OpenOnNewYearsEve => words[

@@ -42,7 +42,7 @@ internal static class OfferingHelp
                 words[
                     $"**{words.TakeABreak}** skjuler det en stund. **{words.EndForGood}** avslutter det.",
                     $"**{words.TakeABreak}** gøymer det ei stund. **{words.EndForGood}** avsluttar det.",
-                    $"**{words.TakeABreak}** hides it for a while. **{words.EndForGood}** stops it permanently."]),
+                    $"**{words.TakeABreak}** hides it temporarily. **{words.EndForGood}** removes it permanently."]),
             new(words[
                     "Telle og rydde etterpå",
                     "Telje og rydde etterpå",

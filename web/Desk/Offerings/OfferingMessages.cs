@@ -9,16 +9,16 @@ internal sealed class OfferingMessages : IDeskMessages
         "tilbud-publisert",
         "Publisert. Nå kan folk finne det.",
         "Publisert. No kan folk finne det.",
-        "Offering published. People can now find it.");
+        "Offering published. It is now listed on the site.");
 
     public static DeskMessage Paused { get; } = new(
         "tilbud-pause",
         "Tilbudet har pause. Nettsiden sier det.",
         "Tilbodet har pause. Nettsida seier det.",
-        "Offering paused. The site now shows that it is taking a break.");
+        "Offering paused. Visitors will see that it is not running at the moment.");
 
     public static DeskMessage Ended { get; } =
-        new("tilbud-avsluttet", "Tilbudet er avsluttet.", "Tilbodet er avslutta.", "Offering ended.");
+        new("tilbud-avsluttet", "Tilbudet er avsluttet.", "Tilbodet er avslutta.", "Offering marked as ended.");
 
     public static DeskMessage Confirmed { get; } = new(
         "tilbud-stemmer",
@@ -60,7 +60,7 @@ internal sealed class OfferingMessages : IDeskMessages
         "angret",
         "Angret. Dagen er som vanlig igjen.",
         "Angra. Dagen er som vanleg igjen.",
-        "Change undone. This date is back to normal.");
+        "Change undone. The usual schedule applies on this date.");
 
     public static DeskMessage DraftSaved { get; } = new(
         "tilbud-utkast-ok",
@@ -172,6 +172,6 @@ internal sealed class OfferingMessages : IDeskMessages
             "weekly.no_date",
             "Det blir ingen datoer av dette. Se på dagene, og på første og siste gang.",
             "Det blir ingen datoar av dette. Sjå på dagane, og på første og siste gong.",
-            "No dates match. Check the days, the start date and the end date."),
+            "No dates fall within this period. Check the days, the start date and the end date."),
     ];
 }

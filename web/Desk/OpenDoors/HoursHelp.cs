@@ -39,7 +39,7 @@ internal static class HoursHelp
                 words[
                     $"Gjelder tidene mer enn sju dager, er fridagene fortsatt stengt til du trykker på **{words.OnAllTheseDays}**.",
                     $"Gjeld tidene meir enn sju dagar, er fridagane framleis stengde til du trykkjer på **{words.OnAllTheseDays}**.",
-                    $"For periods longer than seven days, your usual closed days stay closed unless you press **{words.OnAllTheseDays}**."]),
+                    $"For periods longer than seven days, you remain closed on the usual days unless you press **{words.OnAllTheseDays}**."]),
             new(words[
                     "Stenge noen dager",
                     "Stengje nokre dagar",

@@ -106,7 +106,7 @@ internal static class OpenDoorsWords
         public string HelpWordsLead => words[
             "Når noen søker etter et av disse ordene, ser de hjelpen først. Alle sentrene deler listen. Ord om krise gir alltid 113, 116 117 og 116 123.",
             "Når nokon søkjer etter eitt av desse orda, ser dei hjelpa først. Alle sentra deler lista. Ord om krise gir alltid 113, 116 117 og 116 123.",
-            "Anyone who searches for one of these words sees help at the top of the results. The list is shared by all centres. Crisis words always bring up 113, 116 117 and 116 123."];
+            "Anyone who searches for one of these words sees where to get help at the top of the results. The list is shared by all centres. Crisis words always bring up 113, 116 117 and 116 123."];
         public string WordsToFind => words[
             "Ord (ett på hver linje)", "Ord (eitt på kvar linje)", "Words (one per line)"];
         public string LeadsTo => words[
@@ -123,7 +123,7 @@ internal static class OpenDoorsWords
         public string NoSuchTarget => words[
             "Vi fant ikke senteret. Skriv navnet som det står på nettsiden, et telefonnummer eller en adresse.",
             "Vi fann ikkje senteret. Skriv namnet som det står på nettsida, eit telefonnummer eller ei adresse.",
-            "We could not find that centre. Enter its name as it appears on the site, a phone number or a web address."];
+            "We could not find that centre. Enter a phone number, a web address or the centre’s name as it appears on the site."];
         public string EveryWeek => words["Hver uke", "Kvar veke", "Every week"];
         public string OtherWeeks => words["Annenhver uke", "Annakvar veke", "Every other week"];
         public string OtherWeeksWithThis => words[

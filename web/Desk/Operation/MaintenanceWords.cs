@@ -23,7 +23,7 @@ internal static class MaintenanceWords
         public string BackupIsMissing => words[
             "Uten sikkerhetskopi kan alt gå tapt. Debian-pakken tar en kopi hver natt. Ellers kjører du serveren med --backup-to hver natt.",
             "Utan tryggingskopi kan alt gå tapt. Debian-pakken tek ein kopi kvar natt. Elles køyrer du tenaren med --backup-to kvar natt.",
-            "Without a backup, you could lose everything. The Debian package backs up every night. Otherwise, run the server with --backup-to every night."];
+            "Without a backup, you could lose everything. The Debian package makes a backup every night. Otherwise, run the server with --backup-to every night."];
         public string BackupsLackRoom(long megabytes) => words[
             $"Disken mangler {megabytes} MB til de neste sikkerhetskopiene. "
                 + "Skaff mer plass, eller behold færre kopier. Serveren måler på nytt ved neste faste kopi.",
@@ -40,8 +40,7 @@ internal static class MaintenanceWords
                 + "Går serveren tapt, mister dere alt som er nyere. Se i loggen til den nattlige jobben.",
             $"Tryggingskopiane er ikkje kopierte til den andre maskina sidan {copied}. "
                 + "Går tenaren tapt, mistar de alt som er nyare. Sjå i loggen til den nattlege jobben.",
-            $"Backups have not been copied to the other machine since {copied}. "
-                + "If you lose this server, you lose everything newer. Check the nightly job’s log."];
+            $"Backups have not been copied to the other machine since {copied}. If you lose this server, all changes since then will be lost. Check the nightly job’s log."];
         public string WeStoppedCopying => words[
             "Vi har sluttet å kopiere dit",
             "Vi har slutta å kopiere dit",

@@ -32,7 +32,7 @@ internal static class OperationWords
         public string ClosingMeans => words[
             "Senteret blir borte fra alle lister. Det som er publisert, blir stående, og adressen forklarer hvor folk kan gå i stedet. Du kan angre.",
             "Senteret blir borte frå alle lister. Det som er publisert, blir ståande, og adressa forklarer kvar folk kan gå i staden. Du kan angre.",
-            "The centre will be removed from all listings. Anything it published will stay, and its page will tell people where to go instead. You can undo this."];
+            "The centre will be removed from all listings. Anything it published will remain on the site, and its page will tell people where to go instead. You can undo this."];
         public string TakesOver => words["Hvem tar over?", "Kven tek over?", "Which centre is taking over?"];
         public string NoSuccessor => words["Ingen", "Ingen", "None"];
         public string ClosedCentres => words["Nedlagte sentre", "Nedlagde senter", "Closed centres"];
@@ -69,7 +69,7 @@ internal static class OperationWords
         public string HasMail => words[
             "De som vil, får e-post når noe venter på dem.",
             "Dei som vil, får e-post når noko ventar på dei.",
-            "Staff can choose to be e-mailed about new tasks."];
+            "Staff can choose to receive e-mail notifications about new tasks."];
         public string NoMailSince => words[
             "E-postserveren har ikke tatt imot noe siden",
             "E-posttenaren har ikkje teke imot noko sidan",

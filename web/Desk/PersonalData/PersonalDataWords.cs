@@ -12,7 +12,7 @@ internal static class PersonalDataWords
         public string LookAtMarked => words[
             "Ingenting nytt er publisert ennå. Se på det som er merket. Andres helse, navn og nummer skal bare stå her hvis de selv har sagt ja til det.",
             "Ingenting nytt er publisert enno. Sjå på det som er merkt. Helsa, namnet og nummeret til andre skal berre stå her om dei sjølve har sagt ja til det.",
-            "Nothing new has been published yet. Check the highlighted text. Only include other people’s names, numbers or health details if they have agreed."];
+            "Nothing new has been published yet. Check the highlighted text. Only include other people’s names, numbers or health details with their consent."];
         public string LookAtFiles => words[
             "Ingenting nytt er publisert ennå. Les dette om filene først.",
             "Ingenting nytt er publisert enno. Les dette om filene først.",
@@ -20,7 +20,7 @@ internal static class PersonalDataWords
         public string LookAtMarkedFirst => words[
             "Svaret blir offentlig når det er sendt. Se på det som er merket, før sentrene bruker tid på teksten.",
             "Svaret blir offentleg når det er sendt. Sjå på det som er merkt, før sentera bruker tid på teksten.",
-            "The response will be made public once it is sent. Check the highlighted text before the centres spend time on it."];
+            "The response will be made public once it is sent. Check the highlighted text before you ask the centres to review it."];
         public string MayStandPublish => words[
             "Dette kan stå, publiser", "Dette kan stå, publiser", "Publish anyway"];
         public string MayStandGoOn => words[
@@ -28,7 +28,7 @@ internal static class PersonalDataWords
         public string OnlyStaffConfirm => words[
             "Bare en som er logget inn med sitt eget navn, kan si at dette kan stå. Rett teksten, eller be noen på senteret om å gå videre.",
             "Berre ein som er logga inn med sitt eige namn, kan seie at dette kan stå. Rett teksten, eller be nokon på senteret om å gå vidare.",
-            "Only someone signed in under their own name can approve this. Edit the text, or ask the centre’s staff to take over."];
+            "Only someone signed in under their own name can approve this. Edit the text, or ask a member of the centre’s staff to approve it."];
         public string CorrectText => words["Rett teksten", "Rett teksten", "Edit text"];
 
         /// <summary>The reason for opening a locked text again, which the participants read.</summary>

@@ -24,7 +24,7 @@ internal static class PictureWords
         public string PictureNotSent => words[
             "Bildet kom ikke fram. Velg det på nytt. Alt annet står her fortsatt.",
             "Bildet kom ikkje fram. Vel det på nytt. Alt anna står her framleis.",
-            "The photo did not upload. Choose it again. Nothing else has been lost."];
+            "The photo did not upload. Please select it again. The rest of your work has been kept."];
         public string PicturesHaveAddresses => words[
             "Alle som har adressen til et bilde, kan åpne det, også når saken bare er for medlemmer.",
             "Alle som har adressa til eit bilde, kan opne det, òg når saka berre er for medlemmer.",

@@ -129,11 +129,11 @@ internal static class ProgramWords
         public string WebhookIsRetried => words[
             "Vi fortsetter å prøve.",
             "Vi held fram med å prøve.",
-            "We will keep trying."];
+            "We will keep retrying."];
         public string WebhookIsDisabled => words[
             "Vi har sluttet å prøve.",
             "Vi har slutta å prøve.",
-            "We have stopped trying."];
+            "We have stopped retrying."];
         public string TellTheDeveloper => words[
             "Si fra til utvikleren:",
             "Sei frå til utviklaren:",

@@ -52,7 +52,7 @@ internal static class RequestHelp
                 words[
                     "Søk igjen til du ikke finner noe.",
                     "Søk igjen til du ikkje finn noko.",
-                    "Keep searching until there are no results."],
+                    "Repeat the search until there are no results."],
                 words[
                     "Si fra til personen om det som blir igjen: sikkerhetskopier en tid, kopier som andre har tatt, og loggen over steder, stikkord og titler på felles tekster.",
                     "Sei frå til personen om det som blir att: tryggingskopiar ei tid, kopiar som andre har teke, og loggen over stader, stikkord og titlar på felles tekstar.",
@@ -73,11 +73,11 @@ internal static class RequestHelp
                 words[
                     "Er teksten ferdig, men ikke sendt, forsvinner filen og kontaktpersonen uansett hva dere sletter. Da må dere gjøre teksten ferdig på nytt.",
                     "Er teksten ferdig, men ikkje send, forsvinn fila og kontaktpersonen same kva de slettar. Då må de gjere teksten ferdig på nytt.",
-                    "If it is finished but has not been sent, erasing anything discards the final file and its contact details. You will need to finish the text again."],
+                    "If it has been finalised but not sent, erasing anything discards the final file and its contact details. You will need to finalise the text again."],
                 words[
                     "Sletter dere et forbehold før arbeidet er avsluttet, må de som skrev det, svare på nytt.",
                     "Slettar de eit atterhald før arbeidet er avslutta, må dei som skreiv det, svare på nytt.",
-                    "If you erase a reservation while work is still in progress, the organisation that wrote it will need to answer again."]),
+                    "If you erase a reservation while work is still in progress, the organisation that wrote it will need to resubmit its answer."]),
         ];
     }
 }

@@ -69,11 +69,11 @@ internal static class RequestWords
         public string PerhapsGone => words[
             "Påmeldinger slettes av seg selv en tid etter aktiviteten, så kanskje er de allerede borte.",
             "Påmeldingar blir sletta av seg sjølv ei tid etter aktiviteten, så kanskje er dei allereie borte.",
-            "Sign-ups are erased automatically a while after each activity, so they may already be gone."];
+            "Sign-ups are erased automatically some time after each activity, so they may no longer be on record."];
         public string MorePeople => words[
             "Det er flere. Skriv mer av navnet.",
             "Det er fleire. Skriv meir av namnet.",
-            "There are more matches. Enter more of the name to narrow the search."];
+            "There are more matches. Try a more specific search."];
         public string Colleague => words[
             "Har eller har hatt tilgang", "Har eller har hatt tilgang", "Current or former colleague"];
         public string ShowEverything => words["Vis alt", "Vis alt", "View details"];

@@ -24,7 +24,7 @@ internal static class TextHitWords
         public string MoreTexts => words[
             "Det er flere treff enn vi kan vise. Skriv mer av navnet, eller rett disse og søk igjen.",
             "Det er fleire treff enn vi kan vise. Skriv meir av namnet, eller rett desse og søk igjen.",
-            "There are too many results to show. Enter more of the name, or edit these items and search again."];
+            "There are too many results to show. Narrow your search, or edit these items and search again."];
         public string HitIsPublic => words["Offentlig", "Offentleg", "Public"];
         public string HitIsInternal => words["Internt", "Internt", "Not public"];
         public string HitInEarlierVersion => words["Tidligere versjon", "Tidlegare versjon", "Earlier version"];
@@ -95,7 +95,7 @@ internal static class TextHitWords
             { JointTextPart.Kind: TextPartKind.Description } => words[
                 "Dette kan rettes før teksten er sendt, men blir stående i loggen.",
                 "Dette kan rettast før teksten er send, men blir ståande i loggen.",
-                "You can edit this until the text is sent, but it will stay in the log."],
+                "You can edit this until the text is sent, but it will remain in the log."],
             { JointTextPart.Erasure: not null } => words[
                 $"Velg «{words.MustSomethingGo}» under «{words.MoreChoices}».",
                 $"Vel «{words.MustSomethingGo}» under «{words.MoreChoices}».",

@@ -10,11 +10,11 @@ internal static class AskingWords
         public string AgreedSignaturesNotice(int count) => words[
             $"Dere har avtalt at minst {count} skal signere.",
             $"De har avtalt at minst {count} skal signere.",
-            $"You agreed that you need at least {count} to sign."];
+            $"You agreed that at least {count} must sign."];
         public string MustBeAmongSigners(string names) => words[
             $"{names} må være blant dem.",
             $"{names} må vere blant dei.",
-            $"This must include {names}."];
+            $"The signatories must include {names}."];
         public string FewerSpeakForThemselves => words[
             "Blir det færre, taler teksten bare for dem som har signert.",
             "Blir det færre, talar teksten berre for dei som har signert.",
@@ -22,7 +22,7 @@ internal static class AskingWords
         public string AlsoPrinted => words[
             "Dette blir også offentlig:",
             "Dette blir òg offentleg:",
-            "This will also be published:"];
+            "The following will also be published:"];
         public string LeftOutLabel(int count) => words[
             $"Kommer ikke med ({count})",
             $"Kjem ikkje med ({count})",
@@ -34,7 +34,7 @@ internal static class AskingWords
         public string WhomToAskAboutText => words[
             "Hvem vil dere spørre?",
             "Kven vil de spørje?",
-            "Who do you want to invite?"];
+            "Who would you like to invite?"];
         public string QuorumAndLanguage => words[
             "Språk, og hvor mange som må signere",
             "Språk, og kor mange som må signere",
@@ -47,7 +47,7 @@ internal static class AskingWords
         public string AskingMeans => words[
             "Alle blir spurt om de står bak teksten, også dere selv. Dere kan rette den til dere gjør den ferdig.",
             "Alle blir spurde om dei står bak teksten, også de sjølve. De kan rette han til de gjer han ferdig.",
-            "Everyone will be asked to sign, including you. You can keep editing until you finish the text."];
+            "Everyone will be asked to sign, including you. You can keep editing until you finalise the text."];
         public string ReviewSuggestionsLabel(int count) => count == 1
             ? words["Se på forslaget", "Sjå på forslaget", "Review suggestion"]
             : words[$"Se på {count} forslag", $"Sjå på {count} forslag", $"Review {count} suggestions"];
@@ -60,14 +60,13 @@ internal static class AskingWords
         public string MustAnswerAgain(string parties) => words[
             $"Endrer du teksten, må disse svare på nytt: {parties}. Et ja teller ikke før det er gitt igjen.",
             $"Endrar du teksten, må desse svare på nytt: {parties}. Eit ja tel ikkje før det er gitt igjen.",
-            $"If you change the text, {parties} will need to answer again. Existing signatures will not count until they are confirmed."];
+            $"If you change the text, {parties} will need to review it again. Existing signatures will not count until they are confirmed."];
         public string DeadlineIsOver => words[
             "Fristen er ute. Dere kan fortsatt svare og gjøre teksten ferdig, men spør mottakeren om de tar imot "
             + "den.",
             "Fristen er ute. De kan framleis svare og gjere teksten ferdig, men spør mottakaren om dei tek imot "
             + "han.",
-            "The deadline has passed. You can still answer and finish the text, but check that the recipient will"
-            + " accept it."];
+            "The deadline has passed. You can still sign and finalise the text, but check that the recipient will accept it."];
         public string LaterDateResumes => words[
             "Siste dag for å signere er over. Velger de som leder arbeidet en senere dag, kan dere fortsette.",
             "Siste dag for å signere er over. Vel dei som leier arbeidet ein seinare dag, kan de halde fram.",
@@ -75,7 +74,7 @@ internal static class AskingWords
         public string SignaturesToFinishNotice(int count) => words[
             $"Dere kan gjøre teksten ferdig når minst {count} har sagt ja til den slik den er nå.",
             $"De kan gjere teksten ferdig når minst {count} har sagt ja til han slik han er no.",
-            $"You can finish once the current version has at least {count} {(count == 1 ? "signature" : "signatures")}."];
+            $"You can finalise the text once the current version has at least {count} {(count == 1 ? "signature" : "signatures")}."];
         public string TheseHaveSigned(string parties) => words[
             $"Disse står bak teksten nå: {parties}.",
             $"Desse står bak teksten no: {parties}.",
@@ -95,10 +94,10 @@ internal static class AskingWords
         public string LeadIsNoSender => words[
             "Dere har ikke signert selv. Oppgi noen hos dem som står bak teksten, eller la feltene stå tomme.",
             "De har ikkje signert sjølve. Oppgi nokon hos dei som står bak teksten, eller lat felta stå tomme.",
-            "Your centre has not signed. Give a contact at a centre that has, or leave these fields blank."];
+            "Your centre has not signed. Name a contact at a centre that has, or leave these fields blank."];
         public string SuggestionsAreOpen(string parties) => words[
             $"Forslag fra {parties} er ikke avgjort, og kommer ikke med.",
             $"Forslag frå {parties} er ikkje avgjorde, og kjem ikkje med.",
-            $"Open suggestions from {parties} will be left out."];
+            $"Unresolved suggestions from {parties} will be disregarded."];
     }
 }

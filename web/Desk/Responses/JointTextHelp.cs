@@ -15,7 +15,7 @@ internal static class JointTextHelp
         var oral = words.ForKind(JointTextKind.OralHearing);
         return
         [
-            new(words["Endre hvem som er med", "Endre kven som er med", "Invite more organisations or leave a joint text"],
+            new(words["Endre hvem som er med", "Endre kven som er med", "Invite more organisations or withdraw from a joint text"],
                 words[
                     $"Senteret som leder, åpner **{words.AskMore}**, og krysser av for sentre eller et helt nettverk. **{words.HandOverLead}** ligger under **{words.MoreChoices}**.",
                     $"Senteret som leier, opnar **{words.AskMore}**, og kryssar av for senter eller eit heilt nettverk. **{words.HandOverLead}** ligg under **{words.MoreChoices}**.",
@@ -23,7 +23,7 @@ internal static class JointTextHelp
                 words[
                     $"Ingen kan fjerne andre. En leder hos dere kan velge **{words.LeaveText}**.",
                     $"Ingen kan fjerne andre. Ein leiar hos dykk kan velje **{words.LeaveText}**.",
-                    "The lead can only remove organisations that have not contributed. To withdraw your centre, a leader chooses **{words.LeaveText}**."]),
+                    "The lead can only remove organisations that have not contributed. If your centre no longer wants to take part, a leader can choose **{words.LeaveText}**."]),
             new(words[
                     "Når to endrer den samme setningen",
                     "Når to endrar den same setninga",
@@ -40,7 +40,7 @@ internal static class JointTextHelp
                 words[
                     $"Velg **{opEd.NewConsultation}**. Spør og svar som i et høringssvar. Datoen er bare et mål.",
                     $"Vel **{opEd.NewConsultation}**. Spør og svar som i eit høyringssvar. Datoen er berre eit mål.",
-                    $"Choose **{opEd.NewConsultation}**. You invite and sign in the same way as for a response, but the date is only a target."],
+                    $"Choose **{opEd.NewConsultation}**. Invitations and signing work in the same way as for a response, but the date is only a target."],
                 words[
                     $"Send Word-fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
                     $"Send Word-fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",
@@ -57,12 +57,11 @@ internal static class JointTextHelp
                 words[
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}**. Får høringen ny tid, får alle beskjed.",
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}**. Får høyringa ny tid, får alle beskjed.",
-                    $"Choose **{words.WhoSpeaks}**, write and sign the notes, and press **{oral.Submit}**. "
-                    + "Everyone is notified if the hearing is rescheduled."],
+                    $"Choose **{words.WhoSpeaks}**, write and sign the submission, and press **{oral.Submit}**. Everyone is notified if the hearing is rescheduled."],
                 words[
                     $"Send fila selv, og trykk på **{oral.IsSent}**. Først da blir notatet offentlig.",
                     $"Send fila sjølve, og trykk på **{oral.IsSent}**. Først då blir notatet offentleg.",
-                    $"Send the file yourself, then press **{oral.IsSent}** to publish the notes."]),
+                    $"Send the file yourself, then press **{oral.IsSent}** to publish the submission."]),
         ];
     }
 }

@@ -60,12 +60,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Bruk notatet for dem som har signert",
             "Bruk notatet for dei som har signert",
-            "Use the notes on behalf of the signatories"]);
+            "Use the submission on behalf of the signatories"]);
 
     public string DoNotSend => PickByKind(
         words.DoNotSend,
         words["Ikke send kronikken", "Ikkje send kronikken", "Do not send the op-ed"],
-        words["Ikke bruk notatet", "Ikkje bruk notatet", "Do not use the notes"]);
+        words["Ikke bruk notatet", "Ikkje bruk notatet", "Do not use the submission"]);
 
     public string AsLetter => PickByKind(
         words.AsLetter,
@@ -81,35 +81,35 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             $"Et notat til muntlig høring hos {issuer}.",
             $"Eit notat til munnleg høyring hos {issuer}.",
-            $"Notes for an oral hearing held by {issuer}."]);
+            $"A submission to an oral hearing held by {issuer}."]);
 
     public string FinishHeading => PickByKind(
-        words["Gjør svaret ferdig", "Gjer svaret ferdig", "Review and finish"],
+        words["Gjør svaret ferdig", "Gjer svaret ferdig", "Review and finalise"],
         words["Send kronikken til avisen", "Send kronikken til avisa", "Send it to the newspaper"],
-        words["Gjør notatet ferdig", "Gjer notatet ferdig", "Review and finish"]);
+        words["Gjør notatet ferdig", "Gjer notatet ferdig", "Review and finalise"]);
 
     /// <summary>An op-ed has no finished file that waits to be sent.</summary>
     public ImmutableArray<string> Steps => kind == JointTextKind.OpEd
         ? [words.DraftStep, words.AnswersStep, words["På trykk", "På trykk", "Printed"]]
-        : [words.DraftStep, words.AnswersStep, words["Ferdig", "Ferdig", "Finished"], words["Sendt", "Sendt", "Sent"]];
+        : [words.DraftStep, words.AnswersStep, words["Ferdig", "Ferdig", "Finalised"], words["Sendt", "Sendt", "Sent"]];
 
     public string CentresSignNow => PickByKind(
         words.CentresSignNow,
         words[
             "Når alle har svart, kan dere sende kronikken til avisen.",
             "Når alle har svart, kan de sende kronikken til avisa.",
-            "Once everyone has answered, you can send the op-ed to the newspaper."],
+            "Once everyone has replied, you can send the op-ed to the newspaper."],
         words[
             "Når alle har svart, kan dere gjøre notatet ferdig.",
             "Når alle har svart, kan de gjere notatet ferdig.",
-            "Once everyone has answered, you can finish the notes."]);
+            "Once everyone has replied, you can finalise the submission."]);
 
     public string EnoughSigned => PickByKind(
         words.EnoughSigned,
         words[
             "Dere kan vente på flere, eller avslutte signeringen nå. Kronikken nevner bare dem som har signert.",
             "De kan vente på fleire, eller avslutte signeringa no. Kronikken nemner berre dei som har signert.",
-            "You can wait for more answers or close signing now. Only the signatories will be named."],
+            "You can wait for the others to reply or close signing now. Only the signatories will be named."],
         words.EnoughSigned);
 
     public string SubmittingMeans => PickByKind(
@@ -130,12 +130,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         words[
             "Hvem kan de spørre? Det står i notatet, som blir offentlig",
             "Kven kan dei spørje? Det står i notatet, som blir offentleg",
-            "Contact person (published in the notes)"]);
+            "Contact person (published in the submission)"]);
 
     public string Submit => PickByKind(
         words.Submit,
         words["Kronikken står på trykk", "Kronikken står på trykk", "Mark as printed"],
-        words["Lag det ferdige notatet", "Lag det ferdige notatet", "Finish the notes"]);
+        words["Lag det ferdige notatet", "Lag det ferdige notatet", "Finalise the submission"]);
 
     public string Receipt => PickByKind(
         words.Receipt,
@@ -156,7 +156,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
     public string GiveUp => PickByKind(
         words.GiveUp,
         words["Legg bort kronikken", "Legg bort kronikken", "Abandon this op-ed"],
-        words["Ikke delta likevel", "Ikkje delta likevel", "Abandon these notes"]);
+        words["Ikke delta likevel", "Ikkje delta likevel", "Abandon this submission"]);
 
     public string AskDeadline => PickByKind(
         words["Frist", "Frist", "Deadline"],
@@ -229,15 +229,15 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         (JointTextKind.OralHearing, ResponseState.Ready) => words[
             "Dere er enige om notatet.",
             "De er samde om notatet.",
-            "You have agreed on the notes."],
+            "You have agreed on the submission."],
         (JointTextKind.OralHearing, ResponseState.Submitted) => words[
             "Notatet er ferdig og offentlig.",
             "Notatet er ferdig og offentleg.",
-            "The notes have been published"],
+            "The submission has been published"],
         (JointTextKind.OralHearing, ResponseState.Abandoned) => words[
             "Det blir ikke noe felles notat.",
             "Det blir ikkje noko felles notat.",
-            "These notes were abandoned"],
+            "This submission was abandoned"],
         _ => words.DescribeResponseState(response.State),
     };
 

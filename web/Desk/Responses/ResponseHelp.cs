@@ -31,7 +31,7 @@ internal static class ResponseHelp
                     $"Vil dere ikke svare? **{words.WeDoNotAnswer}** gjelder bare senteret deres.",
                     $"Vil de ikkje svare? **{words.WeDoNotAnswer}** gjeld berre senteret dykkar.",
                     $"Not responding? **{words.WeDoNotAnswer}** only applies to your centre."]),
-            new(words["Lese og svare", "Lese og svare", "Read and answer"],
+            new(words["Lese og svare", "Lese og svare", "Review and sign"],
                 words[
                     $"En leder velger **{words.AnswerYes}**, **{words.AnswerWithReservation}** eller "
                     + $"**{words.AnswerNo}**, og trykker på **{words.GiveAnswer}**.",
@@ -41,8 +41,7 @@ internal static class ResponseHelp
                 words[
                     $"Dere kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
                     $"De kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
-                    $"Until the text is finished, you can comment, choose **{words.SuggestChange}**, or change "
-                    + "your answer."]),
+                    $"Until the text is finalised, you can comment, choose **{words.SuggestChange}**, or change your answer."]),
             new(words["Rette teksten", "Rette teksten", "Edit the text"],
                 words[
                     $"Senteret som leder, godtar eller avviser hvert forslag under avsnittet det gjelder, eller velger **{words.EditJointText}**.",
@@ -53,7 +52,7 @@ internal static class ResponseHelp
                     + "ikke med.",
                     "Alle som har svara, ser endringa og svarer på nytt. Eit ja som ikkje blir gitt igjen, kjem "
                     + "ikkje med.",
-                    "Everyone who has already answered is shown the change and asked again. Signatures that are not confirmed are left out."]),
+                    "Everyone who has already replied is shown the change and asked to confirm their answer. Signatures that are not confirmed are left out."]),
             new(words["Sende svaret", "Sende svaret", "Send the response"],
                 words[
                     $"**{words.Submit}** lager fila. Finner dere en feil, velger dere **{words.OpenTextAgain}**.",

@@ -9,7 +9,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "ute-av-teksten",
         "Dere har trukket dere. De andre får beskjed.",
         "De har trekt dykk. Dei andre får beskjed.",
-        "You have left this joint text. The others will be notified.");
+        "You have withdrawn from this joint text. The others will be notified.");
 
     public static DeskMessage Asked { get; } = new(
         "tekst-spurt",
@@ -21,7 +21,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "tekst-rettet",
         "Teksten er rettet. De som svarte på en annen tekst, må svare på nytt.",
         "Teksten er retta. Dei som svara på ein annan tekst, må svare på nytt.",
-        "Text saved. Anyone who answered before this change will need to answer again.");
+        "Text saved. Anyone who replied before this change will need to confirm their answer.");
 
     public static DeskMessage CommentErased { get; } = new(
         "tekstkommentar-slettet",
@@ -75,7 +75,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "foreslatt-samlet",
         "Forslaget er sendt. Endringene ble ett forslag, fordi de hører sammen eller er svært mange.",
         "Forslaget er sendt. Endringane vart eitt forslag, fordi dei høyrer saman eller er svært mange.",
-        "Your changes were sent as one suggestion because they are related or there are too many to split up.");
+        "Your changes were sent as one suggestion because they are related or there are too many to list separately.");
 
     public static DeskMessage SuggestedSeveral { get; } = new(
         "foreslatt-flere",
@@ -99,7 +99,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "tekst-begynt",
         "Dere er i gang med teksten.",
         "De er i gang med teksten.",
-        "Joint text started.");
+        "Joint text created.");
 
     public static DeskMessage TextSaved { get; } = new(
         "tekst-lagret",
@@ -129,7 +129,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "tekst-ferdig",
         "Dere har gjort teksten ferdig.",
         "De har gjort teksten ferdig.",
-        "Text finished.");
+        "Text finalised.");
 
     public static DeskMessage MarkedSent { get; } = new(
         "tekst-sendt",
@@ -215,12 +215,12 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_a_party",
             "De er ikke med lenger. Velg noen andre.",
             "Dei er ikkje med lenger. Vel nokon andre.",
-            "That organisation has left. Choose another one."),
+            "That organisation has withdrawn. Choose another one."),
         new(
             "response.file_fixed",
             "Fila er ferdig og skal sendes. Senteret som leder, må åpne teksten igjen først.",
             "Fila er ferdig og skal sendast. Senteret som leier, må opne teksten att først.",
-            "The file is finished and about to be sent. The lead needs to reopen the text first."),
+            "The file has been finalised and is about to be sent. The lead needs to reopen the text first."),
         new(
             "submission.file_discarded",
             "Teksten er åpnet igjen siden du hentet fila, så den fila gjelder ikke lenger. Se over teksten, og send den nye fila.",
@@ -230,12 +230,12 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.lead_cannot_leave",
             "Dere leder arbeidet. Gi fra dere ledelsen først.",
             "De leier arbeidet. Gi frå dykk leiinga først.",
-            "You are the lead. Hand over to another centre before you leave."),
+            "You are the lead. Hand over to another centre before you withdraw."),
         new(
             "consultation.not_your_network",
             "Dere er ikke med i dette nettverket, eller det er avsluttet.",
             "De er ikkje med i dette nettverket, eller det er avslutta.",
-            "You are not a member of this network, or it has ended."),
+            "You are not a member of this network, or it has closed."),
         new(
             "consultation.deadline_after_hearing",
             "Fristen for å be om å delta må være før høringen. Rett den, eller la feltet stå tomt.",
@@ -252,7 +252,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "Skriv hva det er høring om.",
             "Skriv kva det er høyring om.",
             "Enter the subject of the consultation."),
-        new("consultation.no_issuer", "Skriv hvem som spør.", "Skriv kven som spør.", "Enter who issued the consultation."),
+        new("consultation.no_issuer", "Skriv hvem som spør.", "Skriv kven som spør.", "Enter the name of the body that issued the consultation."),
         new(
             "consultation.document",
             "Adressen må begynne med https://.",
@@ -272,7 +272,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_discussed",
             "Teksten tar ikke imot forslag og kommentarer nå. Det du skrev, står her fortsatt.",
             "Teksten tek ikkje imot forslag og kommentarar no. Det du skreiv, står her framleis.",
-            "Suggestions and comments are now closed. What you wrote is still here."),
+            "Suggestions and comments are now closed. Your text has been kept."),
         new(
             "response.not_signing",
             "Dere kan ikke signere nå. Se på svaret hvorfor.",
@@ -287,7 +287,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.is_submitted",
             "Teksten er ferdig og kan ikke endres.",
             "Teksten er ferdig og kan ikkje endrast.",
-            "The text is finished and cannot be changed."),
+            "The text has been finalised and cannot be changed."),
         new(
             "response.not_under_way",
             "Arbeidet med teksten er avsluttet.",
@@ -297,7 +297,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_your_party",
             "Bare de som leder arbeidet, kan ta ut andre. De som har svart eller skrevet noe, må trekke seg selv.",
             "Berre dei som leier arbeidet, kan ta ut andre. Dei som har svart eller skrive noko, må trekkje seg sjølve.",
-            "Only the lead can remove an organisation, and only if it has not answered or written anything."),
+            "Only the lead can remove an organisation, and only if it has not replied or contributed."),
         new(
             "response.contributed_meanwhile",
             "Noen skrev noe akkurat nå. Prøv igjen.",
@@ -355,7 +355,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "verdict.text_changed",
             "Teksten er endret mens du leste. Les den igjen, og svar så.",
             "Teksten er endra medan du las. Les han att, og svar så.",
-            "The text changed while you were reading it. Read it again before you answer."),
+            "The text changed while you were reading it. Review it before you submit your answer."),
         new(
             "verdict.no_exception",
             "Skriv hva forbeholdet er.",
@@ -365,7 +365,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "verdict.all_excepted",
             "Dere har unntatt alle delene. Ta bort et kryss, eller svar nei.",
             "De har unnateke alle delane. Ta bort eit kryss, eller svar nei.",
-            "You have excluded every section. Untick one, or answer ‘No’."),
+            "You have excluded every section. Untick one, or choose ‘No’."),
         new(
             "verdict.words_of_nothing",
             "Du har skrevet et forbehold. Velg «Ja, med et forbehold», eller tøm feltet.",
@@ -375,7 +375,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "finding.person_required",
             "Dette må en person se på. Logg inn med din egen lenke.",
             "Dette må ein person sjå på. Logg inn med di eiga lenke.",
-            "This needs to be reviewed by a person. Sign in with your own link."),
+            "This needs to be reviewed by a member of staff. Sign in with your own link."),
         new(
             "finding.others_words",
             "Det står i ordene til et annet senter. De ser på det selv.",
@@ -420,7 +420,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "submission.changed_meanwhile",
             "Svarene, forslagene eller teksten er endret mens du leste. Se over hvem som er med, og prøv igjen.",
             "Svara, forslaga eller teksten er endra medan du las. Sjå over kven som er med, og prøv igjen.",
-            "The answers, suggestions or text changed while you were reading. Check the summary and try again."),
+            "The answers, suggestions or text changed while you were viewing this page. Check the summary and try again."),
         new("verdict.none", "Velg hva dere sier.", "Vel kva de seier.", "Choose your answer."),
         new(
             "submission.no_outcome",

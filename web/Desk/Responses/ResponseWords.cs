@@ -43,7 +43,7 @@ internal static class ResponseWords
         public string HourForNotes => words[
             "Klokkeslett for notatet, hvis fristen har et",
             "Klokkeslett for notatet, om fristen har eit",
-            "Time the notes are due (optional)"];
+            "Time the submission is due (optional)"];
         public string GiveDayAndHour => words[
             "Velg en dato og et klokkeslett som 08:00, eller la klokkeslettet stå tomt.",
             "Vel ein dato og eit klokkeslett som 08:00, eller la klokkeslettet stå tomt.",
@@ -77,7 +77,7 @@ internal static class ResponseWords
         public string OthersHaveAnswered => words[
             "Andre sentre har gjort en felles tekst ferdig.",
             "Andre senter har gjort ein felles tekst ferdig.",
-            "Other centres have already finished a joint text."];
+            "Other centres have already finalised a joint text."];
         public string AnswerTogether => words["Svar sammen", "Svar saman", "Respond together"];
         public string OtherOrganisations => words["Andre organisasjoner", "Andre organisasjonar", "Other organisations"];
         public string HowManySign => words["Hvor mange må signere?", "Kor mange må signere?", "How many signatures do you need?"];
@@ -106,11 +106,11 @@ internal static class ResponseWords
         public string CentresSignNow => words[
             "Sentrene signerer nå. Når alle har svart, kan svaret sendes.",
             "Sentera signerer no. Når alle har svart, kan svaret sendast.",
-            "Signing is open. You can send the response once everyone has answered."];
+            "Signing is open. You can send the response once everyone has replied."];
         public string EnoughSigned => words[
             "Nok har signert, men noen har ikke svart. Dere kan vente på dem, eller avslutte signeringen nå. Da kan de ikke signere lenger.",
             "Nok har signert, men nokon har ikkje svart. De kan vente på dei, eller avslutte signeringa no. Då kan dei ikkje signere lenger.",
-            "You have enough signatures. You can wait for the rest or close signing now. Once it is closed, no one else can sign."];
+            "You have enough signatures. You can wait for the others to reply or close signing now. Once it is closed, no one else can sign."];
         public string EndSigning => words["Avslutt signeringen", "Avslutt signeringa", "Close signing"];
         public string EmptySectionsAreLeftOut(string titles) =>
             $"{words["Disse delene er tomme og kommer ikke med:", "Desse delane er tomme og kjem ikkje med:", "These sections are empty and will be left out:"]} {titles}";
@@ -167,8 +167,8 @@ internal static class ResponseWords
         public string SubmittingMeans => words[
             "Når du trykker, får du en fil med navnene på dem som har signert. Les den, og send den til dem som spør. Ingenting blir offentlig før dere sier at den er sendt.",
             "Når du trykkjer, får du ei fil med namna på dei som har signert. Les ho, og send ho til dei som spør. Ingenting blir offentleg før de seier at ho er send.",
-            "You will get a file to send. Nothing is made public until you mark it as sent."];
-        public string Submit => words["Lag det ferdige svaret", "Lag det ferdige svaret", "Finish the response"];
+            "This creates a file for you to send. Nothing is made public until you mark it as sent."];
+        public string Submit => words["Lag det ferdige svaret", "Lag det ferdige svaret", "Finalise the response"];
         public string FileToSend => words[
             "Last ned filen som skal sendes", "Last ned fila som skal sendast", "Download file"];
         public string WasSent => words[

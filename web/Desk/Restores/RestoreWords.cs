@@ -27,7 +27,7 @@ internal static class RestoreWords
         public string CheckRemovalsAfterRestore => words[
             "Se etter at det dere avlyste, trakk tilbake eller fjernet, fortsatt er borte.",
             "Sjå etter at det de avlyste, trekte tilbake eller fjerna, framleis er borte.",
-            "Make sure anything you cancelled, withdrew or removed has not come back."];
+            "Make sure anything you cancelled, withdrew or removed has not reappeared."];
         public string RemindersSayRingFirst => words[
             "Til dere har sjekket, står det «Ring først» i påminnelsene til deltakerne, i høyst en uke.",
             "Til de har sjekka, står det «Ring først» i påminningane til deltakarane, i høgst ei veke.",
@@ -36,16 +36,16 @@ internal static class RestoreWords
         public string EmptiedFieldsLead => words[
             "Noen fjernet ord fra disse feltene etter at kopien ble tatt. Det kan ha vært et navn, så feltene er tømt.",
             "Nokon fjerna ord frå desse felta etter at kopien vart teken. Det kan ha vore eit namn, så felta er tømde.",
-            "These fields were cleared because someone removed words from them after the backup, and those words may have included a name."];
+            "These fields were cleared because text was removed from them after the backup was made, and it may have included a name."];
         public string UpdateIsEmptied => words[
             "Teksten er slettet, så nettstedet sier at saken er fjernet. Skriv den på nytt hvis den skal vises.",
             "Teksten er sletta, så nettstaden seier at saka er fjerna. Skriv ho på nytt om ho skal visast.",
-            "The text has been erased, so the site shows this update as removed. Rewrite it to put it back on the site."];
+            "The text has been erased, so the site shows this update as removed. Re-enter the text to republish it."];
         public string FieldsAreRewritten => words["Tekstene er i orden", "Tekstane er i orden", "Mark text as checked"];
         public string RemovedContactsLead => words[
             "Disse fikk ny e-postadresse, nytt nummer eller ny lenke etter at kopien ble tatt. Det gamle er fjernet. Legg inn det som mangler, og gi dem en ny lenke.",
             "Desse fekk ny e-postadresse, nytt nummer eller ny lenke etter at kopien vart teken. Det gamle er fjerna. Legg inn det som manglar, og gi dei ei ny lenke.",
-            "These people changed their e-mail address, phone number or link after the backup, so the old one has been removed. Fill in what is missing and give them a new link."];
+            "These people changed their e-mail address, phone number or link after the backup, so the old one has been removed. Enter the missing details and give them a new link."];
         public string NamesNeedSignIn => words[
             "Logg inn på nytt for å se navnene.",
             "Logg inn på nytt for å sjå namna.",
@@ -54,7 +54,7 @@ internal static class RestoreWords
             "Deltakerne er fulgt opp",
             "Deltakarane er følgde opp",
             "Mark as followed up"];
-        public string SignUpIsNotFound => words["Vi finner ikke påmeldingen", "Vi finn ikkje påmeldinga", "We cannot find your sign-up"];
+        public string SignUpIsNotFound => words["Vi finner ikke påmeldingen", "Vi finn ikkje påmeldinga", "We could not find your sign-up"];
         public string SignUpMayBeLost => words[
             "Noen påmeldinger og lenker gikk tapt ved en teknisk feil hos oss. Ring dem som arrangerer, eller meld deg på en gang til.",
             "Nokre påmeldingar og lenker gjekk tapt ved ein teknisk feil hos oss. Ring dei som arrangerer, eller meld deg på ein gong til.",
@@ -63,7 +63,7 @@ internal static class RestoreWords
         public string WhatWasRepeated => words[
             "Dette ble fjernet på nytt",
             "Dette vart fjerna på nytt",
-            "Reapplied removals"];
+            "Items removed again after the restore"];
         public string RepeatedStepsLead => words[
             "Noen fjernet dette etter at sikkerhetskopien ble tatt. Serveren har gjort det en gang til.",
             "Nokon fjerna dette etter at tryggingskopien vart teken. Tenaren har gjort det ein gong til.",

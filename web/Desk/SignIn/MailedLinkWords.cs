@@ -18,7 +18,7 @@ internal static class MailedLinkWords
         public string NoMailComes => words[
             "Kommer det ingen e-post?",
             "Kjem det ingen e-post?",
-            "Did not get the e-mail?"];
+            "E-mail not received?"];
         public string ConfirmMyAddress => words[
             "Bekreft adressen",
             "Stadfest adressa",

@@ -69,7 +69,7 @@ internal static class SignInWords
         public string LinkEnded => words[
             "Lenken virker ikke. Sjekk at du fikk med hele lenken, og ikke noe mer. Ellers er den brukt, for gammel eller trukket tilbake. Be da en leder på senteret ditt om en ny. Driver du nettstedet, får du en ny når serveren starter på nytt.",
             "Lenka verkar ikkje. Sjekk at du fekk med heile lenka, og ikkje noko meir. Elles er ho brukt, for gammal eller trekt tilbake. Be då ein leiar på senteret ditt om ei ny. Driv du nettstaden, får du ei ny når tenaren startar på nytt.",
-            "This link does not work. Check that you copied the whole link and nothing else. If you did, it has expired, been used or been revoked, so ask a leader at your centre for a new one. If you run the site, restart the server to get a new link."];
+            "This link does not work. Check that you copied the whole link and nothing else. If you did, it has expired, been used or been revoked, so ask a leader at your centre for a new one. If you run the site, restart the server to generate a new link."];
         public string ForWhom => words[
             "Hvem vil du arbeide for?", "Kven vil du arbeide for?", "Choose an organisation"];
         public string AnotherOrganisation => words[

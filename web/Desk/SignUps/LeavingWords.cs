@@ -22,7 +22,7 @@ internal static class LeavingWords
             "Vi sender ei ny lenke til e-postadressa i påmeldinga.",
             "We will send a new link to the e-mail address you signed up with."];
         public string NoLinkByMail => words[
-            "Du får ingen ny lenke på e-post.", "Du får inga ny lenke på e-post.", "You will not get a new link by e-mail."];
+            "Du får ingen ny lenke på e-post.", "Du får inga ny lenke på e-post.", "You will not receive a new link by e-mail."];
         public string CallForNewLink(string organiser) => words[
             $"Ring {organiser} hvis du trenger en ny.",
             $"Ring {organiser} om du treng ei ny.",

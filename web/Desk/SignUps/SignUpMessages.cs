@@ -57,12 +57,12 @@ internal sealed class SignUpMessages : IDeskMessages
             "registration.mode_full",
             "Det er ingen ledig plass der. Du beholder plassen du har.",
             "Det er ingen ledig plass der. Du beheld plassen du har.",
-            "That option is full. You still have your current place."),
+            "That option is full. Your current place is not affected."),
         new(
             "registration.offer_expired",
             "Plassen er gitt til en annen. Meld deg på igjen.",
             "Plassen er gitt til ein annan. Meld deg på att.",
-            "The place has gone to someone else. Please sign up again."),
+            "The place has been offered to someone else. Please sign up again."),
         new("registration.has_begun", "Aktiviteten har begynt.", "Aktiviteten har byrja.", "This activity has already started."),
         new(
             "registration.exists",
@@ -78,6 +78,6 @@ internal sealed class SignUpMessages : IDeskMessages
             "registration.group_full",
             "Det er ikke ledig plass til flere. Dere beholder plassene dere har.",
             "Det er ikkje ledig plass til fleire. De beheld plassane de har.",
-            "There is no room for extra people. You still have your current places."),
+            "There are not enough places for any more people. Your current places are not affected."),
     ];
 }

@@ -32,7 +32,7 @@ internal static class SignUpWords
         public string OwnLinkMeans => words[
             "Alle som har denne lenken, ser dette. Det gjør også de som arrangerer.",
             "Alle som har denne lenka, ser dette. Det gjer òg dei som arrangerer.",
-            "The organisers can see this, and so can anyone with this link."];
+            "The organisers can see these details, and so can anyone with this link."];
         public string LeavingACourseMeans => words[
             "Dette gjelder alle dagene som er igjen. Dagene du var med, teller fortsatt. Trenger du bevis, så hent det innen sju dager.",
             "Dette gjeld alle dagane som er att. Dagane du var med, tel framleis. Treng du bevis, så hent det innan sju dagar.",
@@ -48,7 +48,7 @@ internal static class SignUpWords
         public string DescribeCertificateRequirement(int needed, int there) => words[
             $"Du får bevis når du har vært med {needed} dager. Du har vært med {there}.",
             $"Du får bevis når du har vore med {needed} dagar. Du har vore med {there}.",
-            $"You will get a certificate once you have attended {needed} days. So far you have attended {there}."];
+            $"You will receive a certificate once you have attended {needed} days. So far you have attended {there}."];
         public string Certificate => words[
             "Last ned bevis på at du var med",
             "Last ned bevis på at du var med",
@@ -67,7 +67,7 @@ internal static class SignUpWords
         public string SigningOffMeans => words[
             "Da får noen andre plassen.",
             "Då får nokon andre plassen.",
-            "Your place will go to someone else."];
+            "Your place will be offered to someone else."];
         public string PeopleCountLabel(int number) =>
             number == 1 ? words["1 person", "1 person", "1 person"] : $"{number} {words["personer", "personar", "people"]}";
 
@@ -105,15 +105,15 @@ internal static class SignUpWords
         public string YouWillWait => words[
             "Det er fullt nå. Du kommer på venteliste, og får plassen hvis noen melder seg av.",
             "Det er fullt no. Du kjem på venteliste, og får plassen om nokon melder seg av.",
-            "This activity is full. You will join the waiting list and get a place if someone cancels."];
+            "This activity is full. You will be added to the waiting list and can have a place if someone cancels."];
         public string JoinHere => words["Bli med på møtet", "Bli med på møtet", "Join the meeting"];
         public string AskForTheLink => words[
             "Lenken til møtet får du av:", "Lenka til møtet får du av:", "For the meeting link, contact:"];
-        public string PlaceInQueue => words["Du er nummer", "Du er nummer", "You are number"];
+        public string PlaceInQueue => words["Du er nummer", "Du er nummer", "Your position on the list is"];
         public string IWantTheSeat => words[
             "Ja, jeg vil ha plassen", "Ja, eg vil ha plassen", "Yes, I would like the place"];
         public string ChooseAgain => words[
-            "Noe er endret. Velg innen", "Noko er endra. Vel innan", "Something has changed. Please choose by"];
+            "Noe er endret. Velg innen", "Noko er endra. Vel innan", "The details have changed. Please confirm your choice by"];
         public string RatherOverTheNet => words[
             "Jeg vil heller være med på nett", "Eg vil heller vere med på nett", "I would rather join online"];
         public string RatherInTheRoom => words[
@@ -129,7 +129,7 @@ internal static class SignUpWords
         public string OtherwiseNothingChanges => words[
             "Svarer du ikke, er du fortsatt påmeldt.",
             "Svarar du ikkje, er du framleis påmeld.",
-            "If you do not reply, you will stay signed up."];
+            "If you do not reply, your sign-up will still stand."];
         public string OtherwiseStillWaiting => words[
             "Svarer du ikke, står du fortsatt på venteliste.",
             "Svarar du ikkje, står du framleis på venteliste.",
@@ -138,7 +138,7 @@ internal static class SignUpWords
             "Svarer du ikke, blir du meldt av.",
             "Svarar du ikkje, blir du meld av.",
             "If you do not reply, your sign-up will be cancelled."];
-        public string ActivityIsOver => words["Aktiviteten er over.", "Aktiviteten er over.", "This activity has finished."];
+        public string ActivityIsOver => words["Aktiviteten er over.", "Aktiviteten er over.", "This activity has ended."];
         public string NotTickedOff => words[
             "Var du med, og trenger et bevis? Si fra til dem som arrangerte.",
             "Var du med, og treng eit bevis? Sei frå til dei som arrangerte.",
@@ -161,7 +161,7 @@ internal static class SignUpWords
         public string NewLinkMeans => words[
             "Lag en ny. Da virker ikke den gamle mer. Ingenting annet blir endret.",
             "Lag ei ny. Då verkar ikkje den gamle meir. Ikkje noko anna blir endra.",
-            "Create a new one and the old one will stop working. Nothing else will change."];
+            "Create a new link and the old one will stop working. Your sign-up will not be affected."];
         public string MakeNewLink => words["Lag ny lenke", "Lag ny lenke", "Create a new link"];
         public string Appointment => words["Avtale", "Avtale", "Appointment"];
         public string NoThanks => words["Nei takk", "Nei takk", "No, thank you"];
@@ -222,11 +222,11 @@ internal static class SignUpWords
             SeatCause.OfferExpired => words[
                 "Vi hørte ikke fra deg i tide, så plassen gikk til en annen.",
                 "Vi høyrde ikkje frå deg i tide, så plassen gjekk til ein annan.",
-                "We did not hear from you in time, so the place went to someone else."],
+                "We did not hear from you in time, so the place was given to someone else."],
             SeatCause.NotChosen => words[
                 "Du valgte ikke i tide, så plassen gikk til en annen.",
                 "Du valde ikkje i tide, så plassen gjekk til ein annan.",
-                "We did not receive your choice in time, so the place went to someone else."],
+                "We did not receive your choice in time, so the place was given to someone else."],
             SeatCause.Removal => words[
                 "De som arrangerer, har meldt deg av.",
                 "Dei som arrangerer, har meldt deg av.",

@@ -32,7 +32,7 @@ internal static class SitePageWords
         public string OwnPagesLead => words[
             "Dere kan lage egne sider, for eksempel om brukerstyret og mandatet. Folk finner dem fra senterets side og i søket.",
             "De kan lage eigne sider, til dømes om brukarstyret og mandatet. Folk finn dei frå sida til senteret og i søket.",
-            "Add your own pages, such as one about your user board and its role. Visitors can find them on your centre’s page or by searching."];
+            "Add your own pages, such as one about your service user council and its role. Visitors can find them on your centre’s page or by searching."];
         public string WhosePage => words["Hvem sin side er det?", "Kven si side er det?", "Who is this page for?"];
         public string RemovePage => words["Fjern siden", "Fjern sida", "Remove page"];
         public string NewPage => words["Ny side", "Ny side", "New page"];

@@ -15,7 +15,7 @@ internal sealed class SourceMessages : IDeskMessages
         "kilde-fjernet",
         "Kilden er fjernet. Sakene nedenfor blir stående til dere trekker dem tilbake. Saker dere har slettet, kan komme tilbake med en ny kilde.",
         "Kjelda er fjerna. Sakene nedanfor blir ståande til de trekkjer dei tilbake. Saker de har sletta, kan kome tilbake med ei ny kjelde.",
-        "Source removed. The updates below will stay until you withdraw them. If you add it again, updates you erased may come back.");
+        "Source removed. The updates below will remain until you withdraw them. If you add the source again, updates you erased may reappear.");
 
     public static DeskMessage Added { get; } =
         new("kilde-ok", "Kilden er lagt til.", "Kjelda er lagd til.", "Source added.");

@@ -36,7 +36,7 @@ internal static class SourceWords
             "Har nettsida flytta? Skriv den nye adressa her. Då hugsar kjelda kva saker de har trekt tilbake eller sletta. "
                 + "Ei slik sak kan likevel kome tilbake om ho òg har fått ny dato eller nytt klokkeslett. "
                 + "Ei sak de har retta, kan bli henta på nytt, med namn eller anna de sletta frå henne. Sjå over sakene etterpå.",
-            "If the website has moved, enter its new address here so that we still know which updates you withdrew or erased. They may still come back if their date or time has also changed. An update you edited may be imported again, including any names or other details you erased. Check your updates afterwards."];
+            "If the website has moved, enter its new address here so that we still know which updates you withdrew or erased. They may still reappear if their date or time has also changed. An update you edited may be imported again, including any names or other details you erased. Check your updates afterwards."];
         public string LastReadingFailed => words[
             "Kilden kunne ikke leses sist vi prøvde", "Kjelda kunne ikkje lesast sist vi prøvde", "The last check failed"];
         public string AddressIsAPage => words[
@@ -47,7 +47,7 @@ internal static class SourceWords
         public string RemovingSourceMeans => words[
             "Sakene fra kilden blir stående. Saker dere har slettet, kan komme tilbake med en ny kilde. Har nettsiden flyttet, endrer dere heller adressen.",
             "Sakene frå kjelda blir ståande. Saker de har sletta, kan kome tilbake med ei ny kjelde. Har nettsida flytta, endrar de heller adressa.",
-            "Updates from this source will stay. If you add it again, updates you erased may come back. If the website has moved, change the address instead."];
+            "Updates from this source will remain. If you add the source again, updates you erased may reappear. If the website has moved, change the address instead."];
         public string HoldUpdates => words[
             "La nye saker vente til noen på senteret publiserer dem",
             "Lat nye saker vente til nokon på senteret publiserer dei",

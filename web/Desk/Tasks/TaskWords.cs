@@ -24,12 +24,12 @@ internal static class TaskWords
         public string FurtherTasksNotice(int count) => words[
             $"Når disse er gjort, kommer {count} til.",
             $"Når desse er gjorde, kjem {count} til.",
-            $"Finish these to see {count} more."];
+            $"Complete these tasks to see {count} more."];
         public string CentresToCall => words["Sentre å ringe", "Senter å ringje", "Centres to call"];
         public string TellThemYourselves => words[
             "Disse får ikke e-post, eller har aldri logget inn. Ring dem, eller send en SMS.",
             "Desse får ikkje e-post, eller har aldri logga inn. Ring dei, eller send ein SMS.",
-            "These centres do not get e-mail notifications or have never signed in. Call or text them."];
+            "These centres do not receive e-mail notifications or have never signed in. Call or text them."];
         public string New => words["Ny", "Ny", "New"];
     }
 }

@@ -20,7 +20,7 @@ internal static class ConsentWords
         public string NewContentMeans => words[
             "Saken får bare deres navn. De andre blir spurt igjen, og får navnet sitt tilbake når de svarer ja.",
             "Saka får berre namnet dykkar. Dei andre blir spurde igjen, og får namnet sitt tilbake når dei svarer ja.",
-            "Co-publishers are invited again. Their names come off the update until they accept."];
+            "Co-publishers are invited again. Their names are removed from the update until they accept."];
         public string WhatTheySaid => words["Svar fra de andre", "Svar frå dei andre", "Co-publishers"];
         public string TakeBackQuestion => words[
             "Ta tilbake spørsmålet", "Ta tilbake spørsmålet", "Withdraw invitation"];
@@ -34,7 +34,7 @@ internal static class ConsentWords
         public string HasWrittenAnew => words[
             "har skrevet noe nytt siden dere sa ja. Navnet deres står ikke på saken nå. Står dere bak det som står her?",
             "har skrive noko nytt sidan de sa ja. Namnet dykkar står ikkje på saka no. Står de bak det som står her?",
-            "has changed this update since you accepted, so your name has come off it. Co-publish the new version?"];
+            "has changed this update since you accepted, so your name has been removed. Co-publish the new version?"];
         public string HasCorrected => words[
             "har rettet saken siden dere sa ja. Navnet deres står fortsatt på den.",
             "har retta saka sidan de sa ja. Namnet dykkar står framleis på ho.",
@@ -44,7 +44,7 @@ internal static class ConsentWords
         public string HasNewContent => words[
             "Saken har fått nytt innhold siden du åpnet den. Les den igjen, og svar så.",
             "Saka har fått nytt innhald sidan du opna ho. Les ho igjen, og svar så.",
-            "This update has changed since you opened it. Read it again before you answer."];
+            "This update has changed since you opened it. Review it before you reply."];
         public string InYourWords => words[
             "Skriv noe til dem som eier saken",
             "Skriv noko til dei som eig saka",
@@ -168,7 +168,7 @@ internal static class ConsentWords
         public string ConsentLabel(ConsentState consent) => consent switch
         {
             ConsentState.Owner => words["eier", "eigar", "owner"],
-            ConsentState.Invited => words["har ikke svart", "har ikkje svart", "no answer yet"],
+            ConsentState.Invited => words["har ikke svart", "har ikkje svart", "awaiting reply"],
             ConsentState.Accepted => words["står bak", "står bak", "accepted"],
             ConsentState.Declined => words["sa nei", "sa nei", "declined"],
             _ => words["tok bort navnet sitt", "tok bort namnet sitt", "withdrew"],

@@ -13,6 +13,6 @@ internal static class EditorWords
             "Bildetekst og flere valg", "Bildetekst og fleire val", "Caption and more options"];
         public string AnswerPanel => words["Svaret deres", "Svaret dykkar", "Your answer"];
         public string UnansweredCountLabel(int count) => words[
-            $"Har ikke svart ({count})", $"Har ikkje svart ({count})", $"No answer yet ({count})"];
+            $"Har ikke svart ({count})", $"Har ikkje svart ({count})", $"Awaiting reply ({count})"];
     }
 }

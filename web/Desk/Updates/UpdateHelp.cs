@@ -51,7 +51,7 @@ internal static class UpdateHelp
                 words[
                     "Du trenger ikke å vente på svar før du publiserer.",
                     "Du treng ikkje å vente på svar før du publiserer.",
-                    "You do not have to wait for their answers before you publish."],
+                    "You do not have to wait for them to reply before you publish."],
                 words[
                     $"Sa noen nei? Når du har endret teksten, kan du velge **{words.InviteAgain}**.",
                     $"Sa nokon nei? Når du har endra teksten, kan du velje **{words.InviteAgain}**.",
@@ -96,7 +96,7 @@ internal static class UpdateHelp
                 words[
                     $"Alle kan lese det som har stått før. Kryss derfor av for **{words.EraseOld}** når du retter.",
                     $"Alle kan lese det som har stått før. Kryss difor av for **{words.EraseOld}** når du rettar.",
-                    $"Earlier versions stay public, so tick **{words.EraseOld}** when you take the details out."],
+                    $"Earlier versions stay public, so tick **{words.EraseOld}** when you remove the details."],
                 words[
                     $"Tar du bort hele saken, krysser du av for **{words.EraseTextToo}**.",
                     $"Tek du bort heile saka, kryssar du av for **{words.EraseTextToo}**.",

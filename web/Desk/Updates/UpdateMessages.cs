@@ -160,7 +160,7 @@ internal sealed class UpdateMessages : IDeskMessages
             "update.text_still_stands",
             "Teksten står fortsatt i saken. Ta den ut der først.",
             "Teksten står framleis i saka. Ta han ut der først.",
-            "This text still appears in the update. Edit it out first."),
+            "This text still appears in the update. Remove it first."),
         new("update.no_reason", "Skriv hvorfor.", "Skriv kvifor.", "Enter a reason."),
     ];
 }

@@ -36,18 +36,18 @@ internal static class UpdateWords
         public string WhoSeesIt => words[
             "Når du publiserer, ser alle saken på nettstedet, og de som følger nyhetene, får den.",
             "Når du publiserer, ser alle saka på nettstaden, og dei som følgjer nyheitene, får ho.",
-            "Anyone will be able to read it on the site, and it will go out to everyone who follows the news."];
+            "Anyone will be able to read it on the site, and it will be sent to everyone who follows the news feed."];
         public string SaveDraft => words["Lagre uten å publisere", "Lagre utan å publisere", "Save draft"];
         public string PublishNow => words["Publiser nå", "Publiser no", "Publish now"];
         public string ChangesShowAtOnce => words[
             "Saken er publisert. Alle ser endringen med en gang.",
             "Saka er publisert. Alle ser endringa med ein gong.",
-            "This update is published, so your changes will appear straight away."];
+            "This update is already live, so your changes will appear straight away."];
         public string KeepTheirs => words["Behold den andre teksten", "Behald den andre teksten", "Keep their version"];
         public string YoursIsPutAside => words[
             "Da legges alle endringene dine til side, og du kan hente dem fram senere.",
             "Då blir alle endringane dine lagde til side, og du kan hente dei fram seinare.",
-            "Your changes will be set aside, and you can come back to them later."];
+            "Your changes will be set aside, so you can return to them later."];
         public string GiveTime => words[
             "Skriv tidspunktet som dato og klokkeslett, eller la det stå tomt.",
             "Skriv tidspunktet som dato og klokkeslett, eller lat det stå tomt.",

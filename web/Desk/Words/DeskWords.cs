@@ -88,7 +88,7 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     public string ScriptFailed => this[
         "Noe på siden virker ikke i denne nettleseren. Du kan fortsatt sende skjemaet. Se etter at alt kom med.",
         "Noko på sida verkar ikkje i denne nettlesaren. Du kan framleis sende skjemaet. Sjå etter at alt kom med.",
-        "Part of this page does not work in your browser. You can still submit the form, but check that nothing is missing."];
+        "Some features on this page do not work in your browser. You can still submit the form, but check that nothing is missing."];
     public string MoreChoices => this["Flere valg", "Fleire val", "More options"];
     public string WhichTopics => this[
         "Hvilke sider ved recovery handler det om?",

@@ -102,7 +102,7 @@ internal sealed class ReportWording(string language)
             FundingStatus.NotNeeded => "",
             FundingStatus.Applied => _say["Søkt om", "Applied for"],
             FundingStatus.Secured => _say["På plass", "Secured"],
-            _ => _say["Kom ikke på plass", "Kom ikkje på plass", "Not granted"],
+            _ => _say["Kom ikke på plass", "Kom ikkje på plass", "Unsuccessful"],
         };
 
     public string ShapeChangeLabel(ActivityShape shape) =>

@@ -168,7 +168,7 @@ public class WritingMail
         );
 
     [Theory, InlineData("nb", "kommer ikke fram til"), InlineData("nn", "kjem ikkje fram til")]
-    [InlineData("en", "do not reach the organisers")]
+    [InlineData("en", "organisers will not see replies")]
     public void a_participant_mail_ends_by_saying_that_replies_reach_no_organiser(string language, string warning)
     {
         var schedule = On(activity, Noon);

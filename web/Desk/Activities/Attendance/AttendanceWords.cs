@@ -45,7 +45,7 @@ internal static class AttendanceWords
         public string WriteYourselves => words[
             "Dette nettstedet sender ikke e-post, så skriv fra din egen. Alle står i blindkopi. Da ser ingen hvem de andre er.",
             "Denne nettstaden sender ikkje e-post, så skriv frå din eigen. Alle står i blindkopi. Då ser ingen kven dei andre er.",
-            "This site does not send e-mail, so you will need to use your own. The addresses go in Bcc, so no one can see who else is coming."];
+            "This site does not send e-mail, so you will need to use your own e-mail app. The addresses go in Bcc, so no one can see who else is coming."];
         public string OpenOwnMail => words["Skriv e-post til alle", "Skriv e-post til alle", "E-mail everyone"];
         public string BlindCopy => words[
             "Eller lim inn adressene i feltet «Blindkopi», aldri i «Til»",
@@ -71,7 +71,7 @@ internal static class AttendanceWords
         public string TheyReadIt => words[
             "Den som får e-post til denne adressen, kan lese det som står her. Retter du e-post eller telefon, får personen ny lenke.",
             "Den som får e-post til denne adressa, kan lese det som står her. Rettar du e-post eller telefon, får personen ny lenke.",
-            "Anyone with access to this e-mail address can read these details. If you change the e-mail address or phone number, they will get a new link."];
+            "Anyone with access to this e-mail address can see these details. If you change the e-mail address or phone number, they will get a new link."];
         public string SignUpIsLeftOver => words[
             "Har en påmelding til, som ikke holder av noen plass. Spør om personen kommer likevel:",
             "Har ei påmelding til, som ikkje held av nokon plass. Spør om personen kjem likevel:",
@@ -130,7 +130,7 @@ internal static class AttendanceWords
         public string ErasingParticipantMeans => words[
             "Alt dere har om personen her, blir borte for godt. Er det dager igjen, går plassen til den neste på ventelista.",
             "Alt de har om personen her, blir borte for godt. Er det dagar att, går plassen til den neste på ventelista.",
-            "This permanently erases their details from this activity. If any days remain, their place goes to the next person on the waiting list."];
+            "This permanently erases their details from this activity. If there are any sessions still to come, their place goes to the next person on the waiting list."];
         public string FromBefore => words[
             "Meldte seg på før dere ble med og arrangerte. Dere ser navnet den dagen aktiviteten er.",
             "Melde seg på før de vart med og arrangerte. De ser namnet den dagen aktiviteten er.",

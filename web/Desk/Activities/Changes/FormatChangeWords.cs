@@ -15,7 +15,7 @@ internal static class FormatChangeWords
         public string TakesPlaceAfterAll => words[
             "Den blir noe av likevel",
             "Han blir noko av likevel",
-            "The activity is back on"];
+            "This activity has been reinstated"];
         public string OneDayOrAll => words[
             "Én dag, eller hele kurset?",
             "Éin dag, eller heile kurset?",
@@ -67,7 +67,7 @@ internal static class FormatChangeWords
             "Det som sto før, er slettet for godt.",
             "Det som stod før, er sletta for godt.",
             "Earlier versions were permanently erased."];
-        public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "will need to choose again by"];
+        public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "will need to confirm or change their choice by"];
         public string IsPostponed => words[
             "Den blir utsatt, uten ny dato ennå",
             "Han blir utsett, utan ny dato enno",

@@ -76,7 +76,7 @@ internal static class NotifyingWords
         /// <summary>For example "4 får e-post. 2 må ringes."; empty for nobody.</summary>
         public string MailAndCallCountsText(int mails, int calls)
         {
-            var byMail = words[$"{mails} får e-post.", $"{mails} får e-post.", $"{mails} will get an e-mail."];
+            var byMail = words[$"{mails} får e-post.", $"{mails} får e-post.", $"{mails} will be notified by e-mail."];
             var byPhone = words[$"{calls} må ringes.", $"{calls} må ringjast.", $"{calls} will need a phone call."];
             return $"{(mails > 0 ? byMail : "")} {(calls > 0 ? byPhone : "")}".Trim();
         }

@@ -20,7 +20,7 @@ internal static class DoorLinkWords
         public string DoorLinkWaits => words[
             "Den virker igjen når aktiviteten får ny dato.",
             "Ho verkar igjen når aktiviteten får ny dato.",
-            "It will work again once the activity has a new date."];
+            "The link will work again once the activity has been rescheduled."];
         public string ReplaceDoorLink => words[
             "Lag en ny, så den gamle ikke virker",
             "Lag ei ny, så den gamle ikkje verkar",
@@ -49,7 +49,7 @@ internal static class DoorLinkWords
 
         /// <summary>The last day on which the link works.</summary>
         public string DoorLinkValidUntil(string day) => words[
-            $"Den virker til og med {day}.", $"Ho verkar til og med {day}.", $"It works until the end of {day}."];
+            $"Den virker til og med {day}.", $"Ho verkar til og med {day}.", $"The link is valid until the end of {day}."];
 
         public string ArrivedCountText(int arrived, int all) => words[
             $"{arrived} av {all} har møtt", $"{arrived} av {all} har møtt", $"{arrived} of {all} arrived"];

@@ -43,7 +43,7 @@ internal static class ActivityFormWords
         public string EmptyEndFollows => words[
             "Tom slutt betyr to timer",
             "Tom slutt tyder to timar",
-            "If there is no end time, make it two hours long"];
+            "If I leave the end time blank, assume two hours"];
         public string UnchangedEndFollows => words[
             "Flytt slutten med, hvis jeg ikke endrer den",
             "Flytt slutten med, om eg ikkje endrar han",
@@ -133,6 +133,6 @@ internal static class ActivityFormWords
         public string UnknownTownWarning(string place) => words[
             $"Vi kjenner ingen norsk by i «{place}». Folk som søker på sted, finner ikke aktiviteten.",
             $"Vi kjenner ingen norsk by i «{place}». Folk som søkjer på stad, finn ikkje aktiviteten.",
-            $"We could not find a Norwegian town in ‘{place}’, so the activity will not appear when people search by location."];
+            $"We could not match ‘{place}’ to a town in Norway, so the activity will not appear when people search by location."];
     }
 }

@@ -39,7 +39,7 @@ internal static class EvaluationWords
         public string ShownFrom => words[
             "Svarene kan vises når det er minst",
             "Svara kan visast når det er minst",
-            "Responses needed to show the results:"];
+            "Minimum number of responses needed:"];
         public string NobodySeesWho => words[
             "Ingen ser hvem som svarer hva. Hopp over det du vil.",
             "Ingen ser kven som svarer kva. Hopp over det du vil.",
@@ -63,6 +63,6 @@ internal static class EvaluationWords
         public string ThanksLead => words[
             "Svarene hjelper oss å gjøre det bedre neste gang.",
             "Svara hjelper oss å gjere det betre neste gong.",
-            "Your feedback will help us do better next time."];
+            "Your feedback will help us improve."];
     }
 }

@@ -26,7 +26,7 @@ internal static class ProceedingsWords
         public string PublishingEndsIt => words[
             "Aktiviteten pågår. Publiserer du nå, står det på nettstedet at den er over.",
             "Aktiviteten er i gang. Publiserer du no, står det på nettstaden at han er over.",
-            "The activity is still under way. If you publish now, the site will say that it is over."];
+            "The activity is still under way. If you publish now, the site will show it as ended."];
         public string EndWithoutPublishing => words[
             "Avslutt uten rapport", "Avslutt utan rapport", "End without publishing"];
         public string CountNeedsTheEnd => words[
@@ -34,7 +34,7 @@ internal static class ProceedingsWords
             "Aktiviteten er i gang, så talet kan ikkje lagrast enno. Tøm feltet for å lagre teksten, eller avslutt aktiviteten.",
             "You cannot save attendance while the activity is still under way. Clear the number to save your text, or end the activity."];
         public string UpdateReport => words["Oppdater rapporten", "Oppdater rapporten", "Update report"];
-        public string PhotosInTheNews => words["Sak med bilder", "Sak med bilete", "Share it with photos"];
+        public string PhotosInTheNews => words["Sak med bilder", "Sak med bilete", "Share the report with photos"];
         public string NewsFromReportMeans => words[
             "Du får et utkast med teksten fra rapporten. Rapporten lenker til saken når den er publisert.",
             "Du får eit utkast med teksten frå rapporten. Rapporten lenkjer til saka når ho er publisert.",
@@ -48,7 +48,7 @@ internal static class ProceedingsWords
         public string GroupWorkLead => words[
             "Lag et spørsmål, og skriv ned hva hvert bord sier. Det virker på telefon.",
             "Lag eit spørsmål, og skriv ned kva kvart bord seier. Det verkar på telefon.",
-            "Add a question, then record what each table says."];
+            "Add a question, then record the comments from each table."];
         public string ParticipantsReadThis => words[
             "Når aktiviteten har begynt, kan alle som har plass, lese det dere lagrer her. Alle andre kan lese det når rapporten er publisert.",
             "Når aktiviteten har byrja, kan alle som har plass, lese det de lagrar her. Alle andre kan lese det når rapporten er publisert.",
@@ -66,6 +66,6 @@ internal static class ProceedingsWords
         public string GroupWorkFollows => words[
             "Saken blir et utkast med referatet og gruppearbeidet. Blir det for langt, får den bare referatet.",
             "Saka blir eit utkast med referatet og gruppearbeidet. Blir det for langt, får ho berre referatet.",
-            "The draft will include the minutes and the group work. If that is too long, it will only include the minutes."];
+            "The draft will include the minutes and the group work. If that is too long, only the minutes will be included."];
     }
 }

@@ -49,7 +49,7 @@ internal static class ImportHelp
             new(words[
                     "Forstå hvordan vi leser lista",
                     "Forstå korleis vi les lista",
-                    "How we read your list"],
+                    "How your list is interpreted"],
                 words[
                     "Vi spør når noe er uklart, som «15-9», «#REF!» eller et sted over 60 km unna. Du kan publisere de andre radene uten å svare.",
                     "Vi spør når noko er uklart, som «15-9», «#REF!» eller ein stad over 60 km unna. Du kan publisere dei andre radene utan å svare.",
@@ -69,7 +69,7 @@ internal static class ImportHelp
                 words[
                     "«22-02» varer til neste dag. I en timeplan uten sluttider varer en rad til neste begynner, hvis det er innen 3 timer.",
                     "«22-02» varer til neste dag. I ein timeplan utan sluttider varer ei rad til neste byrjar, om det er innan 3 timar.",
-                    "‘22-02’ runs overnight. If a timetable has no end times, each row ends when the next one starts, as long as that is within 3 hours."],
+                    "‘22-02’ is treated as overnight. If a timetable has no end times, each row ends when the next one starts, as long as that is within 3 hours."],
                 words[
                     "Står det bare et rom, eller ikke noe sted, bruker vi senterets adresse. Skriv fylke eller postnummer når flere steder heter det samme.",
                     "Står det berre eit rom, eller ingen stad, bruker vi adressa til senteret. Skriv fylke eller postnummer når fleire stader heiter det same.",
@@ -81,7 +81,7 @@ internal static class ImportHelp
                 words[
                     "Stoppet det underveis? Legg inn lista på nytt. Vi hopper over tilbud dere alt har med samme navn, sted og tid.",
                     "Stoppa det undervegs? Legg inn lista på nytt. Vi hoppar over tilbod de alt har med same namn, stad og tid.",
-                    "If the import stops halfway, run it again. We skip any offering that has the same name, town and times as one you already have."]),
+                    "If the import is interrupted, run it again. We skip any offering that has the same name, town and times as one you already have."]),
         ];
     }
 }

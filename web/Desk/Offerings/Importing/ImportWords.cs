@@ -83,7 +83,7 @@ internal static class ImportWords
         public string NothingToSave => words[
             "Ingen rader er klare til å lagres. Svar på spørsmålene ved radene først.",
             "Ingen rader er klare til å lagrast. Svar på spørsmåla ved radene først.",
-            "No rows are ready to save. Answer the question on each row first."];
+            "No rows are ready to save. Resolve the query on each row first."];
         public string ListIsStored => words[
             "Tilbudene er lagret allerede.", "Tilboda er alt lagra.", "These offerings have already been saved."];
         public string NoListYet => words[

@@ -20,7 +20,7 @@ internal static class ConsultationListWords
         public string AnswerThereInstead => words[
             "Høringen er her allerede. Åpne den, så svarer dere på den samme som de andre.",
             "Høyringa er her alt. Opne ho, så svarer de på den same som dei andre.",
-            "Someone has already added it. Open it to join the same response."];
+            "Someone has already added it. Open it to take part in the joint response."];
         public string ItIsAnother => words[
             "Nei, lagre en ny høring", "Nei, lagre ei ny høyring", "No, add a new one"];
         public string WeDoNotAnswer => words[

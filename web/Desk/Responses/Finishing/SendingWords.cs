@@ -10,7 +10,7 @@ internal static class SendingWords
         public string FileWaits => words[
             "Teksten er ferdig, men ikke offentlig ennå.",
             "Teksten er ferdig, men ikkje offentleg enno.",
-            "Finished, but not public yet"];
+            "Finalised, but not yet published"];
 
         public string SendingPublishes => words[
             "Da blir teksten offentlig på nettstedet, og kan ikke rettes mer.",
@@ -20,7 +20,7 @@ internal static class SendingWords
         public string OpeningAgainMeans => words[
             "Fant dere en feil, eller vil flere svare? Åpner dere teksten igjen, må dere lage en ny fil. Svarene står til dere retter noe.",
             "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de lage ei ny fil. Svara står til de rettar noko.",
-            "To fix a mistake or collect more signatures, reopen the text. You will need to create a new file. Existing answers stay valid unless you edit the text."];
+            "To fix a mistake or collect more signatures, reopen the text. You will need to create a new file. Existing answers remain valid unless you edit the text."];
 
         public string CorrectingNeedsLaterDeadline => words[
             "Fristen er ute. For å arbeide videre må dere legge inn en senere frist.",
@@ -30,13 +30,12 @@ internal static class SendingWords
         public string HeadingIsInFile => words[
             "Tittel, mottaker og saksnummer står i den ferdige fila. Teksten må åpnes igjen før dere kan rette dem.",
             "Tittel, mottakar og saksnummer står i den ferdige fila. Teksten må opnast att før de kan rette dei.",
-            "The finished file contains the title, recipient and reference. Reopen the text to edit them."];
+            "The final file contains the title, recipient and reference. Reopen the text to edit them."];
 
         public string FileMayHaveOldTime => words[
             "Høringen er flyttet, så fila kan ha den gamle tiden. Er den ikke sendt, kan dere åpne teksten igjen og lage en ny.",
             "Høyringa er flytt, så fila kan ha den gamle tida. Er ho ikkje send, kan de opne teksten att og lage ei ny.",
-            "The hearing was rescheduled, so the file may show the old time. If you have not sent it, reopen the "
-            + "text and finish it again."];
+            "The hearing was rescheduled, so the file may show the old time. If you have not sent it, reopen the text and create a new file."];
 
         public string OpenTextAgain => words[
             "Åpne teksten igjen",
@@ -46,11 +45,11 @@ internal static class SendingWords
         public string ErasingDiscardsFile => words[
             "Sletter dere noe nå, forsvinner den ferdige fila også. Har dere sendt den, så si fra om det først.",
             "Slettar de noko no, forsvinn den ferdige fila òg. Har de sendt ho, så sei frå om det først.",
-            "If you erase anything now, the finished file will be discarded too. If you have already sent it, mark it as sent first."];
+            "If you erase anything now, the final file will be discarded too. If you have already sent it, mark it as sent first."];
 
         public string AskLeadToReopen(string lead) => words[
             $"{lead} skal sende fila. Vil dere svare, endre noe eller trekke dere? Be {lead} åpne teksten igjen.",
             $"{lead} skal sende fila. Vil de svare, endre noko eller trekkje dykk? Be {lead} opne teksten att.",
-            $"{lead} is about to send the file. To answer, suggest a change or leave, ask them to reopen the text."];
+            $"{lead} is about to send the file. If you want to sign, decline, suggest a change or withdraw, ask them to reopen the text."];
     }
 }

@@ -27,11 +27,11 @@ internal static class PartyWords
         public string AskToJoin => words[
             "Vil dere være med? Ring eller skriv til dem, så kan de ta dere med. Da får dere lese teksten.",
             "Vil de vere med? Ring eller skriv til dei, så kan dei ta dykk med. Då får de lese teksten.",
-            "To read the text and join in, call or e-mail them and ask for an invitation."];
+            "To read the text and take part, call or e-mail them to ask for an invitation."];
         public string AskToResume => words[
             "Vil dere svare likevel? Spør om de kan ta opp arbeidet igjen, og ta dere med.",
             "Vil de svare likevel? Spør om dei kan ta opp att arbeidet, og ta dykk med.",
-            "If you would still like to respond, ask them to reopen it and invite you."];
+            "If you would still like to respond, ask them to reopen the text and invite you."];
         public string YouHaveNoPart => words[
             "Dere er ikke med på noe svar på denne høringen.",
             "De er ikkje med på noko svar på denne høyringa.",
@@ -55,18 +55,18 @@ internal static class PartyWords
         public string WhoElseTakesPart => words[
             "Hvem skal også være med?",
             "Kven skal òg vere med?",
-            "Who else do you want to invite?"];
+            "Who else would you like to invite?"];
         public string ChooseParty => words["Velg en organisasjon", "Vel ein organisasjon", "Choose an organisation"];
         public string AddParty => words["Ta med", "Ta med", "Invite"];
         public string CanAddLater => words[
             "Dere kan ta med flere senere.",
             "De kan ta med fleire seinare.",
-            "You can invite more later."];
+            "You can invite others later."];
         public string AskedByMistake => words["Spurte dere noen ved en feil?", "Spurde de nokon ved ein feil?", "Remove an organisation"];
         public string TakingOffMeans => words[
             "Dere kan ta ut dem som ikke har svart eller skrevet noe. Da ser de ikke teksten lenger.",
             "De kan ta ut dei som ikkje har svart eller skrive noko. Då ser dei ikkje teksten lenger.",
-            "You can remove an organisation that has not answered or written anything. It will lose access to the text."];
+            "You can remove an organisation that has not replied or contributed. It will lose access to the text."];
         public string RemovalMissesQuorum(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tar dere ut noen, blir dere for få til det.",
             $"De har avtalt minst {count} signaturar. Tek de ut nokon, blir de for få til det.",
@@ -82,28 +82,28 @@ internal static class PartyWords
             "Skal eit anna senter leie arbeidet?",
             "New lead"];
         public string HandOverLead => words["Gi fra oss ledelsen", "Gi frå oss leiinga", "Hand over the lead"];
-        public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Leave this joint text"];
+        public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Withdraw from this joint text"];
         public string LeavingTextMeans => words[
             "Da gjelder ikke signaturen deres, og dere ser ikke teksten lenger. Det dere har skrevet, blir stående.",
             "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
             "Your signature will no longer count, and you will lose access to the text. Anything you have written will be kept."];
-        public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "Leave"];
+        public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "Withdraw"];
         public string ReadTheirAnswer => words["Les hva de svarte", "Les kva dei svarte", "Read their reply"];
         public string WeHaveSeenIt => words["Vi har sett det", "Vi har sett det", "Dismiss"];
         public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Speakers"];
         public string OnlySignersSpeak => words[
             "Notatet nevner bare dem som har signert.",
             "Notatet nemner berre dei som har signert.",
-            "Speakers are only named in the notes if they have signed."];
+            "Speakers are only named in the submission if they have signed."];
         public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save speakers"];
         public string RequiredSignaturesNotice(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tallet er det samme om noen kommer til eller trekker seg.",
             $"De har avtalt minst {count} signaturar. Talet er det same om nokon kjem til eller trekkjer seg.",
-            $"You agreed on at least {count} signatures. That number does not change when someone joins or leaves."];
+            $"You agreed on at least {count} signatures. That number does not change when an organisation joins or withdraws."];
         public string QuorumIsOutOfReach => words[
             "Noen er ikke med lenger, så dere kan ikke få alle signaturene dere ble enige om. De som leder arbeidet, kan ta med flere.",
             "Nokon er ikkje med lenger, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
-            "Someone has left, so you can no longer get the number of signatures you agreed on. The lead can invite more organisations."];
+            "An organisation has withdrawn, so you can no longer reach the agreed number of signatures. The lead can invite more organisations."];
 
         public string DescribePartyChange(PartyChangeKind change, string name) => change switch
         {
@@ -113,7 +113,7 @@ internal static class PartyWords
                 $"{name} har signert med forbehold.",
                 $"{name} har signert med atterhald.",
                 $"{name} has signed with a reservation."],
-            PartyChangeKind.Left => words[$"{name} har trukket seg.", $"{name} har trekt seg.", $"{name} has left."],
+            PartyChangeKind.Left => words[$"{name} har trukket seg.", $"{name} har trekt seg.", $"{name} has withdrawn."],
             PartyChangeKind.Resumed => words[
                 $"{name} har tatt opp arbeidet igjen.",
                 $"{name} har teke opp att arbeidet.",
@@ -131,7 +131,7 @@ internal static class PartyWords
             PartyChangeKind.HearingReinstated => words[
                 "Høringen blir likevel noe av.",
                 "Høyringa blir likevel noko av.",
-                "The hearing is going ahead after all."],
+                "The hearing will now go ahead."],
             PartyChangeKind.AmendmentAccepted => words[
                 $"{name} har godtatt forslaget deres.",
                 $"{name} har godteke forslaget dykkar.",

@@ -16,7 +16,7 @@ internal static class SectionWords
         public string SuggestLead => words[
             "Skriv teksten slik du mener den bør være. Hvert avsnitt du endrer, blir et eget forslag som alle kan se.",
             "Skriv teksten slik du meiner han bør vere. Kvart avsnitt du endrar, blir eit eige forslag som alle kan sjå.",
-            "Edit the text to read the way you want. Each paragraph you change becomes a suggestion that everyone can see."];
+            "Edit the text as you would like it to read. Each paragraph you change becomes a suggestion that everyone can see."];
         public string SendSuggestion => words["Foreslå endring", "Føreslå endring", "Send suggestions"];
         public string Suggests => words["foreslår", "føreslår", "suggests"];
         public string HadSuggested => words["foreslo", "føreslo", "suggested"];
@@ -31,7 +31,7 @@ internal static class SectionWords
         public string AcceptingAsksAgain => words[
             "Godtar du, må alle svare på nytt.",
             "Godtek du, må alle svare på nytt.",
-            "If you accept, everyone will need to answer again."];
+            "If you accept, everyone will need to confirm their answer."];
         public string OptionalReason => words[
             "Begrunnelse, hvis du vil",
             "Grunngiving, om du vil",

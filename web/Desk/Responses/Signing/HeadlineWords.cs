@@ -14,15 +14,15 @@ internal static class HeadlineWords
         public string HeadlineHasChanged => words[
             "Overskriften eller avisen er endret siden dere svarte.",
             "Overskrifta eller avisa er endra sidan de svara.",
-            "The headline or the newspaper has changed since you answered."];
+            "The headline or the newspaper has changed since you replied."];
         public string ConsultationIsSigned => words[
             "Endrer dere hva høringen gjelder, hvem som spør eller saksnummeret, må alle svare på nytt. Et tomt saksnummer kan dere fylle ut.",
             "Endrar de kva høyringa gjeld, kven som spør eller saksnummeret, må alle svare på nytt. Eit tomt saksnummer kan de fylle ut.",
-            "If you change the title, sender or reference, everyone will need to answer again. Adding a missing reference does not count as a change."];
+            "If you change the title, recipient or reference, everyone will need to confirm their answer. Adding a missing reference does not count as a change."];
         public string ConsultationHasChanged => words[
             "Tittelen, mottakeren eller saksnummeret er endret siden dere svarte.",
             "Tittelen, mottakaren eller saksnummeret er endra sidan de svara.",
-            "The title, recipient or reference has changed since you answered."];
+            "The title, recipient or reference has changed since you replied."];
         public string MustHeadlineGo => words["Må overskriften bort?", "Må overskrifta bort?", "Erase the headline"];
         public string ErasingHeadlineMeans => words[
             "Overskriften og den ferdige filen forsvinner for godt. Teksten blir stående. Se også over lenken til avisen.",

@@ -11,11 +11,11 @@ internal static class SigningWords
         public string ChangedSinceYouTyped => words[
             "Teksten er endret siden du fylte ut svaret. Les den igjen før du svarer.",
             "Teksten er endra sidan du fylte ut svaret. Les han att før du svarer.",
-            "The text has changed since you filled in this answer. Read it again before you answer."];
+            "The text has changed since you filled in this answer. Review it before you submit."];
         public string ChangedSinceYouAnswered => words[
             "Dette er endret siden dere svarte",
             "Dette er endra sidan de svara",
-            "Changes since you answered"];
+            "Changes since you replied"];
         public string WillPartySignQuestion(string party) => words[
             $"Står {party} bak teksten?",
             $"Står {party} bak teksten?",
@@ -37,11 +37,11 @@ internal static class SigningWords
         public string SilentPartyIsNotNamed => words[
             "Svarer dere ikke, blir dere ikke nevnt.",
             "Svarer de ikkje, blir de ikkje nemnde.",
-            "If you do not answer, you will not be named."];
+            "If you do not reply, you will not be named."];
         public string EarlierAnswerStands => words[
             "Svaret dere har gitt, står til dere endrer det.",
             "Svaret de har gitt, står til de endrar det.",
-            "Your earlier answer still counts until you change it."];
+            "Your earlier answer stands until you change it."];
         public string WordlessNoIsPrinted => words[
             "Et nei uten ord står som «Signerer ikke».",
             "Eit nei utan ord står som «Signerer ikkje».",
