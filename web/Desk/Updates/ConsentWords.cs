@@ -165,6 +165,14 @@ internal static class ConsentWords
             _ => words["Dere har svart nei.", "De har svart nei.", "You declined."],
         };
 
+        /// <summary>An organisation's answer, in a notice.</summary>
+        public string AnswerSentence(string name, ConsentState consent) => consent switch
+        {
+            ConsentState.Accepted when words.IsEnglish => $"{name} is now a co-publisher.",
+            ConsentState.Declined when words.IsEnglish => $"{name} declined to co-publish.",
+            _ => $"{name}: {words.ConsentLabel(consent)}",
+        };
+
         public string ConsentLabel(ConsentState consent) => consent switch
         {
             ConsentState.Owner => words["eier", "eigar", "owner"],
