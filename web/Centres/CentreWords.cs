@@ -37,7 +37,7 @@ internal static class CentreWords
         public string OneSheet => words[
             "Denne siden kan skrives ut på ett ark.",
             "Denne sida kan skrivast ut på eitt ark.",
-            "This page prints on a single sheet of paper."];
+            "This page can be printed on a single sheet."];
         public string NoNumber => words[
             "Vi har ikke telefonnummeret til senteret ennå.",
             "Vi har ikkje telefonnummeret til senteret enno.",

@@ -96,7 +96,7 @@ internal static class ConsultationWords
         public string DisplayName(Verdict verdict, bool exceptsSections, bool printsAbstentionAsNo) => verdict switch
         {
             Verdict.SignExcept when !exceptsSections => words[
-                "Signert med forbehold", "Signert med atterhald", "Signed with a reservation"],
+                "Signert med forbehold", "Signert med atterhald", "Signed with reservations"],
             Verdict.Sign => words["Signert", "Signert", "Signed"],
             Verdict.SignExcept => words["Signert med unntak", "Signert med unntak", "Signed with exceptions"],
             Verdict.Dissent => words["Uenig, med egne ord", "Usamd, med eigne ord", "Objected"],

@@ -41,7 +41,7 @@ internal static class OfferingWords
         public string NothingNear => words[
             "Det er langt til nærmeste senter, og vi vet ikke om noe i nærheten disse dagene.",
             "Det er langt til nærmaste senter, og vi veit ikkje om noko i nærleiken desse dagane.",
-            "The nearest centre is some distance away, and nothing is listed nearby on these days."];
+            "The nearest centre is some distance away, and nothing is listed nearby on those days."];
         public string OnlineOrByTelephone => words["på nett eller telefon", "på nett eller telefon", "online or by phone"];
         public string FromWhereverYouAre => words["På nett og telefon", "På nett og telefon", "Online and by phone"];
         public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "By appointment"];
@@ -80,7 +80,7 @@ internal static class OfferingWords
         public string DoubtMeans => words[
             "Det er lenge siden noen sjekket om dette fortsatt stemmer.",
             "Det er lenge sidan nokon sjekka om dette framleis stemmer.",
-            "These details have not been checked for a while."];
+            "These details have not been checked recently."];
         public string WhatIsOnThere => words["Denne uka nær", "Denne veka nær", "This week near"];
 
         public string RingBefore => words["Ring først", "Ring først", "Call first"];

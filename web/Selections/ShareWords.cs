@@ -29,7 +29,7 @@ internal static class ShareWords
         public string FixedStartWarning => words[
             "Lista begynner alltid på datoen du valgte, også når den er passert. Tøm «Fra og med» for å vise det som kommer.",
             "Lista byrjar alltid på datoen du valde, også når han er passert. Tøm «Frå og med» for å vise det som kjem.",
-            "The list will always start on the date you chose, even after it has passed. Clear ‘Start date’ to show what is coming up."];
+            "The list will always start on the date you chose, even after that date has passed. Clear ‘Start date’ to show what is coming up."];
         public string PlaceReach => words[
             "Sted eller postnummer, eller flere kommuner med komma mellom. Tar med alt innen 60 km.",
             "Stad eller postnummer, eller fleire kommunar med komma mellom. Tek med alt innan 60 km.",
@@ -54,7 +54,7 @@ internal static class ShareWords
         public string TurnOnTheExcerpt => words[
             "Slå på «Vis utdrag» i innstillingene til blokka. Ellers ser ikke folk sted, pris eller hvordan de blir med.",
             "Slå på «Vis utdrag» i innstillingane til blokka. Elles ser ikkje folk stad, pris eller korleis dei blir med.",
-            "Turn on ‘Display excerpt’ in the block’s settings, or people will not see the location, the price or how to join."];
+            "Enable ‘Display excerpt’ in the block’s settings, or people will not see the location, the price or how to join."];
         public string ActivitiesHaveTheirOwnList => words[
             $"På et nettsted viser denne lista ikke aktiviteter. Velg «{words.WhatIsOn}» for å vise dem.",
             $"På ein nettstad viser ikkje denne lista aktivitetar. Vel «{words.WhatIsOn}» for å vise dei.",
@@ -104,7 +104,7 @@ internal static class ShareWords
         public string WordPressLags => words[
             "WordPress henter vanligvis lista hver tolvte time. Så lenge kan noe som er avlyst eller trukket tilbake, bli stående.",
             "WordPress hentar vanlegvis lista kvar tolvte time. Så lenge kan noko som er avlyst eller trekt tilbake, bli ståande.",
-            "WordPress usually refreshes the list every 12 hours, so cancelled or withdrawn items may still appear until then."];
+            "WordPress usually refreshes the list every 12 hours, so cancelled or withdrawn items may still appear in the meantime."];
         public string SnippetIsCurrent => words[
             "Lista blir hentet herfra når noen åpner siden.",
             "Lista blir henta herifrå når nokon opnar sida.",
@@ -136,7 +136,7 @@ internal static class ShareWords
             $"The list is only based on {places}. The other places you entered are either close by or were not recognised."];
 
         public string SignerWithReservation(string name) =>
-            words[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with a reservation)"];
+            words[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with reservations)"];
 
         public string CentresHaveResponded(string centres, string issuer) =>
             $"{centres} {words["har svart på høringen fra", "har svara på høyringa frå", "responded to the consultation from"]} {issuer}.";
@@ -170,7 +170,7 @@ internal static class ShareWords
             "from" or "to" => words[
                 "Skriv datoen som 2027-01-31.", "Skriv datoen som 2027-01-31.", "Enter the date in the format 2027-01-31."],
             "q" or "place" => words["Skriv noen få ord.", "Skriv nokre få ord.", "Enter a few keywords."],
-            _ => words["Velg på nytt, og høyst 50.", "Vel på nytt, og høgst 50.", "Choose again. You can select up to 50."],
+            _ => words["Velg på nytt, og høyst 50.", "Vel på nytt, og høgst 50.", "Change your selection. You can choose up to 50."],
         };
 
         public string UnknownNameMessage(UnknownName name) =>

@@ -105,7 +105,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Duplicate => this[
             "Påmeldt to ganger? Snakk med personen før dere melder av",
             "Påmeld to gonger? Snakk med personen før de melder av",
-            "Possible duplicate sign-up. Check with the person before cancelling"],
+            "Possible duplicate sign-up. Check with the participant before cancelling"],
         WaitingTypes.RingFirst => this[
             "Nettsiden ber folk ringe først. Skriv om det blir noe av, og hvor",
             "Nettsida ber folk ringje først. Skriv om det blir noko av, og kvar",
@@ -121,7 +121,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.HouseNotNeeded => this[
             "Dette blir ikke hos dere som planlagt",
             "Dette blir ikkje hos dykk som planlagt",
-            "This is no longer taking place at your centre"],
+            "This event is no longer being held at your centre"],
         WaitingTypes.Unclear => this[
             "Si hvor det er, og hvem som kan komme",
             "Sei kvar det er, og kven som kan kome",
@@ -133,7 +133,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Unheard => this[
             "Ring dem som ikke har fått e-post",
             "Ring dei som ikkje har fått e-post",
-            "Call participants who did not receive the e-mail"],
+            "Call participants we could not reach by e-mail"],
         WaitingTypes.Reshaped => this[
             "En aktivitet dere arrangerer, er endret",
             "Ein aktivitet de arrangerer, er endra",
@@ -259,7 +259,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.ResponseAnswered => this[
             "Dere har fått ja til den felles teksten, med forbehold",
             "De har fått ja til den felles teksten, med atterhald",
-            "Your joint text was signed with a reservation"],
+            "Your joint text was signed with reservations"],
         RestoreTaskTypes.Check => this[
             "Endringer har gått tapt. Sjekk tider, påmeldinger og saker",
             "Endringar har gått tapt. Sjekk tider, påmeldingar og saker",
@@ -283,7 +283,7 @@ public sealed class TaskPhrases(string language)
         WaitingTypes.Silent => this[
             "En nyhetskilde har vært stille lenge. Sjekk at den virker",
             "Ei nyheitskjelde har vore stille lenge. Sjekk at ho verkar",
-            "A news source has not posted for a while. Check that it still works"],
+            "A news source has had no new posts for a while. Check that it still works"],
         WaitingTypes.Stopped => this[
             "En nyhetskilde er borte. Bytt den ut, eller fjern den",
             "Ei nyheitskjelde er borte. Byt henne ut, eller fjern henne",

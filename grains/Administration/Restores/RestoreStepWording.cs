@@ -27,12 +27,12 @@ internal static class RestoreStepWording
             "sign-ins-ended" => say[
                 "Innlogginger fra en tidligere rolle",
                 "Innloggingar frå ei tidlegare rolle",
-                "Sign-ins from an earlier role"
+                "Sign-ins from a previous role"
             ],
             "door-links-ended" => say[
                 "Lenker til døra fra en tidligere rolle",
                 "Lenker til døra frå ei tidlegare rolle",
-                "Door links from an earlier role"
+                "Door links from a previous role"
             ],
             "signed-out-everywhere" => say[
                 "Kolleger som ble logget ut overalt",
@@ -74,7 +74,7 @@ internal static class RestoreStepWording
             "centres-only" => say[
                 "Nettverk der bare sentre publiserer",
                 "Nettverk der berre senter publiserer",
-                "Networks where only centres can post"
+                "Networks with posting restricted to centres"
             ],
             "network-removed" or "removed-by-network" => say[
                 "Tatt ut av et nettverk",
@@ -108,12 +108,12 @@ internal static class RestoreStepWording
             "party-left" => say[
                 "Felles tekster som noen gikk ut av",
                 "Felles tekstar som nokon gjekk ut av",
-                "Joint texts that an organisation withdrew from"
+                "Withdrawals from joint texts"
             ],
             "party-taken-off" => say[
                 "Felles tekster som noen ble tatt ut av",
                 "Felles tekstar som nokon vart tekne ut av",
-                "Joint texts with an organisation removed"
+                "Organisations removed from joint texts"
             ],
             "lead-handed-over" => say[
                 "Felles tekster med ny leder",

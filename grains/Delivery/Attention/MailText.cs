@@ -213,7 +213,7 @@ internal sealed class MailText(
         var reason = _say[
             "Vi skriver til senterets offentlige adresse fordi ingen hos dere får varsler på e-post.",
             "Vi skriv til den offentlege adressa til senteret fordi ingen hos dykk får varsel på e-post.",
-            "We sent this to your centre’s public address because no one on your staff has e-mail notifications turned on."
+            "We sent this to your centre’s public address because none of your staff have enabled e-mail notifications."
         ];
         var advice = _say[
             "Kan du ikke logge inn? Send e-posten videre til en leder på senteret.",
@@ -223,7 +223,7 @@ internal sealed class MailText(
         var remedy = _say[
             "Når en av dere slår på varsler, kommer de i stedet for disse e-postene:",
             "Når ein av dykk slår på varsel, kjem dei i staden for desse e-postane:",
-            "These e-mails will stop as soon as one of you turns on notifications:"
+            "These e-mails will stop as soon as one of you enables notifications:"
         ];
         return $"{advice}\n\n{reason}\n{remedy}";
     }

@@ -168,7 +168,7 @@ internal static class SignUpMail
                 say[
                     "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
                     "Du har fått ein beskjed om avtala. Han står lenger nede. Her er sida di:",
-                    "You have a message about your appointment below. View your sign-up here:"
+                    "There is a message below about your appointment. View your sign-up here:"
                 ]
             ),
             (NewLink, _) => (
@@ -248,7 +248,7 @@ internal static class SignUpMail
                 say[
                     "Noe er endret. Se hva som gjelder nå, og om du må velge:",
                     "Noko er endra. Sjå kva som gjeld no, og om du må velje:",
-                    "Your appointment has changed. Check the new details and see whether you need to reply:"
+                    "Your appointment has changed. Check the new details and see whether you need to respond:"
                 ]
             ),
             (Offered, _) => (
@@ -288,7 +288,7 @@ internal static class SignUpMail
                 say[
                     "Vi har fått påmeldingen din. Her ser du om du har plass:",
                     "Vi har fått påmeldinga di. Her ser du om du har plass:",
-                    "Thank you for signing up. Check here whether you have a place:"
+                    "Thank you for signing up. Follow this link to see whether you have a place:"
                 ]
             ),
         };

@@ -38,7 +38,7 @@ internal sealed partial class DocumentPhrases(string language)
     public string ExceptionsHeading => _say["Unntak", "Exceptions"];
     public string ReservationsHeading => _say["Forbehold", "Atterhald", "Reservations"];
     public string SignsWithReservation =>
-        _say["Signerer med forbehold", "Signerer med atterhald", "Signed with a reservation"];
+        _say["Signerer med forbehold", "Signerer med atterhald", "Signed with reservations"];
     public string EarlierDraftNote =>
         _say["gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "applies to an earlier draft"];
     public string DissentHeading => _say["Dissens", "Dissent"];
@@ -99,7 +99,7 @@ internal sealed partial class DocumentPhrases(string language)
                 : _say[
                     $", {limited} av dem med forbehold eller unntak",
                     $", {limited} av dei med atterhald eller unntak",
-                    $", {limited} of them with a reservation or an exception"
+                    $", {limited} of them with reservations or exceptions"
                 ];
         var list = InQuotationMarks(SignatoriesHeading);
         var place = _say[$"Se {list} etter teksten.", $"Sjå {list} etter teksten.", $"See {list} after the text."];
@@ -130,10 +130,10 @@ internal sealed partial class DocumentPhrases(string language)
         _say[$"Unntak fra {name}", $"Unntak frå {name}", $"Exceptions made by {name}"];
 
     public string ReservationHeadingFor(string name) =>
-        _say[$"Forbehold fra {name}", $"Atterhald frå {name}", $"Reservation by {name}"];
+        _say[$"Forbehold fra {name}", $"Atterhald frå {name}", $"Reservations from {name}"];
 
     public string NameWithReservation(string name) =>
-        _say[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with a reservation)"];
+        _say[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with reservations)"];
 
     public string DissentHeadingFor(string name) =>
         _say[$"Dissens fra {name}", $"Dissens frå {name}", $"Dissent by {name}"];

@@ -13,7 +13,7 @@ internal static class AccountHelp
     {
         public ImmutableArray<HelpTopic> HelpWithAccount =>
         [
-            new(words["Slippe å be om en ny lenke", "Sleppe å be om ei ny lenke", "Sign in without requesting a link"],
+            new(words["Slippe å be om en ny lenke", "Sleppe å be om ei ny lenke", "Sign in without a link"],
                 words[
                     $"Velg **{words.MakePasskey}**. Neste gang logger du inn med fingeravtrykk, ansikt eller skjermlås.",
                     $"Vel **{words.MakePasskey}**. Neste gong loggar du inn med fingeravtrykk, ansikt eller skjermlås.",
@@ -35,7 +35,7 @@ internal static class AccountHelp
             new(words[
                 "Logge ut en telefon du har mistet",
                 "Logge ut ein telefon du har mista",
-                "Sign out on a lost phone"],
+                "Sign out of a lost phone"],
                 words[
                     $"Finn den i lista, og trykk på **{words.SignOutThere}**.",
                     $"Finn han i lista, og trykk på **{words.SignOutThere}**.",

@@ -41,7 +41,7 @@ internal static class AccountWords
         public string MailDaily => words[
             "Én gang om dagen, men straks hvis dere må signere på nytt",
             "Éin gong om dagen, men straks om de må signere på nytt",
-            "Once a day, or straight away if I need to re-sign something"];
+            "Once a day, or straight away if I need to sign something again"];
         public string MailNever => words["Aldri", "Aldri", "Never"];
         public string PasskeyTitle => words[
             "Logg inn uten lenke neste gang", "Logg inn utan lenke neste gong", "Sign in without a link next time"];
@@ -60,7 +60,7 @@ internal static class AccountWords
         public string AnotherDevice => words[
             "Vil du logge inn på en annen enhet? Be en leder om en ny lenke: Kolleger, navnet ditt, Endre, Ny lenke.",
             "Vil du logge inn på ei anna eining? Be ein leiar om ei ny lenke: Kollegaer, namnet ditt, Endre, Ny lenke.",
-            "To sign in on another device, ask a leader for a new link. To create one, they go to Colleagues, then Manage, then New link."];
+            "To sign in on another device, ask a leader for a new link. They can create one under Colleagues, then Manage, then New link."];
         public string Since => words["Siden", "Sidan", "Signed in on"];
         public string SignOutThere => words["Logg ut der", "Logg ut der", "Sign out device"];
         public string SignOut => words["Logg ut", "Logg ut", "Sign out"];

@@ -68,7 +68,7 @@ internal static class ActivityHelp
                 words[
                     "Står noen der to ganger? Begge påmeldingene gjelder. Spør personen før du melder av den ene.",
                     "Står nokon der to gonger? Begge påmeldingane gjeld. Spør personen før du melder av den eine.",
-                    "If someone is listed twice, both sign-ups count. Check with them before you cancel either one."],
+                    "If someone is listed twice, both sign-ups are valid. Check with them before you cancel either one."],
                 words[
                     $"Har noen mistet lenken sin? Velg **{words.More}** ved navnet, og så **{words.ShowPrivateLink}**.",
                     $"Har nokon mista lenka si? Vel **{words.More}** ved namnet, og så **{words.ShowPrivateLink}**.",
@@ -101,7 +101,7 @@ internal static class ActivityHelp
                 words[
                     "Gjester kan du legge til på lista etterpå. De som var med, kan hente bevis med lenken sin.",
                     "Gjester kan du leggje til på lista etterpå. Dei som var med, kan hente bevis med lenka si.",
-                    "You can still add guests to the list. Participants can use their own link to download a certificate."],
+                    "You can still add guests to the list. Participants can download a certificate using their personal link."],
                 words[
                     $"Under **{words.EvaluationAndGroupWork}** lager du lapper, så folk kan si hva de syntes.",
                     $"Under **{words.EvaluationAndGroupWork}** lagar du lappar, så folk kan seie kva dei syntest.",
@@ -133,7 +133,7 @@ internal static class ActivityHelp
                 words[
                     "Fra tre timer før start blir de du legger til i lista, også krysset av.",
                     "Frå tre timar før start blir dei du legg til i lista, òg kryssa av.",
-                    "From three hours before the start, anyone you add to the list is checked in automatically."],
+                    "Anyone you add to the list is checked in automatically once the activity is less than three hours away."],
                 words[
                     $"**{words.AllCertificates}** gir ett ark til hver.",
                     $"**{words.AllCertificates}** gjev eitt ark til kvar.",

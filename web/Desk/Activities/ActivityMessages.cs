@@ -144,7 +144,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "shape.days",
             "Hver dag må ha sin egen dato, og minst én må bli igjen.",
             "Kvar dag må ha sin eigen dato, og minst éin må bli att.",
-            "Each session needs a different date, and you must keep at least one."),
+            "Each session must be on a different date, and you must keep at least one."),
         new(
             "shape.attended",
             "De som har vært med, beholder plassen. Skriv flere plasser, eller meld av noen først.",
@@ -184,7 +184,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "registration.nothing_offered",
             "Plassen er ikke tilbudt lenger.",
             "Plassen er ikkje tilboden lenger.",
-            "That place is no longer on offer."),
+            "That place is no longer available."),
         new("evaluation.closed", "Evalueringen er avsluttet.", "Evalueringa er avslutta.", "The evaluation is closed."),
         new(
             "activity.no_time",
@@ -257,7 +257,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "certificate.after",
             "Beviset kan ikke kreve flere dager enn det er.",
             "Beviset kan ikkje krevje fleire dagar enn det er.",
-            "The attendance needed for a certificate cannot exceed the number of days in the activity."),
+            "A certificate cannot require more days of attendance than the activity has."),
         new(
             "registration.not_a_day",
             "Aktiviteten er ikke den dagen. Velg en av dagene.",
@@ -277,7 +277,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.commissioner_stays",
             "Folk har meldt seg på og lest at denne tjenesten ikke ser hvem som deltar. La den stå.",
             "Folk har meldt seg på og lese at denne tenesta ikkje ser kven som deltek. La ho stå.",
-            "Participants were promised that this service will not see who takes part, so you cannot remove it."),
+            "Participants were promised that this service would not see who takes part, so you cannot remove it."),
         new(
             "seats.shares",
             "Det er holdt av flere plasser enn det er.",
@@ -297,7 +297,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "seats.fewer",
             "Flere enn det har allerede plass. Gjør det med «Endre eller avlys», så ser du først hvem det gjelder.",
             "Fleire enn det har alt plass. Gjer det med «Endre eller avlys», så ser du først kven det gjeld.",
-            "More places than that have already been booked. Use ‘Change or cancel’ to see who would be affected."),
+            "That is fewer than the number of places already booked. Use ‘Change or cancel’ to see who would be affected."),
         new("shape.year", "Se på årstallet.", "Sjå på årstalet.", "Check the year."),
         new(
             "time.skipped_hour",
@@ -318,7 +318,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "activity.is_halted",
             "Aktiviteten er utsatt eller avlyst. Velg først hva den skal bli.",
             "Aktiviteten er utsett eller avlyst. Vel først kva han skal bli.",
-            "This activity has been postponed or cancelled. Reschedule or restore it first."),
+            "This activity has been postponed or cancelled. Reschedule or reinstate it first."),
         new(
             "activity.not_a_centre",
             "Bare sentre arrangerer aktiviteter.",

@@ -54,11 +54,11 @@ internal static class ActivityWords
         public string ConfirmingMeans => words[
             "Aktiviteten er et forslag som bare arrangørene ser. Når du publiserer den, kommer den på nettstedet med en egen nyhetssak.",
             "Aktiviteten er eit forslag som berre arrangørane ser. Når du publiserer han, kjem han på nettstaden med ei eiga nyheitssak.",
-            "Only the organisers can see this draft. Publishing puts it on the site and in the news feed."];
+            "Only the organisers can see this draft. Once published, it will appear on the site and in the news feed."];
         public string CertificateAfter => words[
             "Hvor mange dager må folk være med for å få bevis? La stå tomt hvis én er nok",
             "Kor mange dagar må folk vere med for å få bevis? La stå tomt om éin er nok",
-            "Days of attendance needed for a certificate (leave blank for one)"];
+            "Days of attendance required for a certificate (one day if left blank)"];
         public string WhoMeetsPeople => words[
             "Hvem tar imot folk i døra? Det står på siden, og i påminnelsen dagen før",
             "Kven tek imot folk i døra? Det står på sida, og i påminninga dagen før",
@@ -112,19 +112,19 @@ internal static class ActivityWords
         public string ProgrammeHint => words[
             "Program, hvis dere har et. En linje for hvert punkt: 10.00–11.00 Velkommen. Flere dager: skriv datoen på en egen linje over",
             "Program, om de har eit. Ei linje for kvart punkt: 10.00–11.00 Velkomen. Fleire dagar: skriv datoen på ei eiga linje over",
-            "Programme (optional). Write one item per line: 10:00–11:00 Welcome. For several days, put each date on its own line"];
+            "Programme (optional). Write one item per line: 10:00–11:00 Welcome. For a multi-day activity, put each date on its own line"];
 
         /// <summary>What to do about a line of the programme that has no time.</summary>
         public string ProgrammeLineError(string line) => words[
             $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen. Skriv datoer slik: 10. februar",
             $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen. Skriv datoar slik: 10. februar",
-            $"We could not read ‘{line}’ in the programme. Put each item on its own line, using the 24-hour clock: 13:00–14:00 Welcome. Write dates as 10 February."];
+            $"We could not read ‘{line}’ in the programme. Put each item on its own line, using the 24-hour clock: 13:00–14:00 Welcome. Enter dates like this: 10 February."];
         public string LineOutsideTimesHint(string line) => words[
             $"Se på «{line}».", $"Sjå på «{line}».", $"Check ‘{line}’."];
         public string KeepSeats => words[
             "Hold av plasser til folk fra hvert senter. En uke før blir de ledige for alle",
             "Hald av plassar til folk frå kvart senter. Ei veke før blir dei ledige for alle",
-            "Reserve places for each centre. Any that are unused are released a week before the start"];
+            "Reserve places for each centre. Unused places are released a week before the activity starts"];
         public string WhatKindOfActivity => words["Hva slags aktivitet?", "Kva slags aktivitet?", "Type of activity"];
         public string EmailOrTelephone => words["E-post eller telefon", "E-post eller telefon", "E-mail or phone"];
         public string MeetingLink => words[
@@ -133,7 +133,7 @@ internal static class ActivityWords
             "Meeting link (shown only to online participants)"];
 
         /// <summary>Comes before a date.</summary>
-        public string ErasedOn => words["Alt dette slettes", "Alt dette blir sletta", "All of this will be erased on"];
+        public string ErasedOn => words["Alt dette slettes", "Alt dette blir sletta", "These details will be erased on"];
         public string ForTheOrganisers => words[
             "Beskjed til dem som arrangerer", "Beskjed til dei som arrangerer", "Message to the organisers"];
 

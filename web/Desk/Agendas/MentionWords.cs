@@ -30,7 +30,7 @@ internal static class MentionWords
         public string ChangedWhileReading => words[
             "Dette ble endret mens du leste. Se over dagene, og svar på nytt.",
             "Dette vart endra medan du las. Sjå over dagane, og svar på nytt.",
-            "The details changed while you were viewing this page. Check the dates before you reply."];
+            "The details changed while you were viewing this page. Check the dates before you respond."];
         public string NoLongerInOurHouse => words[
             "Det skal ikke lenger være hos dere.",
             "Det skal ikkje lenger vere hos dykk.",

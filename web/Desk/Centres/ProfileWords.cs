@@ -16,7 +16,7 @@ internal static class ProfileWords
         public string HoursAsText => words[
             "Når dere er å treffe, hvis dere ikke har faste tider",
             "Når de er å treffe, om de ikkje har faste tider",
-            "When people can reach you, if you do not have regular hours"];
+            "When to contact you (if you have no regular opening hours)"];
         public string AddOtherDays => words[
             "Steng noen dager, eller gi dem andre tider",
             "Steng nokre dagar, eller gi dei andre tider",
@@ -29,7 +29,7 @@ internal static class ProfileWords
         public string TextIsNotShown => words[
             "Nettsiden viser tidene dag for dag, ikke denne teksten. Slett den, så får andre nettsteder også de riktige tidene.",
             "Nettsida viser tidene dag for dag, ikkje denne teksten. Slett han, så får andre nettstader òg dei rette tidene.",
-            "The site shows your daily hours instead of this text. Delete the text so that other websites also show the right hours."];
+            "The site shows your daily hours instead of this text. Delete the text so that other websites also show the correct hours."];
         public string Region => words["Region", "Region", "Region"];
         public string OnePerLine => words["én på hver linje", "éin på kvar linje", "one per line"];
     }

@@ -19,11 +19,11 @@ internal static class ColleagueWords
         public string OperatorRaises => words[
             "Skal denne kollegaen kunne gjøre mer? Be den driftsansvarlige om det, eller fjern kollegaen og legg til på nytt.",
             "Skal denne kollegaen kunne gjere meir? Be den driftsansvarlege om det, eller fjern kollegaen og legg til på nytt.",
-            "To give this colleague more access, ask the operator, or remove them and add them again."];
+            "To give this colleague more access, either contact the operator or remove the colleague and add them again."];
         public string RemovingMeans => words[
             "Da blir kollegaen logget ut med en gang og kommer ikke inn igjen. Det kollegaen har skrevet, blir stående.",
             "Då blir kollegaen logga ut med ein gong og kjem ikkje inn att. Det kollegaen har skrive, blir ståande.",
-            "They will be signed out immediately and lose their access. Anything they have written will be kept."];
+            "They will be signed out immediately and lose access. Anything they have written will be kept."];
         public string Colleagues => words["Kolleger", "Kollegaer", "Colleagues"];
         public string Change => words["Endre", "Endre", "Manage"];
         public string AddColleague => words["Ny kollega", "Ny kollega", "Add a colleague"];

@@ -62,7 +62,7 @@ internal static class SignOutEverywhereWords
         public string HandOverSafely => words[
             "Ikke send lenken til en postkasse eller telefon som andre kan ha tilgang til.",
             "Ikkje send lenka til ei postkasse eller ein telefon som andre kan ha tilgang til.",
-            "Do not send the link to an inbox or phone that someone else could access."];
+            "Do not send the link to an inbox or phone that someone else has access to."];
         public string CheckWhatWasAdded => words[
             "Sjekk om noen har lagt til noe",
             "Sjekk om nokon har lagt til noko",

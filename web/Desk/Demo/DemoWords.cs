@@ -37,7 +37,7 @@ internal static class DemoWords
             "Dette er et eksempel, og skjer ikke på ordentlig. Ikke skriv ekte navn, nummer eller noe om helsa di. De som prøver nettstedet, kan lese det.",
             "Dette er eit eksempel, og skjer ikkje på ordentleg. Ikkje skriv ekte namn, nummer eller noko om helsa di. Dei som prøver nettstaden, kan lese det.",
             "This is only an example and will not take place. Do not enter a real name, phone number or health "
-            + "details, because anyone trying the site can read them."];
+            + "details, because anyone using the demo can read them."];
         public string DemoIsLoaded => words[
             "Demonettverket er lastet inn, og eksempelsentrene er funnet på. Vil du ha et eget nettverk, starter du serveren slik:",
             "Demonettverket er lasta inn, og eksempelsentera er funne på. Vil du ha eit eige nettverk, startar du tenaren slik:",

@@ -17,14 +17,14 @@ internal static class FileWords
         public string AddressStays => words[
             "Lenka til fila er den samme når du legger inn en ny versjon. Den kan stå på papir.",
             "Lenkja til fila er den same når du legg inn ein ny versjon. Ho kan stå på papir.",
-            "The link stays the same when you upload a new version, so it is safe to use in printed materials."];
+            "The link stays the same when you upload a new version, so it is safe to use in print."];
         public string CannotReadText => words[
             "Vi kan ikke lese teksten i denne fila. Søket finner den ikke, og du må selv se etter at den ikke har opplysninger om noen. "
                 + "Er den ikke skannet eller låst, kan du prøve å legge den ved en gang til.",
             "Vi kan ikkje lese teksten i denne fila. Søket finn ho ikkje, og du må sjølv sjå etter at ho ikkje har opplysningar om nokon. "
                 + "Er ho ikkje skanna eller låst, kan du prøve å leggje ho ved ein gong til.",
             "We cannot read the text in this file, so it will not be searchable. Check it yourself for personal "
-            + "details. If it is not a scan or password-protected, try attaching it again."];
+            + "details. Unless it is scanned or password-protected, try attaching it again."];
         public string CannotReadAll => words[
             "Vi kan ikke lese alt i denne fila. Den har sider som er bilder, eller er svært lang. Se selv etter opplysninger om noen.",
             "Vi kan ikkje lese alt i denne fila. Ho har sider som er bilete, eller er svært lang. Sjå sjølv etter opplysningar om nokon.",
@@ -45,7 +45,7 @@ internal static class FileWords
         public string MaterialMeans => words[
             "Da står det også under Ressurser, hvor gammelt det enn er, så lenge et senter står bak.",
             "Då står det òg under Ressursar, kor gammalt det enn er, så lenge eit senter står bak.",
-            "If so, it will also be listed under Materials for as long as a centre publishes or co-publishes it."];
+            "If so, it will also be listed under Materials for as long as it is published or co-published by a centre."];
         public string JustNews => words["Nei, det er en nyhet", "Nei, det er ei nyheit", "No, it is news"];
         public string WhomItIsFor => words[
             "Hvem er det for? Uten kryss er det for alle.",

@@ -49,7 +49,7 @@ internal static class NetworkDeskWords
         public string LetMembersPublish => words[
             "Også de som ikke er sentre, kan legge ut saker og aktiviteter",
             "Også dei som ikkje er senter, kan leggje ut saker og aktivitetar",
-            "Let members other than centres post updates and activities"];
+            "Let members that are not centres post updates and activities"];
         public string WhomToInvite => words[
             "Hvem vil dere invitere?",
             "Kven vil de invitere?",
@@ -81,7 +81,7 @@ internal static class NetworkDeskWords
         public string CoordinatorNamesYou => words[
             "Koordinatoren har oppgitt at dere sa ja, så navnet deres står på nettverkets side. Sier en leder hos dere nei, fjerner vi det.",
             "Koordinatoren har oppgitt at de sa ja, så namnet dykkar står på sida til nettverket. Seier ein leiar hos dykk nei, fjernar vi det.",
-            "The coordinator has recorded that you accepted, so you are listed on the network’s page. If one of your leaders declines, we will remove your name."];
+            "The coordinator has accepted on your behalf, so you are listed on the network’s page. If one of your leaders declines, we will remove your name."];
         public string LeaveNetwork => words["Gå ut av nettverket", "Gå ut av nettverket", "Leave network"];
         public string LeavingNetworkMeans => words[
             "Det dere har lagt ut, blir stående. Dere kan ikke legge ut mer her, eller lese saker for medlemmer.",
@@ -202,7 +202,7 @@ internal static class NetworkDeskWords
         public string ProfileIsPublic => words[
             "Alle kan lese dette, så spør dem du nevner. Det du tar bort, slettes for godt når du lagrer.",
             "Alle kan lese dette, så spør dei du nemner. Det du tek bort, blir sletta for godt når du lagrar.",
-            "This is public, so ask people before you name them. Anything you remove is erased permanently when you save."];
+            "This is public, so get people’s permission before naming them. Anything you remove is erased permanently when you save."];
     }
 
     /// <summary>The state and role of a membership, in a few words.</summary>

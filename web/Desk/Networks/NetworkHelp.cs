@@ -24,7 +24,7 @@ internal static class NetworkHelp
                 words[
                     "Åpne nettverket og begynn der, så er det valgt for deg.",
                     "Opne nettverket og byrj der, så er det valt for deg.",
-                    "Start from the network’s page and the network will be selected for you."],
+                    "If you start from the network’s page, the network is selected automatically."],
                 words[
                     "En sak kan være bare for dem som er med. De leser den her, under nettverket.",
                     "Ei sak kan vere berre for dei som er med. Dei les ho her, under nettverket.",
@@ -38,7 +38,7 @@ internal static class NetworkHelp
                 words[
                     "Kryss av for dem i skjemaet for aktiviteten. De står som arrangør først når de har sagt ja.",
                     "Kryss av for dei i skjemaet for aktiviteten. Dei står som arrangør først når dei har sagt ja.",
-                    "Tick them on the activity form. They will be listed as an organiser once they accept."],
+                    "Select them on the activity form. They will be listed as an organiser once they accept."],
                 words[
                     "De ser bare dem de selv har meldt på. På sine egne aktiviteter ser de alle.",
                     "Dei ser berre dei som dei sjølve har meldt på. På sine eigne aktivitetar ser dei alle.",
@@ -52,7 +52,7 @@ internal static class NetworkHelp
                 words[
                     "Kommuner og foreninger kan først legge ut noe selv når dere åpner for det under *Rett formål, mål og kontakt*. Koordinatoren kan alltid.",
                     "Kommunar og foreiningar kan først leggje ut noko sjølve når de opnar for det under *Rett føremål, mål og kontakt*. Koordinatoren kan alltid.",
-                    "Members other than centres can only post if you allow it under *Edit purpose, goals and contact*. The coordinator can always post."],
+                    "Members that are not centres can only post if you allow it under *Edit purpose, goals and contact*. The coordinator can always post."],
                 words[
                     "Søknader står blant oppgavene. Mangler en organisasjon i lista, ber du den som drifter, om å legge den til.",
                     "Søknader står blant oppgåvene. Manglar ein organisasjon i lista, ber du den som driftar, om å leggje han til.",
@@ -90,7 +90,7 @@ internal static class NetworkHelp
                 words[
                     "Den som drifter, eller en leder de får senere, kan si nei, også etter siste dag. Da forsvinner navnet fra nettverkets side og sluttrapport for godt.",
                     "Den som driftar, eller ein leiar dei får seinare, kan seie nei, òg etter siste dag. Då forsvinn namnet frå sida og sluttrapporten til nettverket for godt.",
-                    "The operator, or a leader who joins the organisation later, can still decline, even after the end date. This permanently removes its name from the network’s page and final report."]),
+                    "Even after the end date, the invitation can still be declined by the operator or by a leader who joins the organisation later. This permanently removes its name from the network’s page and final report."]),
         ];
 
         public ImmutableArray<HelpTopic> HelpWithMemberProfile => [new(words.ContactsAndReach, words.ProfileIsPublic)];

@@ -112,7 +112,7 @@ internal sealed class NetworkMessages : IDeskMessages
             "update.audience_fixed",
             "Saken kan ikke få flere lesere nå. Skriv en ny sak til dem.",
             "Saka kan ikkje få fleire lesarar no. Skriv ei ny sak til dei.",
-            "You can no longer widen this update’s audience. Write a new update instead."),
+            "This update can no longer be shared more widely. Write a new update instead."),
         new(
             "member.organisation_number",
             "Organisasjonsnummeret stemmer ikke.",
@@ -127,7 +127,7 @@ internal sealed class NetworkMessages : IDeskMessages
             "activity.needs_network",
             "Velg et nettverk der dere kan legge ut aktiviteter.",
             "Vel eit nettverk der de kan leggje ut aktivitetar.",
-            "Choose a network where you can post activities."),
+            "Choose a network that allows you to post activities."),
         new(
             "activity.house_not_accepted",
             "Spør senteret om å arrangere sammen med dere, og lagre. Publiser når de har sagt ja.",

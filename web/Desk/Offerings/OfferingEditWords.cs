@@ -78,9 +78,9 @@ internal static class OfferingEditWords
         public string FirstTimeOn => words[
             "Første gang, hvis det ikke har begynt",
             "Første gong, om det ikkje har byrja",
-            "Start date, if it has not started yet"];
+            "Start date (if in the future)"];
         public string LastTimeOn => words[
-            "Siste gang, hvis det slutter", "Siste gong, om det sluttar", "End date, if there is one"];
+            "Siste gang, hvis det slutter", "Siste gong, om det sluttar", "End date (if any)"];
         public string AlsoOnHolidays => words["Også på helligdager", "Også på heilagdagar", "Also runs on public holidays"];
         public string ForWhomIsIt => words["Hvem er det for?", "Kven er det for?", "Who is it for?"];
         public string ForEverybody => words[
@@ -99,7 +99,7 @@ internal static class OfferingEditWords
         public string AddressOnContact => words[
             "Adressen får folk når de tar kontakt",
             "Adressa får folk når dei tek kontakt",
-            "Only give out the address when people get in touch"];
+            "Only share the address on request"];
         public string EasyToUse => words["Tilgjengelighet", "Tilgjenge", "Accessibility"];
         public string SpokenThere => words["Vi snakker også", "Vi snakkar også", "Other languages spoken"];
         public string TheFirstTime => words[
@@ -114,7 +114,7 @@ internal static class OfferingEditWords
         public string EndingMeans => words[
             "Tilbudet forsvinner fra nettsiden, og kan ikke startes igjen. Er det bare borte en stund, kan det heller ta en pause.",
             "Tilbodet forsvinn frå nettsida, og kan ikkje startast igjen. Er det berre borte ei stund, kan det heller ta ein pause.",
-            "The offering will be removed from the site and cannot be reinstated. If the break is only temporary, pause it instead."];
+            "The offering will be removed from the site and cannot be reinstated. To stop it temporarily, pause it instead."];
         public string EndedButCorrectable => words[
             "Du kan rette tekstene. Det som sto før, blir slettet, og tilbudet er fortsatt avsluttet.",
             "Du kan rette tekstane. Det som stod før, blir sletta, og tilbodet er framleis avslutta.",

@@ -29,7 +29,7 @@ internal static class OfferingHelp
                 words[
                     $"**{words.CancelThisTime}** gjelder bare neste gang. **{words.Undo}** tar det tilbake.",
                     $"**{words.CancelThisTime}** gjeld berre neste gong. **{words.Undo}** tek det tilbake.",
-                    $"**{words.CancelThisTime}** only cancels the next date. Press **{words.Undo}** if you change your mind."],
+                    $"**{words.CancelThisTime}** cancels the next date only. Press **{words.Undo}** if you change your mind."],
                 words[
                     $"**{words.CancelOrMove}** er for andre dager, og for å endre tiden eller antallet plasser.",
                     $"**{words.CancelOrMove}** er for andre dagar, og for å endre tida eller talet på plassar.",
@@ -38,7 +38,7 @@ internal static class OfferingHelp
                 words[
                     "Etter 90 dager spør vi om det fortsatt stemmer. Uten svar forsvinner tilbudet fra listene etter 180 dager.",
                     "Etter 90 dagar spør vi om det framleis stemmer. Utan svar forsvinn tilbodet frå listene etter 180 dagar.",
-                    "We will ask you to check the details after 90 days. If no one does, the offering is hidden from listings after 180 days."],
+                    "We will ask you to check the details after 90 days. If no one checks them, the offering is hidden from listings after 180 days."],
                 words[
                     $"**{words.TakeABreak}** skjuler det en stund. **{words.EndForGood}** avslutter det.",
                     $"**{words.TakeABreak}** gøymer det ei stund. **{words.EndForGood}** avsluttar det.",

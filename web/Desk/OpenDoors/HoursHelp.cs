@@ -23,7 +23,7 @@ internal static class HoursHelp
                 words[
                     "Vi spør annenhver måned om alt stemmer. Uten svar ber nettstedet folk om å ringe først.",
                     "Vi spør annankvar månad om alt stemmer. Utan svar ber nettstaden folk om å ringje først.",
-                    "Every two months, we ask you to check your hours. If no one does, the site asks people to call first."]),
+                    "Every two months, we ask you to check your hours. If no one checks them, the site asks people to call first."]),
             new(words[
                     "Holde åpent om natta eller på fridager",
                     "Halde ope om natta eller på fridagar",
@@ -31,7 +31,7 @@ internal static class HoursHelp
                 words[
                     "Er stengetiden tidligere enn åpningstiden, gjelder den neste dag. 00:00–00:00 er hele døgnet.",
                     "Er stengjetida tidlegare enn opningstida, gjeld ho neste dag. 00:00–00:00 er heile døgnet.",
-                    "If the closing time is earlier than the opening time, it counts as the next day. For 24 hours, enter 00:00–00:00."],
+                    "If the closing time is earlier than the opening time, it is taken to be on the next day. For 24 hours, enter 00:00–00:00."],
                 words[
                     $"Skriv tider for en helg eller høytid under **{words.OtherDays}**, så har dere åpent da.",
                     $"Skriv tider for ei helg eller høgtid under **{words.OtherDays}**, så har de ope då.",
@@ -39,7 +39,7 @@ internal static class HoursHelp
                 words[
                     $"Gjelder tidene mer enn sju dager, er fridagene fortsatt stengt til du trykker på **{words.OnAllTheseDays}**.",
                     $"Gjeld tidene meir enn sju dagar, er fridagane framleis stengde til du trykkjer på **{words.OnAllTheseDays}**.",
-                    $"For periods longer than seven days, you remain closed on the usual days unless you press **{words.OnAllTheseDays}**."]),
+                    $"If the period is longer than seven days, your usual closed days still apply unless you press **{words.OnAllTheseDays}**."]),
             new(words[
                     "Stenge noen dager",
                     "Stengje nokre dagar",

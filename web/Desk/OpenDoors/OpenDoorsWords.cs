@@ -31,7 +31,7 @@ internal static class OpenDoorsWords
         public string OneMore => words[
             "En tid til, som en kveld eller etter lunsj",
             "Ei tid til, som ein kveld eller etter lunsj",
-            "Add more hours, such as an evening or after lunch"];
+            "Add more hours, such as afternoons or evenings"];
         public string Weekday => words["Dag", "Dag", "Day"];
         public string HowOften => words["Hvor ofte", "Kor ofte", "How often"];
         public string TakeAway => words["Ta bort", "Ta bort", "Remove"];
@@ -106,7 +106,7 @@ internal static class OpenDoorsWords
         public string HelpWordsLead => words[
             "Når noen søker etter et av disse ordene, ser de hjelpen først. Alle sentrene deler listen. Ord om krise gir alltid 113, 116 117 og 116 123.",
             "Når nokon søkjer etter eitt av desse orda, ser dei hjelpa først. Alle sentra deler lista. Ord om krise gir alltid 113, 116 117 og 116 123.",
-            "Anyone who searches for one of these words sees where to get help at the top of the results. The list is shared by all centres. Crisis words always bring up 113, 116 117 and 116 123."];
+            "Anyone who searches for one of these words will see sources of help at the top of the results. The list is shared by all centres. Crisis words always bring up 113, 116 117 and 116 123."];
         public string WordsToFind => words[
             "Ord (ett på hver linje)", "Ord (eitt på kvar linje)", "Words (one per line)"];
         public string LeadsTo => words[
@@ -119,7 +119,7 @@ internal static class OpenDoorsWords
         public string WordsNeedTarget => words[
             "Skriv hva ordene skal føre til. Vil du fjerne dem, tømmer du feltet med ordene.",
             "Skriv kva orda skal føre til. Vil du fjerne dei, tømmer du feltet med orda.",
-            "Enter where these words should link to. To remove them, clear the list."];
+            "Enter a link for these words. To remove them, clear the list."];
         public string NoSuchTarget => words[
             "Vi fant ikke senteret. Skriv navnet som det står på nettsiden, et telefonnummer eller en adresse.",
             "Vi fann ikkje senteret. Skriv namnet som det står på nettsida, eit telefonnummer eller ei adresse.",

@@ -11,7 +11,7 @@ internal static class MaintenanceWords
         public string ClockHasJumped(string now, string trusted) => words[
             $"Klokka på serveren har hoppet fra {trusted} til {now}. Frister og automatisk sletting venter i ett døgn. Still klokka hvis den går feil.",
             $"Klokka på tenaren har hoppa frå {trusted} til {now}. Fristar og automatisk sletting ventar i eitt døgn. Still klokka om ho går feil.",
-            $"The server’s clock has jumped from {trusted} to {now}. Deadlines and automatic deletion have been paused for a day. If the clock is wrong, reset it."];
+            $"The server’s clock has jumped from {trusted} to {now}. Deadlines and automatic deletion have been paused for a day. If the clock is wrong, correct it."];
         public string DiskIsFull => words[
             "Disken er full, så ingen får lagret noe. Frigjør plass før du starter serveren på nytt.",
             "Disken er full, så ingen får lagra noko. Frigjer plass før du startar tenaren på nytt.",
@@ -23,7 +23,7 @@ internal static class MaintenanceWords
         public string BackupIsMissing => words[
             "Uten sikkerhetskopi kan alt gå tapt. Debian-pakken tar en kopi hver natt. Ellers kjører du serveren med --backup-to hver natt.",
             "Utan tryggingskopi kan alt gå tapt. Debian-pakken tek ein kopi kvar natt. Elles køyrer du tenaren med --backup-to kvar natt.",
-            "Without a backup, you could lose everything. The Debian package makes a backup every night. Otherwise, run the server with --backup-to every night."];
+            "Without a backup, you could lose everything. The Debian package creates a backup every night. If you do not use it, run the server with --backup-to every night."];
         public string BackupsLackRoom(long megabytes) => words[
             $"Disken mangler {megabytes} MB til de neste sikkerhetskopiene. "
                 + "Skaff mer plass, eller behold færre kopier. Serveren måler på nytt ved neste faste kopi.",
@@ -60,6 +60,6 @@ internal static class MaintenanceWords
         public string MakeFirstBackup => words[
             "Ta den første sikkerhetskopien",
             "Ta den første tryggingskopien",
-            "Make the first backup"];
+            "Create the first backup"];
     }
 }

@@ -27,19 +27,19 @@ internal sealed class OperationMessages : IDeskMessages
         "kopivarsel-av-ok",
         "Varsler om manglende kopier er slått av.",
         "Varsel om manglande kopiar er slått av.",
-        "Warnings about missing backups turned off.");
+        "Missing-backup warnings disabled.");
 
     public static DeskMessage BackupWarningsOn { get; } = new(
         "kopivarsel-pa-ok",
         "Varsler om manglende kopier er slått på.",
         "Varsel om manglande kopiar er slått på.",
-        "Warnings about missing backups turned on.");
+        "Missing-backup warnings enabled.");
 
     public static DeskMessage CopyWarningOff { get; } = new(
         "kopiering-stoppet-ok",
         "Varselet er slått av til dere kopierer til en annen maskin igjen.",
         "Varselet er slått av til de kopierer til ei anna maskin igjen.",
-        "Warning turned off until you next copy a backup to another machine.");
+        "Warning disabled until you next copy a backup to another machine.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
@@ -58,7 +58,7 @@ internal sealed class OperationMessages : IDeskMessages
             "centre.successor",
             "Velg et annet senter som tar over, eller ingen.",
             "Vel eit anna senter som tek over, eller ingen.",
-            "Choose another centre to take over, or none."),
+            "Choose a different centre to take over, or select ‘None’."),
         new(
             "centre.closed",
             "Et senter som er lagt ned, kan ikke begynne på eller bli med på noe nytt.",

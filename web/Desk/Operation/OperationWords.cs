@@ -77,7 +77,7 @@ internal static class OperationWords
         public string HasNoMail => words[
             "Serveren sender ikke e-post ennå. Innstillingen NETWORK_SMTP slår det på.",
             "Tenaren sender ikkje e-post enno. Innstillinga NETWORK_SMTP slår det på.",
-            "E-mail is not set up yet. Turn it on with the setting NETWORK_SMTP."];
+            "E-mail is not set up yet. Enable it with the NETWORK_SMTP setting."];
 
         /// <summary>The kinds of member organisations, with their display names.</summary>
         public ImmutableArray<(string Kind, string Name)> OrganisationKinds =>

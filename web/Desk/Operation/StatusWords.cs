@@ -14,7 +14,7 @@ internal static class StatusWords
             ProxyFault.Host => words[
                 "Private lenker og feeder får feil vertsnavn. La proxyen sende med headeren Host fra nettleseren.",
                 "Private lenker og feedar får feil vertsnamn. La proxyen sende med headeren Host frå nettlesaren.",
-                "Private links and feeds have the wrong host name. Set the proxy to forward the browser’s Host header."],
+                "Private links and feeds have the wrong host name. Configure the proxy to forward the browser’s Host header."],
             ProxyFault.Scheme => words[
                 "Private lenker og feeder får feil protokoll. X-Forwarded-Proto fra proxyen må stemme med NETWORK_PUBLIC_ADDRESS.",
                 "Private lenker og feedar får feil protokoll. X-Forwarded-Proto frå proxyen må stemme med NETWORK_PUBLIC_ADDRESS.",
@@ -41,7 +41,7 @@ internal static class StatusWords
         public string DatabaseIsAway => words[
             "Databasen svarer ikke. Ingen får lagret noe før den er tilbake.",
             "Databasen svarar ikkje. Ingen får lagra noko før han er tilbake.",
-            "The database is not responding. Nothing can be saved until it is back."];
+            "The database is not responding. Nothing can be saved until it is back online."];
         public string Outbox => words["Utboks", "Utboks", "Outbox"];
         public string NothingInOutbox => words[
             "Ingen meldinger venter.", "Ingen meldingar ventar.", "No messages waiting."];

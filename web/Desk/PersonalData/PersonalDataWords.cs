@@ -28,7 +28,7 @@ internal static class PersonalDataWords
         public string OnlyStaffConfirm => words[
             "Bare en som er logget inn med sitt eget navn, kan si at dette kan stå. Rett teksten, eller be noen på senteret om å gå videre.",
             "Berre ein som er logga inn med sitt eige namn, kan seie at dette kan stå. Rett teksten, eller be nokon på senteret om å gå vidare.",
-            "Only someone signed in under their own name can approve this. Edit the text, or ask a member of the centre’s staff to approve it."];
+            "Only someone signed in with a personal account can approve this. Edit the text, or ask a member of the centre’s staff to approve it."];
         public string CorrectText => words["Rett teksten", "Rett teksten", "Edit text"];
 
         /// <summary>The reason for opening a locked text again, which the participants read.</summary>
@@ -52,7 +52,7 @@ internal static class PersonalDataWords
             FindingKind.NameOfAPerson => words[
                 "Navnet på en deltaker? At noen har vært hos dere, er en helseopplysning.",
                 "Namnet på ein deltakar? At nokon har vore hos dykk, er ei helseopplysning.",
-                "Possible participant’s name. Attendance counts as health information."],
+                "Possible participant’s name. Attendance is classed as health information."],
             _ => words["En persons helse?", "Helsa til ein person?", "Possible health information"],
         };
     }

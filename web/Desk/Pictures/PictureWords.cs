@@ -24,7 +24,7 @@ internal static class PictureWords
         public string PictureNotSent => words[
             "Bildet kom ikke fram. Velg det på nytt. Alt annet står her fortsatt.",
             "Bildet kom ikkje fram. Vel det på nytt. Alt anna står her framleis.",
-            "The photo did not upload. Please select it again. The rest of your work has been kept."];
+            "The photo could not be uploaded. Please select it again. The rest of your work has been kept."];
         public string PicturesHaveAddresses => words[
             "Alle som har adressen til et bilde, kan åpne det, også når saken bare er for medlemmer.",
             "Alle som har adressa til eit bilde, kan opne det, òg når saka berre er for medlemmer.",
@@ -40,7 +40,7 @@ internal static class PictureWords
         public string PicturesLeftOut => words[
             "Teksten er limt inn uten disse bildene",
             "Teksten er limt inn utan desse bilda",
-            "These images were left out when you pasted"];
+            "These images could not be pasted"];
         public string PicturesComeAlong => words[
             "Bildene blir også slik du ser dem her.",
             "Bilda blir òg slik du ser dei her.",

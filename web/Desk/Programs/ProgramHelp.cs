@@ -17,7 +17,7 @@ internal static class ProgramHelp
         public string WebhooksOutliveKeys => words[
             "Får programmet beskjed om endringer, fortsetter det til utvikleren eller den som drifter, slår det av.",
             "Får programmet melding om endringar, held det fram til utviklaren eller den som driftar, slår det av.",
-            "If the app receives webhooks, these will continue until its developer or the operator turns them off."];
+            "If the app receives webhooks, these will continue until its developer or the operator disables them."];
 
         public ImmutableArray<HelpTopic> HelpWithPrograms =>
         [
@@ -30,7 +30,7 @@ internal static class ProgramHelp
                 words[
                     "Hvem som deltar, er helseopplysninger. La bare programmer som trenger det, se deltakerne.",
                     "Kven som deltek, er helseopplysningar. Lat berre program som treng det, sjå deltakarane.",
-                    "Attendance counts as health information, so only let an app see participants if it needs to."]),
+                    "Attendance is classed as health information, so only let an app see participants if it needs to."]),
             new(words["Rette en sak fra nettstedet deres", "Rette ei sak frå nettstaden dykkar", "Edit an update that came from your website"],
                 words[
                     "Rett den helst på nettstedet deres. Endrer du den her, følger den ikke lenger rettinger der.",
@@ -48,7 +48,7 @@ internal static class ProgramHelp
                 words[
                     "Har andre fått tak i nøkkelen? Bytt den, og sperr den gamle. Sperr også nøkler dere ikke har laget selv.",
                     "Har andre fått tak i nøkkelen? Byt han, og sperr den gamle. Sperr òg nøklar de ikkje har laga sjølve.",
-                    "If someone else has the key, replace it and revoke the old one. You should also revoke any keys you do not recognise."]),
+                    "If the key has been compromised, replace it and revoke the old one. You should also revoke any keys you do not recognise."]),
         ];
     }
 }

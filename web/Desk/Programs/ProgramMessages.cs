@@ -15,6 +15,6 @@ internal sealed class ProgramMessages : IDeskMessages
             "key.rotated",
             "Nøkkelen er allerede byttet. Mangler du den nye, kan du bytte den også.",
             "Nøkkelen er alt bytt. Manglar du den nye, kan du byte han òg.",
-            "This key has already been replaced. If you do not have the new key, replace that one too."),
+            "This key has already been replaced. If you do not have the new key, replace it as well."),
     ];
 }

@@ -83,7 +83,7 @@ internal static class ProgramWords
         public string RightsToParticipants => words[
             "Kan se, rette og slette alle påmeldinger hos dere. Hvem som deltar, er helseopplysninger.",
             "Kan sjå, rette og slette alle påmeldingar hos dykk. Kven som deltek, er helseopplysningar.",
-            "Can see, edit and erase all your sign-ups. Attendance counts as health information."];
+            "Can see, edit and erase all your sign-ups. Attendance is classed as health information."];
         public string RightsToWebhooks => words[
             "Kan få beskjed når noe blir publisert, rettet eller fjernet her, og velge hvor beskjedene skal gå.",
             "Kan få melding når noko blir publisert, retta eller fjerna her, og velje kvar meldingane skal gå.",

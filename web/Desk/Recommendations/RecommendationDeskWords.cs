@@ -28,7 +28,7 @@ internal static class RecommendationDeskWords
             "No one at the service has an account, so you can record their response for them. The page will show that you recorded it."];
         public string InWords => words["Forklar kort", "Forklar kort", "Brief explanation"];
         public string WhenToLookAgain => words[
-            "Når ser dere på det igjen?", "Når ser de på det att?", "When will you review it?"];
+            "Når ser dere på det igjen?", "Når ser de på det att?", "When will you review progress?"];
         public string SaveAnswer => words["Lagre svaret", "Lagre svaret", "Save response"];
         public string AnswerAnew => words["Svar på nytt", "Svar på nytt", "Change response"];
         public string WhatDoYouSee => words[

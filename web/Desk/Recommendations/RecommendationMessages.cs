@@ -50,6 +50,6 @@ internal sealed class RecommendationMessages : IDeskMessages
             "recommendations.not_service",
             "Tjenesten svarer selv på denne.",
             "Tenesta svarar sjølv på denne.",
-            "Only the service can respond to this one."),
+            "Only the service can respond to this recommendation."),
     ];
 }

@@ -35,7 +35,7 @@ internal static class RequestHelp
                 words[
                     "Se gjennom bildene selv. Søket ser ikke hvem som er på dem.",
                     "Sjå gjennom bileta sjølv. Søket ser ikkje kven som er på dei.",
-                    "Look through your photos yourself. The search cannot tell who is in them."]),
+                    "Check your photos manually, as the search cannot recognise people in them."]),
             new(words["Slette det dere har om noen", "Slette det de har om nokon", "Erase someone’s personal data"],
                 words[
                     $"Søk, velg **{words.ShowEverything}**, og så **{words.EraseAll}**. Det sletter påmeldinger og tilgang for godt.",
@@ -77,7 +77,7 @@ internal static class RequestHelp
                 words[
                     "Sletter dere et forbehold før arbeidet er avsluttet, må de som skrev det, svare på nytt.",
                     "Slettar de eit atterhald før arbeidet er avslutta, må dei som skreiv det, svare på nytt.",
-                    "If you erase a reservation while work is still in progress, the organisation that wrote it will need to resubmit its answer."]),
+                    "If you erase an organisation’s reservations while work is still in progress, it will need to resubmit its answer."]),
         ];
     }
 }

@@ -35,7 +35,7 @@ internal static class RequestWords
         public string CompareContactDetails => words[
             "Flere kan hete det samme. Sammenlign e-postadressen eller telefonnummeret før du viser eller sletter noe.",
             "Fleire kan heite det same. Samanlikn e-postadressa eller telefonnummeret før du viser eller slettar noko.",
-            "Different people can have the same name. Check the e-mail address or phone number before you show or erase anything."];
+            "More than one person may have the same name. Check the e-mail address or phone number before you show or erase anything."];
 
         public string NotSearched => words[
             "Dette finner du ikke her",
@@ -106,7 +106,7 @@ internal static class RequestWords
                 + "Antall deltakere blir stående, uten navn. Tekster som nevner personen, må dere rette selv.",
             "Namn, kontaktopplysningar og merknader blir borte for godt. Personen mistar plassen på det som ikkje har vore enno. "
                 + "Talet på deltakarar blir ståande, utan namn. Tekstar som nemner personen, må de rette sjølve.",
-            "This permanently erases their name, contact details and notes, and cancels their upcoming sign-ups. Attendance figures are kept, without names. You will need to edit any content that mentions them separately."];
+            "This permanently erases their name, contact details and notes, and cancels their upcoming sign-ups. Attendance figures are kept, without names. Any content that mentions them must be edited separately."];
         public string ErasingEndsAccess => words[
             "Personen kan ikke logge inn lenger.",
             "Personen kan ikkje logge inn lenger.",

@@ -83,7 +83,7 @@ internal static class TextHitWords
             { Kind: TextHitKind.RemovedUpdate } => words[
                 "Slett saken for godt, eller rett grunnen hvis navnet står der.",
                 "Slett saka for godt, eller rett grunnen om namnet står der.",
-                "Erase the update permanently, or edit the reason if that is where the name appears."],
+                "Erase the update permanently, or edit the reason if the name appears there."],
             { Kind: TextHitKind.ActivityMessage } => words[
                 "Dette blir borte når du lagrer aktiviteten og sletter det som sto før. En beskjed må være sendt først.",
                 "Dette blir borte når du lagrar aktiviteten og slettar det som stod før. Ein beskjed må vere send først.",

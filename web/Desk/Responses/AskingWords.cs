@@ -18,7 +18,7 @@ internal static class AskingWords
         public string FewerSpeakForThemselves => words[
             "Blir det færre, taler teksten bare for dem som har signert.",
             "Blir det færre, talar teksten berre for dei som har signert.",
-            "If fewer sign, the text will only represent those who did."];
+            "If fewer sign, the text will only represent the signatories."];
         public string AlsoPrinted => words[
             "Dette blir også offentlig:",
             "Dette blir òg offentleg:",
@@ -42,7 +42,7 @@ internal static class AskingWords
         public string WriteBeforeAsking => words[
             "Når teksten er skrevet, kan dere be om svar her.",
             "Når teksten er skriven, kan de be om svar her.",
-            "You can ask for signatures once you have written something."];
+            "You can ask for signatures once you have added some text."];
 
         public string AskingMeans => words[
             "Alle blir spurt om de står bak teksten, også dere selv. Dere kan rette den til dere gjør den ferdig.",
@@ -94,7 +94,7 @@ internal static class AskingWords
         public string LeadIsNoSender => words[
             "Dere har ikke signert selv. Oppgi noen hos dem som står bak teksten, eller la feltene stå tomme.",
             "De har ikkje signert sjølve. Oppgi nokon hos dei som står bak teksten, eller lat felta stå tomme.",
-            "Your centre has not signed. Name a contact at a centre that has, or leave these fields blank."];
+            "Your centre has not signed. Enter a contact from a centre that has signed, or leave these fields blank."];
         public string SuggestionsAreOpen(string parties) => words[
             $"Forslag fra {parties} er ikke avgjort, og kommer ikke med.",
             $"Forslag frå {parties} er ikkje avgjorde, og kjem ikkje med.",

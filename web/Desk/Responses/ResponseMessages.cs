@@ -75,7 +75,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "foreslatt-samlet",
         "Forslaget er sendt. Endringene ble ett forslag, fordi de hører sammen eller er svært mange.",
         "Forslaget er sendt. Endringane vart eitt forslag, fordi dei høyrer saman eller er svært mange.",
-        "Your changes were sent as one suggestion because they are related or there are too many to list separately.");
+        "Your changes were sent as one suggestion because they are either related or too numerous to list separately.");
 
     public static DeskMessage SuggestedSeveral { get; } = new(
         "foreslatt-flere",
@@ -292,7 +292,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.not_under_way",
             "Arbeidet med teksten er avsluttet.",
             "Arbeidet med teksten er avslutta.",
-            "Work on this text has stopped."),
+            "Work on this text has ended."),
         new(
             "response.not_your_party",
             "Bare de som leder arbeidet, kan ta ut andre. De som har svart eller skrevet noe, må trekke seg selv.",
@@ -360,7 +360,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "verdict.no_exception",
             "Skriv hva forbeholdet er.",
             "Skriv kva atterhaldet er.",
-            "Enter your reservation."),
+            "Explain your reservations."),
         new(
             "verdict.all_excepted",
             "Dere har unntatt alle delene. Ta bort et kryss, eller svar nei.",
@@ -370,7 +370,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "verdict.words_of_nothing",
             "Du har skrevet et forbehold. Velg «Ja, med et forbehold», eller tøm feltet.",
             "Du har skrive eit atterhald. Vel «Ja, med eit atterhald», eller tøm feltet.",
-            "You have written a reservation. Choose ‘Yes, with a reservation’, or clear the field."),
+            "You have described your reservations. Choose ‘Yes, with reservations’, or clear the field."),
         new(
             "finding.person_required",
             "Dette må en person se på. Logg inn med din egen lenke.",
@@ -415,7 +415,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "verdict.exceptions_of_nothing",
             "Du har krysset av for deler dere ikke står bak. Velg «Ja, med et forbehold», eller ta bort kryssene.",
             "Du har kryssa av for delar de ikkje står bak. Vel «Ja, med eit atterhald», eller ta bort kryssa.",
-            "You have ticked sections to exclude. Choose ‘Yes, with a reservation’, or untick them."),
+            "You have ticked sections to exclude. Choose ‘Yes, with reservations’, or untick them."),
         new(
             "submission.changed_meanwhile",
             "Svarene, forslagene eller teksten er endret mens du leste. Se over hvem som er med, og prøv igjen.",

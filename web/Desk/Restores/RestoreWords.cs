@@ -31,7 +31,7 @@ internal static class RestoreWords
         public string RemindersSayRingFirst => words[
             "Til dere har sjekket, står det «Ring først» i påminnelsene til deltakerne, i høyst en uke.",
             "Til de har sjekka, står det «Ring først» i påminningane til deltakarane, i høgst ei veke.",
-            "Until you have checked (or for up to a week), reminders will ask participants to call first."];
+            "Reminders will ask participants to call first until you have finished checking, for up to a week."];
         public string RestoreIsChecked => words["Vi har sjekket", "Vi har sjekka", "Mark as checked"];
         public string EmptiedFieldsLead => words[
             "Noen fjernet ord fra disse feltene etter at kopien ble tatt. Det kan ha vært et navn, så feltene er tømt.",

@@ -37,7 +37,7 @@ internal static class OrganisationListWords
         public string UnknownCellError(string cell) => words[
             $"«{cell}» er verken et slag eller et organisasjonsnummer.",
             $"«{cell}» er verken eit slag eller eit organisasjonsnummer.",
-            $"‘{cell}’ is not a type or an organisation number."];
+            $"‘{cell}’ is not a valid type or organisation number."];
         public string SomeLinesRemain => words[
             "Noen linjer er ikke lagt til. Rett dem, og prøv igjen.",
             "Nokre linjer er ikkje lagde til. Rett dei, og prøv igjen.",

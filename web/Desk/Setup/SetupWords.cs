@@ -35,7 +35,7 @@ internal static class SetupWords
         public string CentreIsReady => words[
             "Senteret har alt det trenger for å komme i gang.",
             "Senteret har alt det treng for å kome i gang.",
-            "This centre is ready to go."];
+            "This centre is ready to use."];
         public string OpenTheirDesk => words[
             "Arbeid som dette senteret", "Arbeid som dette senteret", "Open this centre’s desk"];
         public string LeadersAndLinks => words["Ledere og lenker", "Leiarar og lenker", "Leaders and sign-in links"];

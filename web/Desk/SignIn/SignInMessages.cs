@@ -77,6 +77,6 @@ internal sealed class SignInMessages : IDeskMessages
             "mail.link_of_other_session",
             "Lenken virker bare i nettleseren der du ba om den. Kopier den, og åpne den der.",
             "Lenka verkar berre i nettlesaren der du bad om henne. Kopier henne, og opne henne der.",
-            "This link only works in the browser you requested it from. Copy it and open it there."),
+            "This link only works in the browser you requested it from. Copy the link and paste it into that browser."),
     ];
 }

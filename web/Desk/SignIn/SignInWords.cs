@@ -16,7 +16,7 @@ internal static class SignInWords
             "De har ingen annan leiar, så berre den som driftar nettstaden, kan gi deg ei ny lenke.",
             "There is no other leader, so you will need to ask the site’s operator for a new link."];
         public string NoLeaderCanHelp => words[
-            "Har du ingen leder å spørre?", "Har du ingen leiar å spørje?", "No leader to ask?"];
+            "Har du ingen leder å spørre?", "Har du ingen leiar å spørje?", "Cannot reach a leader?"];
         public string CoordinatorsKnow => words[
             "Kontakt en av koordinatorene i nettverket:",
             "Kontakt ein av koordinatorane i nettverket:",
@@ -32,7 +32,7 @@ internal static class SignInWords
         public string WithoutPasskey => words[
             "Uten passnøkkel trenger du en ny lenke etter 12 timer for å se hvem som kommer, legge til kolleger eller lage passnøkkelen.",
             "Utan passnøkkel treng du ei ny lenke etter 12 timar for å sjå kven som kjem, leggje til kollegaer eller lage passnøkkelen.",
-            "After 12 hours, you will need a new link to see participants, add colleagues or create a passkey, unless you already have a passkey."];
+            "If you do not have a passkey, you will need a new link after 12 hours to see participants, add colleagues or create a passkey."];
         public string SignIn => words["Logg inn", "Logg inn", "Sign in"];
         public string SignInAs(string name) => words[
             $"Logg inn som {name}",
@@ -69,7 +69,7 @@ internal static class SignInWords
         public string LinkEnded => words[
             "Lenken virker ikke. Sjekk at du fikk med hele lenken, og ikke noe mer. Ellers er den brukt, for gammel eller trukket tilbake. Be da en leder på senteret ditt om en ny. Driver du nettstedet, får du en ny når serveren starter på nytt.",
             "Lenka verkar ikkje. Sjekk at du fekk med heile lenka, og ikkje noko meir. Elles er ho brukt, for gammal eller trekt tilbake. Be då ein leiar på senteret ditt om ei ny. Driv du nettstaden, får du ei ny når tenaren startar på nytt.",
-            "This link does not work. Check that you copied the whole link and nothing else. If you did, it has expired, been used or been revoked, so ask a leader at your centre for a new one. If you run the site, restart the server to generate a new link."];
+            "This link does not work. Check that you copied the whole link and nothing else. If so, the link has expired, has already been used or has been revoked. Ask a leader at your centre for a new one. If you run the site, restart the server to generate a new link."];
         public string ForWhom => words[
             "Hvem vil du arbeide for?", "Kven vil du arbeide for?", "Choose an organisation"];
         public string AnotherOrganisation => words[

@@ -43,7 +43,7 @@ internal static class SignInMailWords
         public string RemovingAddressMeans => words[
             "Da blir du logget ut overalt der du kom inn med e-post, kanskje også her. Du trenger passnøkkel eller en ny lenke for å komme inn igjen.",
             "Då blir du logga ut overalt der du kom inn med e-post, kanskje òg her. Du treng passnøkkel eller ei ny lenke for å kome inn att.",
-            "You will be signed out wherever you signed in by e-mail, which may include this device. You will need a passkey or a new link to sign in again."];
+            "You will be signed out of every device where you signed in by e-mail, which may include this one. You will need a passkey or a new link to sign in again."];
         public string RemovingTheirAddressMeans => words[
             "Fjerner du adressen, blir enheter som kom inn med e-post, logget ut.",
             "Fjernar du adressa, blir einingar som kom inn med e-post, logga ut.",
@@ -59,7 +59,7 @@ internal static class SignInMailWords
         public string ColleagueMayReadOthers => words[
             $"Kollegaen kan ha satt opp sin egen postkasse for en annen. Velg i så fall «{words.SignOutEverywhere}» for den andre, under Kolleger. Kollegaens egen adresse slutter å virke av seg selv.",
             $"Kollegaen kan ha sett opp si eiga postkasse for ein annan. Vel i så fall «{words.SignOutEverywhere}» for den andre, under Kollegaer. Kollegaen si eiga adresse sluttar å verke av seg sjølv.",
-            $"This colleague may have set their own e-mail as someone else’s sign-in address. If so, choose ‘{words.SignOutEverywhere}’ for that person under Colleagues. Their own sign-in address is removed automatically."];
+            $"This colleague may have set their own e-mail address as someone else’s sign-in address. If so, choose ‘{words.SignOutEverywhere}’ for that person under Colleagues. Their own sign-in address is removed automatically."];
         public string AddressBecamePublic => words[
             "Innloggingsadressen står nå på den åpne siden deres, så vi sender ingen lenker dit.",
             "Innloggingsadressa står no på den opne sida dykkar, så vi sender ingen lenker dit.",

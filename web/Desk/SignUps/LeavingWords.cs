@@ -12,7 +12,7 @@ internal static class LeavingWords
         public string LeavingEndsLink => words[
             "Steng lenken før du går. Da slutter den å virke på alle enheter. Du blir ikke meldt av.",
             "Steng lenka før du går. Då sluttar ho å verke på alle einingar. Du blir ikkje meld av.",
-            "Turn off this link before you leave. It will stop working on every device, but your sign-up will not be cancelled."];
+            "Deactivate this link before you leave. It will stop working on every device, but your sign-up will not be cancelled."];
         public string NewLinkGoesTo(string address) => words[
             $"Vi sender en ny lenke til {address}.",
             $"Vi sender ei ny lenke til {address}.",
@@ -27,8 +27,8 @@ internal static class LeavingWords
             $"Ring {organiser} hvis du trenger en ny.",
             $"Ring {organiser} om du treng ei ny.",
             $"Call {organiser} if you need a new one."];
-        public string LeaveSafely => words["Steng lenken og gå ut", "Steng lenka og gå ut", "Turn off link and leave"];
-        public string LinkIsEnded => words["Lenken er stengt", "Lenka er stengd", "Your link has been turned off"];
+        public string LeaveSafely => words["Steng lenken og gå ut", "Steng lenka og gå ut", "Deactivate link and leave"];
+        public string LinkIsEnded => words["Lenken er stengt", "Lenka er stengd", "Your link has been deactivated"];
         public string SignUpIsUnchanged => words[
             "Påmeldingen din er som før. Lukk vinduet før du går.",
             "Påmeldinga di er som før. Lukk vindauget før du går.",
@@ -38,6 +38,6 @@ internal static class LeavingWords
             "Manglar du ei ny lenke? Ring, så får du ho.",
             "If you do not receive a new link, give us a call."];
         public string LinkMayStillWork => words[
-            "Vi fikk ikke stengt lenken", "Vi fekk ikkje stengt lenka", "We could not turn off your link"];
+            "Vi fikk ikke stengt lenken", "Vi fekk ikkje stengt lenka", "We could not deactivate your link"];
     }
 }

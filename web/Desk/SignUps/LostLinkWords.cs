@@ -14,7 +14,7 @@ internal static class LostLinkWords
         public string DoNotSignUpAgain => words[
             "Er du påmeldt, trenger du ikke å melde deg på en gang til.",
             "Er du påmeld, treng du ikkje å melde deg på ein gong til.",
-            "If you have already signed up, there is no need to do it again."];
+            "If you have already signed up, you do not need to sign up again."];
         public string AddressYouUsed => words[
             "E-postadressen du meldte deg på med",
             "E-postadressa du melde deg på med",
@@ -23,7 +23,7 @@ internal static class LostLinkWords
         public string LinkMayBeOnItsWay => words[
             "Er adressen påmeldt, sender vi lenken dit. Vi sender den høyst én gang i døgnet. Se også i søppelposten.",
             "Er adressa påmeld, sender vi lenka dit. Vi sender ho høgst éin gong i døgnet. Sjå òg i søppelposten.",
-            "If you signed up with this address, your link is on its way. Check your spam folder if it does not arrive, as we can only send it once a day."];
+            "If you signed up with this address, your link is on its way. If it does not arrive, check your spam folder. We can only send the link once a day."];
         public string RingIfByTelephone => words[
             "Meldte du deg på med telefonnummer? Ring, så får du lenken.",
             "Melde du deg på med telefonnummer? Ring, så får du lenka.",

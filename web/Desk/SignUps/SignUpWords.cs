@@ -36,7 +36,7 @@ internal static class SignUpWords
         public string LeavingACourseMeans => words[
             "Dette gjelder alle dagene som er igjen. Dagene du var med, teller fortsatt. Trenger du bevis, så hent det innen sju dager.",
             "Dette gjeld alle dagane som er att. Dagane du var med, tel framleis. Treng du bevis, så hent det innan sju dagar.",
-            "This cancels all your remaining sessions. The ones you attended still count. If you need a certificate, download it within seven days."];
+            "This cancels all your remaining sessions. Any you have already attended will still count. If you need a certificate, download it within seven days."];
         public string NoSignUpNow => words[
             "Det er ikke påmelding til denne aktiviteten nå.",
             "Det er ikkje påmelding til denne aktiviteten no.",
@@ -58,7 +58,7 @@ internal static class SignUpWords
         public string OneEachMeans => words[
             "Skriv ett navn om gangen. Navnet står bare på beviset, og blir ikke lagret.",
             "Skriv eitt namn om gongen. Namnet står berre på beviset, og blir ikkje lagra.",
-            "Enter one name at a time. It is only printed on the certificate and is not stored."];
+            "Enter one name at a time. Names are printed on the certificate but not stored."];
         public string IsThisRight => words["Stemmer dette?", "Stemmer dette?", "Are these details correct?"];
         public string CorrectIt => words["Rett det som er feil", "Rett det som er feil", "Edit details"];
         public string DidYouMean => words["Mente du", "Meinte du", "Did you mean"];
@@ -105,7 +105,7 @@ internal static class SignUpWords
         public string YouWillWait => words[
             "Det er fullt nå. Du kommer på venteliste, og får plassen hvis noen melder seg av.",
             "Det er fullt no. Du kjem på venteliste, og får plassen om nokon melder seg av.",
-            "This activity is full. You will be added to the waiting list and can have a place if someone cancels."];
+            "This activity is full. You will be added to the waiting list and may be offered a place if someone cancels."];
         public string JoinHere => words["Bli med på møtet", "Bli med på møtet", "Join the meeting"];
         public string AskForTheLink => words[
             "Lenken til møtet får du av:", "Lenka til møtet får du av:", "For the meeting link, contact:"];
@@ -129,7 +129,7 @@ internal static class SignUpWords
         public string OtherwiseNothingChanges => words[
             "Svarer du ikke, er du fortsatt påmeldt.",
             "Svarar du ikkje, er du framleis påmeld.",
-            "If you do not reply, your sign-up will still stand."];
+            "If you do not reply, you will remain signed up."];
         public string OtherwiseStillWaiting => words[
             "Svarer du ikke, står du fortsatt på venteliste.",
             "Svarar du ikkje, står du framleis på venteliste.",
@@ -155,7 +155,7 @@ internal static class SignUpWords
         public string SeatLinkMeans => words[
             "Kursbeviset har navnet ditt, og alle med denne lenken kan hente det. Lenken viser ikke telefon, e-post eller det du har skrevet. Vil du se eller rette det, så si fra til dem som arrangerer.",
             "Kursbeviset har namnet ditt, og alle med denne lenka kan hente det. Lenka viser ikkje telefon, e-post eller det du har skrive. Vil du sjå eller rette det, så sei frå til dei som arrangerer.",
-            "Anyone with this link can download the certificate, which shows your name. The link does not show your phone number, e-mail address or anything you wrote. To see or change those, contact the organisers."];
+            "Anyone with this link can download the certificate, which shows your name. The link does not show your phone number, e-mail address or anything you wrote. To see or change these details, contact the organisers."];
         public string OthersHaveLink => words[
             "Har andre fått lenken din?", "Har andre fått lenka di?", "Does someone else have your link?"];
         public string NewLinkMeans => words[
@@ -226,7 +226,7 @@ internal static class SignUpWords
             SeatCause.NotChosen => words[
                 "Du valgte ikke i tide, så plassen gikk til en annen.",
                 "Du valde ikkje i tide, så plassen gjekk til ein annan.",
-                "We did not receive your choice in time, so the place was given to someone else."],
+                "You did not confirm your choice in time, so the place was given to someone else."],
             SeatCause.Removal => words[
                 "De som arrangerer, har meldt deg av.",
                 "Dei som arrangerer, har meldt deg av.",

@@ -84,14 +84,14 @@ internal sealed class SourceMessages : IDeskMessages
             "source.access_denied",
             "Serveren slipper oss ikke inn.",
             "Tenaren slepper oss ikkje inn.",
-            "The website refused access."),
+            "The website denied access."),
         new("source.gone", "Kilden er borte for godt.", "Kjelda er borte for godt.", "The feed has been permanently removed."),
         new("source.no_label", "Skriv hva kilden heter.", "Skriv kva kjelda heiter.", "Enter a name for the source."),
         new(
             "source.with_password",
             "Adressen har et passord i seg, som alle ville se. Bruk en adresse uten.",
             "Adressa har eit passord i seg, som alle ville sjå. Bruk ei adresse utan.",
-            "This address contains a password, which anyone could see. Use an address without one."),
+            "This address contains a password, which would be visible to anyone. Use an address without one."),
         new(
             "source.is_stopped",
             "Kilden er stoppet. Trykk på «Les igjen».",

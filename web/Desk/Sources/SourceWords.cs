@@ -36,7 +36,7 @@ internal static class SourceWords
             "Har nettsida flytta? Skriv den nye adressa her. Då hugsar kjelda kva saker de har trekt tilbake eller sletta. "
                 + "Ei slik sak kan likevel kome tilbake om ho òg har fått ny dato eller nytt klokkeslett. "
                 + "Ei sak de har retta, kan bli henta på nytt, med namn eller anna de sletta frå henne. Sjå over sakene etterpå.",
-            "If the website has moved, enter its new address here so that we still know which updates you withdrew or erased. They may still reappear if their date or time has also changed. An update you edited may be imported again, including any names or other details you erased. Check your updates afterwards."];
+            "If the website has moved, enter its new address here so that we can keep track of which updates you withdrew or erased. They may still reappear if their date or time has also changed. An update you edited may be imported again, including any names or other details you erased. Check your updates afterwards."];
         public string LastReadingFailed => words[
             "Kilden kunne ikke leses sist vi prøvde", "Kjelda kunne ikkje lesast sist vi prøvde", "The last check failed"];
         public string AddressIsAPage => words[

@@ -21,7 +21,7 @@ internal static class TaskHelp
                 words[
                     $"Sender nettstedet e-post, kan du velge å få vite om nye saker under **{words.Me}**.",
                     $"Sender nettstaden e-post, kan du velje å få vite om nye saker under **{words.Me}**.",
-                    $"If e-mail is set up on this site, you can turn on notifications for new tasks under **{words.Me}**."]),
+                    $"If e-mail is set up on this site, you can enable notifications for new tasks under **{words.Me}**."]),
             new(words["Finne igjen det du skrev", "Finne att det du skreiv", "Recover unsaved work"],
                 words[
                     "Det du skriver, blir tatt vare på mens du skriver. Åpne siden igjen, så står det der, også på en annen telefon.",

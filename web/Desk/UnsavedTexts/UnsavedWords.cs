@@ -23,12 +23,12 @@ internal static class UnsavedWords
         public string HasNoField => words[
             "Dette har ikke lenger noe felt på siden:",
             "Dette har ikkje lenger noko felt på sida:",
-            "The field for this text is no longer on the page:"];
+            "This text was in a field that is no longer on the page:"];
         public string NotSavedTitle => words["Ikke lagret", "Ikkje lagra", "Not saved"];
         public string PageHasChanged => words[
             "Siden som du skrev på, har ikke dette skjemaet lenger. Her er teksten, så du kan kopiere den.",
             "Sida som du skreiv på, har ikkje dette skjemaet lenger. Her er teksten, så du kan kopiere han.",
-            "The form you were using is no longer on that page. You can copy your text from here."];
+            "The form you were using is no longer available. You can copy your text from here."];
         public string ToThePage => words["Til siden", "Til sida", "Back to the page"];
         public string WhatTheyTyped => words[
             "Tekst som ikke er lagret ennå", "Tekst som ikkje er lagra enno", "Unsaved text"];

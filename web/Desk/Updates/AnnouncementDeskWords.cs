@@ -21,7 +21,7 @@ internal static class AnnouncementDeskWords
         public string AnnouncementIsDraft => words[
             "Nyheten om teksten er ikke publisert. Publiserer dere den, står dere som avsender.",
             "Nyheita om teksten er ikkje publisert. Publiserer de ho, står de som avsendar.",
-            "The announcement has not been published. If you publish it, it will appear under your name."];
+            "The announcement has not been published. Once published, it will appear under your name."];
         public string EraseAnnouncement => words[
             "Slett nyheten for godt", "Slett nyheita for godt", "Erase announcement permanently"];
         public string AnnouncementErased => words[
@@ -33,11 +33,11 @@ internal static class AnnouncementDeskWords
             ? words[
                 "Dette er bare nyheten om en aktivitet. Endre eller avlys selve aktiviteten, så følger nyheten med.",
                 "Dette er berre nyheita om ein aktivitet. Endre eller avlys sjølve aktiviteten, så følgjer nyheita med.",
-                "This is just the announcement of an activity. Edit or cancel the activity itself, and the announcement will update to match."]
+                "This is only the announcement of an activity. Edit or cancel the activity itself, and the announcement will update to match."]
             : words[
                 "Dette er bare nyheten om en felles tekst. Skal noe i teksten slettes, må det gjøres der.",
                 "Dette er berre nyheita om ein felles tekst. Skal noko i teksten slettast, må det gjerast der.",
-                "This is just the announcement of a joint text. To erase something from the text, go to the text itself."];
+                "This is only the announcement of a joint text. To erase any of its content, open the text itself."];
 
         public string GoToSourceLabel(Announced source) => source.Activity is not null
             ? words["Gå til aktiviteten", "Gå til aktiviteten", "Go to the activity"]

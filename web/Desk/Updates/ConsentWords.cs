@@ -68,7 +68,7 @@ internal static class ConsentWords
         public string YesMeans => words[
             "Et ja setter navnet deres på teksten slik den står. Må noe endres først, svar nei og skriv hva.",
             "Eit ja set namnet dykkar på teksten slik han står. Må noko endrast først, svar nei og skriv kva.",
-            "Co-publishing puts your name to the text as it is now. If you want changes first, decline and say what you would like changed."];
+            "Co-publishing puts your name to the text as it stands. If you would like anything changed first, decline and explain what."];
         public string ReadInvitation => words["Les og svar", "Les og svar", "Read"];
         public string InviteAgain => words["Spør igjen", "Spør igjen", "Invite again"];
         public string InviteAgainAfterChange => words[

@@ -43,7 +43,7 @@ internal static class ErasingWords
         public string DraftsAreNotListed => words[
             "Utkast fra før saken ble publisert, vises ikke her, men søket finner dem.",
             "Utkast frå før saka vart publisert, blir ikkje viste her, men søket finn dei.",
-            "Drafts from before publication are not listed here, but you can find them by searching."];
+            "Pre-publication drafts are not listed here, but you can find them by searching."];
         public string ErasingAllVersionsMeans => words[
             "Alle tidligere tekster, utkast, bilder og filer i saken blir borte, også for dere. Den nyeste versjonen blir stående.",
             "Alle tidlegare tekstar, utkast, bilde og filer i saka blir borte, òg for dykk. Den nyaste versjonen blir ståande.",

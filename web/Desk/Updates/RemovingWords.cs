@@ -50,7 +50,7 @@ internal static class RemovingWords
         public string ErasingTextMeans => words[
             "Velg dette hvis det står noe om noen som ikke skulle stått der. Ingen kan hente det fram igjen.",
             "Vel dette om det står noko om nokon som ikkje skulle stått der. Ingen kan hente det fram att.",
-            "Choose this if it contains personal details that should not be there. This cannot be undone."];
+            "Choose this if the update contains personal details that should not have been published. This cannot be undone."];
         public string DeletingMeans => words[
             "Utkastet blir liggende under Slettet i 30 dager. Så lenge kan dere hente det tilbake.",
             "Utkastet blir liggjande under Sletta i 30 dagar. Så lenge kan de hente det tilbake.",

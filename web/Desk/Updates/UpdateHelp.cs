@@ -87,7 +87,7 @@ internal static class UpdateHelp
                 words[
                     $"**{words.TakeBack}** fjerner den fra nettstedet. Andre nettsteder kan vise den i opptil ett døgn.",
                     $"**{words.TakeBack}** fjernar ho frå nettstaden. Andre nettstader kan vise ho i opptil eitt døgn.",
-                    $"**{words.TakeBack}** takes it off the site. Other websites may still show it for up to a day."],
+                    $"**{words.TakeBack}** removes it from the site. Other websites may still show it for up to a day."],
                 words[
                     $"**{words.DeleteDraft}** sletter et utkast. I 30 dager kan dere bruke **{words.Restore}**.",
                     $"**{words.DeleteDraft}** slettar eit utkast. I 30 dagar kan de bruke **{words.Restore}**.",
@@ -104,7 +104,7 @@ internal static class UpdateHelp
                 words[
                     "Før du publiserer, spør vi om navn og nummer som kan være private. Vi finner ikke alt, så les selv også.",
                     "Før du publiserer, spør vi om namn og nummer som kan vere private. Vi finn ikkje alt, så les sjølv òg.",
-                    "Before you publish, we flag names and numbers that may be private. We can miss some, especially in English, so check the text yourself too."]),
+                    "Before you publish, we flag names and numbers that may be private. We may miss some, especially in English, so check the text yourself too."]),
             new(words[
                 "Legge ut en rapport eller et hefte",
                 "Leggje ut ein rapport eller eit hefte",

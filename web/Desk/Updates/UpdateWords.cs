@@ -47,7 +47,7 @@ internal static class UpdateWords
         public string YoursIsPutAside => words[
             "Da legges alle endringene dine til side, og du kan hente dem fram senere.",
             "Då blir alle endringane dine lagde til side, og du kan hente dei fram seinare.",
-            "Your changes will be set aside, so you can return to them later."];
+            "Your changes will be kept separately so that you can return to them later."];
         public string GiveTime => words[
             "Skriv tidspunktet som dato og klokkeslett, eller la det stå tomt.",
             "Skriv tidspunktet som dato og klokkeslett, eller lat det stå tomt.",

@@ -18,7 +18,7 @@ internal static class VersionWords
         public string KeepBoth => words[
             "Behold begge. De står etter hverandre i teksten under, så du kan rette dem sammen",
             "Behald begge. Dei står etter kvarandre i teksten under, så du kan rette dei saman",
-            "Keep both, one below the other, so I can combine them"];
+            "Keep both, one below the other, so I can merge them"];
         public string KeepMine => words["Behold det du skrev nå", "Behald det du skreiv no", "Keep my version"];
         public string KeepStored => words["Behold det som er lagret", "Behald det som er lagra", "Keep the saved version"];
         public string NothingSaved => words[

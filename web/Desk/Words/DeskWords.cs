@@ -67,7 +67,7 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     private string PastedAsPlainText => this[
         "Teksten kom inn uten formatering. Se etter at kommentarer og slettet tekst ikke ble med.",
         "Teksten kom inn utan formatering. Sjå etter at kommentarar og sletta tekst ikkje vart med.",
-        "The text was pasted without its formatting. Check that no comments or deleted text came with it."];
+        "The text was pasted without its formatting. Check that no comments or deleted text were pasted with it."];
     private string NoFiles => this[
         "Åpne filen, kopier teksten og lim den inn her.",
         "Opne fila, kopier teksten og lim han inn her.",

@@ -30,7 +30,7 @@ internal sealed class ReportWording(string language)
     public string GroupWorkHeading => _say["Gruppearbeid", "Group work"];
     public string EvaluationHeading => _say["Evaluering", "Evaluation"];
     public string QuestionLabel => _say["Spørsmål", "Question"];
-    public string AnswersLabel => _say["Svar", "Answers"];
+    public string AnswersLabel => _say["Svar", "Responses"];
     public string MeanScoreLabel => _say["Snitt", "Average"];
     public string AnswerDistributionLabel => _say["Fordeling", "Distribution"];
 

@@ -36,7 +36,12 @@ public class WritingMailAboutTasks
         }
     }
 
-    [Theory, InlineData("nb", "slår på varsler"), InlineData("nn", "slår på varsel"), InlineData("en", "turns on")]
+    [
+        Theory,
+        InlineData("nb", "slår på varsler"),
+        InlineData("nn", "slår på varsel"),
+        InlineData("en", "enables notifications")
+    ]
     public void mail_to_a_public_address_omits_titles_and_recommends_notifications(string language, string advice)
     {
         var (subject, text) = Write(leader with { Language = language, IsPublicAddress = true }, [.. EveryTask]);

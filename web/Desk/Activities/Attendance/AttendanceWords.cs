@@ -32,7 +32,7 @@ internal static class AttendanceWords
         public string IsOffered => words[
             "Tilbudt plass. Ring, eller vent på svar til",
             "Tilboden plass. Ring, eller vent på svar til",
-            "Has been offered a place. Call them, or wait for a reply until"];
+            "Has been offered a place. Call them, or wait for their reply, which is due by"];
         public string AddSomebody => words[
             "Kom noen uten å være påmeldt?", "Kom nokon utan å vere påmeld?", "Did anyone come without signing up?"];
         public string MessageToAll => words[
@@ -75,7 +75,7 @@ internal static class AttendanceWords
         public string SignUpIsLeftOver => words[
             "Har en påmelding til, som ikke holder av noen plass. Spør om personen kommer likevel:",
             "Har ei påmelding til, som ikkje held av nokon plass. Spør om personen kjem likevel:",
-            "They have a second sign-up without a place. Ask whether they are still coming:"];
+            "They also have another sign-up, which does not have a confirmed place. Ask whether they are still coming:"];
         public string AboutTheAppointment => words[
             "Beskjed om avtalen", "Beskjed om avtala", "A message about your appointment"];
         public string TheirCertificate => words["Last ned beviset", "Last ned beviset", "Download certificate"];
@@ -97,7 +97,7 @@ internal static class AttendanceWords
         public string PrintTheList => words[
             "Skriv ut denne siden, så får du en liste til å krysse av på.",
             "Skriv ut denne sida, så får du ei liste til å krysse av på.",
-            "Print this page to check people in on paper."];
+            "Print this page to use as a paper register."];
         public string OpenInExcel => words[
             "Last ned lista til Excel", "Last ned lista til Excel", "Download for Excel"];
         public string ChangeTheSeats => words[

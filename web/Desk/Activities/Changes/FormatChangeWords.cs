@@ -82,7 +82,7 @@ internal static class FormatChangeWords
         public string IsCancelledForAll => words[
             "Aktiviteten blir avlyst for alle som er påmeldt:",
             "Aktiviteten blir avlyst for alle som er påmelde:",
-            "These sign-ups will be cancelled:"];
+            "The following sign-ups will be cancelled:"];
         public string TellThese => words[
             "Dette nettstedet sender ikke e-post. Disse må dere gi beskjed selv:",
             "Denne nettstaden sender ikkje e-post. Desse må de gi beskjed sjølve:",

@@ -39,11 +39,11 @@ internal static class NotifyingWords
         public string MayBeDuplicate => words[
             "Kan være påmeldt flere ganger. Snakk med personen før dere melder av noen: hvem som helst kan skrive et navn.",
             "Kan vere påmeld fleire gonger. Snakk med personen før de melder av nokon: kven som helst kan skrive eit namn.",
-            "May have signed up more than once. Talk to them before you cancel either sign-up, as anyone could have entered their name."];
+            "May have signed up more than once. Talk to them before you cancel either sign-up, as someone else may have used their name."];
         public string WasRepeatWithoutSeat => words[
             "Denne påmeldingen ble før regnet som en gjentakelse, og teller nå for seg. Si fra om personen har plass eller venter.",
             "Denne påmeldinga vart før rekna som ei gjentaking, og tel no for seg. Sei frå om personen har plass eller ventar.",
-            "This sign-up was treated as a duplicate, but now counts separately. Let them know whether they have a place or are on the waiting list."];
+            "This sign-up was treated as a duplicate, but is now a separate sign-up. Let them know whether they have a place or are on the waiting list."];
         public string HasBeenTold => words["Har fått beskjed", "Har fått beskjed", "Mark as notified"];
         public string EntryStays => words["Avklart, den skal stå", "Avklart, ho skal stå", "Keep this sign-up"];
         public string ActivityOfOthers => words[

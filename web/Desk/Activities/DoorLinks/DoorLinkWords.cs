@@ -16,7 +16,7 @@ internal static class DoorLinkWords
         public string GiveDoorLink => words[
             "Gi lenken bare til dem som tar imot folk. Flere kan bruke den samtidig. Navnene kommer tre timer før aktiviteten.",
             "Gi lenka berre til dei som tek imot folk. Fleire kan bruke ho samtidig. Namna kjem tre timar før aktiviteten.",
-            "Only share this link with the volunteers at the door. More than one person can use it at a time. Names appear three hours before the start."];
+            "Only share this link with the volunteers at the door. More than one person can use it at a time. Names appear three hours before the activity starts."];
         public string DoorLinkWaits => words[
             "Den virker igjen når aktiviteten får ny dato.",
             "Ho verkar igjen når aktiviteten får ny dato.",

@@ -24,7 +24,7 @@ internal static class ActivityFormWords
         public string HoursOfAddedDay => words[
             "Uten klokkeslett blir det som siste gang",
             "Utan klokkeslett blir det som siste gongen",
-            "Leave the times blank to use the same ones as the last session"];
+            "Leave the times blank to reuse the previous session’s times"];
         public string UnnumberedDay => words["Samling", "Samling", "Session"];
         public string HowToRemoveDay => words[
             "Tøm datoen for å ta bort en dag.",
@@ -47,7 +47,7 @@ internal static class ActivityFormWords
         public string UnchangedEndFollows => words[
             "Flytt slutten med, hvis jeg ikke endrer den",
             "Flytt slutten med, om eg ikkje endrar han",
-            "Move the end time to match the new start, unless I change it"];
+            "Keep the same duration unless I enter a new end time"];
         public string OrSecondDate => words[
             "Eller velg datoene selv: 2. gang",
             "Eller vel datoane sjølv: 2. gong",
@@ -61,7 +61,7 @@ internal static class ActivityFormWords
             "Kan folk være med på nett?",
             "Kan folk vere med på nett?",
             "Can people join online?"];
-        public string OnlineToo => words["Ja, også på nett", "Ja, òg på nett", "Yes, also online"];
+        public string OnlineToo => words["Ja, også på nett", "Ja, òg på nett", "Yes, online as well"];
         public string BothWays => words[
             "Både i et lokale og på nett",
             "Både i eit lokale og på nett",
@@ -78,7 +78,7 @@ internal static class ActivityFormWords
         public string OnlyNameMembers => words[
             "De som ikke er sentre, skal bare nevnes som samarbeidspartnere",
             "Dei som ikkje er senter, skal berre nemnast som samarbeidspartnarar",
-            "List organisations other than centres as partners only"];
+            "List organisations that are not centres as partners only"];
         public string PartnerOnlyLabel(string member) => words[
             $"{member} skal bare nevnes som samarbeidspartner",
             $"{member} skal berre nemnast som samarbeidspartnar",
@@ -115,7 +115,7 @@ internal static class ActivityFormWords
         public string WalkInHasSignUp => words[
             "«Bare kom» har ingen påmelding. Velg «Meld deg på», eller tøm feltene under.",
             "«Berre kom» har inga påmelding. Vel «Meld deg på», eller tøm felta under.",
-            "‘Drop in’ has no sign-up. Choose ‘Sign up’, or clear the fields below it."];
+            "People do not sign up for a drop-in. Choose ‘Sign up’, or clear the fields below it."];
         public string SignUpStaysOpen => words[
             "Noen har allerede meldt seg på. Påmeldingene gjelder fortsatt, og andre kan også melde seg på.",
             "Nokon har alt meldt seg på. Påmeldingane gjeld framleis, og andre kan òg melde seg på.",

@@ -43,7 +43,7 @@ internal static class EvaluationWords
         public string NobodySeesWho => words[
             "Ingen ser hvem som svarer hva. Hopp over det du vil.",
             "Ingen ser kven som svarer kva. Hopp over det du vil.",
-            "Your answers are anonymous. Skip any question you like."];
+            "Your answers are anonymous. You can skip any question."];
         public string CodeOnSlip => words["Koden på lappen", "Koden på lappen", "Code on your slip"];
         public string NotAtAll => words["ikke i det hele tatt", "ikkje i det heile", "not at all"];
         public string VeryMuch => words["veldig", "veldig", "very much"];

@@ -16,7 +16,7 @@ internal static class ServiceEvaluationWords
         public string OnlyInvited => words[
             "Bare de som får lenka, finner samtalen.",
             "Berre dei som får lenkja, finn samtalen.",
-            "Only people with the link can see the discussion’s page."];
+            "Only people with the link can see the discussion page."];
         public string ServiceSeesNobody => words[
             "Tjenesten får aldri vite hvem som deltar.",
             "Tenesta får aldri vite kven som deltek.",

@@ -10,7 +10,7 @@ internal static class LocationWords
         public string UnclearMeans => words[
             "Åpne hver av disse. Si hvor det er, med by, og hvordan folk blir med. Til da kan de være vanskelige å finne.",
             "Opne kvar av desse. Sei kvar det er, med by, og korleis folk blir med. Til då kan dei vere vanskelege å finne.",
-            "Open each one and add the location, the town and how to join. Until you do, they may be hard to find."];
+            "Open each one and add the location, the town and how to join. Until then, people may struggle to find them."];
         public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not set"];
         public string InOurHouse => words["Hos oss", "Hos oss", "At your centre"];
         public string AtCentreLabel(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
@@ -23,7 +23,7 @@ internal static class LocationWords
         public string SignUpUntil => words[
             "Siste dag for påmelding. Tomt betyr til det begynner",
             "Siste dag for påmelding. Tomt tyder til det byrjar",
-            "Sign-up deadline (leave blank to keep it open until the start)"];
+            "Sign-up deadline (leave blank to keep sign-up open until the activity starts)"];
         public string SignUpOnOtherSite => words[
             "Nettadresse, hvis påmeldingen er et annet sted",
             "Nettadresse, om påmeldinga er ein annan stad",

@@ -37,7 +37,7 @@ internal static class ImportHelp
                 words[
                     "Lagre .xls, .doc og OpenDocument som .xlsx eller .docx først. CSV mister overstreking og sammenslåtte celler.",
                     "Lagre .xls, .doc og OpenDocument som .xlsx eller .docx først. CSV mistar overstryking og samanslåtte celler.",
-                    "Save .xls, .doc and OpenDocument as .xlsx or .docx first. CSV loses strikethrough and merged cells."],
+                    "Save .xls, .doc and OpenDocument files as .xlsx or .docx first. CSV does not preserve strikethrough or merged cells."],
                 words[
                     "Fila kan være på 2 MB (20 MB utpakket) og ha 100 ark eller tabeller. Lista kan ha 60 kolonner og 500 000 tegn.",
                     "Fila kan vere på 2 MB (20 MB utpakka) og ha 100 ark eller tabellar. Lista kan ha 60 kolonnar og 500 000 teikn.",
@@ -69,7 +69,7 @@ internal static class ImportHelp
                 words[
                     "«22-02» varer til neste dag. I en timeplan uten sluttider varer en rad til neste begynner, hvis det er innen 3 timer.",
                     "«22-02» varer til neste dag. I ein timeplan utan sluttider varer ei rad til neste byrjar, om det er innan 3 timar.",
-                    "‘22-02’ is treated as overnight. If a timetable has no end times, each row ends when the next one starts, as long as that is within 3 hours."],
+                    "‘22-02’ is treated as overnight. If a timetable has no end times, each row ends when the next one starts, provided that is no more than 3 hours later."],
                 words[
                     "Står det bare et rom, eller ikke noe sted, bruker vi senterets adresse. Skriv fylke eller postnummer når flere steder heter det samme.",
                     "Står det berre eit rom, eller ingen stad, bruker vi adressa til senteret. Skriv fylke eller postnummer når fleire stader heiter det same.",

@@ -49,7 +49,7 @@ internal static class ImportWords
         public string HowPeopleCome => words[
             "Hvordan kommer folk, når listen ikke sier det?",
             "Korleis kjem folk, når lista ikkje seier det?",
-            "If the list does not say, how do people join?"];
+            "How do people join, if the list does not say?"];
         public string RowWhen => words["Dag og tid", "Dag og tid", "Day and time (in Norwegian)"];
         public string RowKind => words["Hva er det?", "Kva er det?", "Type"];
         public string CorrectRow => words["Rett", "Rett", "Edit"];
@@ -83,7 +83,7 @@ internal static class ImportWords
         public string NothingToSave => words[
             "Ingen rader er klare til å lagres. Svar på spørsmålene ved radene først.",
             "Ingen rader er klare til å lagrast. Svar på spørsmåla ved radene først.",
-            "No rows are ready to save. Resolve the query on each row first."];
+            "No rows are ready to save. Fix the issue shown on each row first."];
         public string ListIsStored => words[
             "Tilbudene er lagret allerede.", "Tilboda er alt lagra.", "These offerings have already been saved."];
         public string NoListYet => words[

@@ -76,7 +76,7 @@ internal static class ListNoteWords
                 RemarkKind.EndsWithWeek53 => words[
                     $"Partalls- og oddetallsuker blir lagret som annenhver uke. Det stemmer til {about[1]}, for {about[0]} har 53 uker. Da må dere legge det inn på nytt.",
                     $"Partals- og oddetalsveker blir lagra som annakvar veke. Det stemmer til {about[1]}, for {about[0]} har 53 veker. Då må de leggje det inn på nytt.",
-                    $"Odd and even weeks are saved as every other week. Because {about[0]} has 53 weeks, the pattern only holds until {about[1]}. Add the offering again after that."],
+                    $"Odd and even weeks are saved as every other week. Because {about[0]} has 53 weeks, this pattern is only correct until {about[1]}. Add the offering again after that."],
                 RemarkKind.EndAssumed => words[
                     "Planen sier bare når det begynner. Vi har satt slutten til der neste rad begynner.",
                     "Planen seier berre når det byrjar. Vi har sett slutten til der neste rad byrjar.",

@@ -17,15 +17,15 @@ internal static class ListQuestionWords
                 Unclear.NoDay => words[
                     "Hvilken dag? Skriv for eksempel «mandag 18–20».",
                     "Kva dag? Skriv til dømes «måndag 18–20».",
-                    "Which day? Write it in Norwegian, such as ‘mandag 18–20’."],
+                    "Which day? Enter it in Norwegian, such as ‘mandag 18–20’."],
                 Unclear.NoTime => words[
                     "Når på dagen? Skriv for eksempel «mandag 18–20».",
                     "Når på dagen? Skriv til dømes «måndag 18–20».",
-                    "What time of day? Write it in Norwegian, such as ‘mandag 18–20’."],
+                    "What time of day? Enter it in Norwegian, such as ‘mandag 18–20’."],
                 Unclear.NoEnd => words[
                     $"Når slutter det? Skriv begge tidene, ikke bare «{about[0]}».",
                     $"Når sluttar det? Skriv begge tidene, ikkje berre «{about[0]}».",
-                    $"When does it end? Enter a start and an end time, not just ‘{about[0]}’."],
+                    $"When does it end? Enter a start and end time, not just ‘{about[0]}’."],
                 Unclear.MorningOrEvening => words[
                     $"Mener dere «{about[1]}»? Skriv det i stedet for «{about[0]}». Tider om natten eller tidlig om morgenen får null foran: «06–08».",
                     $"Meiner de «{about[1]}»? Skriv det i staden for «{about[0]}». Tider om natta eller tidleg om morgonen får null framfor: «06–08».",
@@ -41,7 +41,7 @@ internal static class ListQuestionWords
                 Unclear.WhichTimes => words[
                     "Hvilke tider hører til hvilken dag? Skriv for eksempel «mandag 10–12, torsdag 18–20».",
                     "Kva tider høyrer til kva dag? Skriv til dømes «måndag 10–12, torsdag 18–20».",
-                    "Which times go with which day? For example, write ‘mandag 10–12, torsdag 18–20’."],
+                    "Which times go with which day? For example, enter ‘mandag 10–12, torsdag 18–20’."],
                 Unclear.OneDate => words[
                     $"«{about[0]}» er én dato. Er det hver uke, så skriv ukedagen og «fra» foran datoen. Ellers er det en aktivitet.",
                     $"«{about[0]}» er éin dato. Er det kvar veke, så skriv vekedagen og «frå» framfor datoen. Elles er det ein aktivitet.",
@@ -57,7 +57,7 @@ internal static class ListQuestionWords
                 Unclear.WhichDate => words[
                     $"Hvilken dato er «{about[0]}»? Skriv {choices}.",
                     $"Kva dato er «{about[0]}»? Skriv {choices}.",
-                    $"Which date is ‘{about[0]}’? Write {choices}."],
+                    $"Which date is ‘{about[0]}’? Enter {choices}."],
                 Unclear.IsOver => words[
                     $"Siste dag er {about[0]}, så det blir ingen flere ganger. Rett datoen, eller ikke ta med raden.",
                     $"Siste dag er {about[0]}, så det blir ikkje fleire gonger. Rett datoen, eller ikkje ta med rada.",
@@ -69,15 +69,15 @@ internal static class ListQuestionWords
                 Unclear.OtherWeek => words[
                     $"{about[0]} er i uke {about[1]}, og det passer ikke med ukene i raden. Skriv «fra {about[2]}», eller «annenhver uke».",
                     $"{about[0]} er i veke {about[1]}, og det passar ikkje med vekene i rada. Skriv «frå {about[2]}», eller «annakvar veke».",
-                    $"{about[0]} is in week {about[1]}, which does not match the weeks in this row. Write ‘fra {about[2]}’, or ‘annenhver uke’ for every other week."],
+                    $"{about[0]} is in week {about[1]}, which does not match the weeks in this row. Enter ‘fra {about[2]}’, or ‘annenhver uke’ for every other week."],
                 Unclear.Week53 => words[
                     $"{about[0]} har 53 uker, så to oddetallsuker følger etter hverandre. Skriv «fra {about[2]}» for tiden etter nyttår, eller «til {about[1]}» for tiden før.",
                     $"{about[0]} har 53 veker, så to oddetalsveker følgjer etter kvarandre. Skriv «frå {about[2]}» for tida etter nyttår, eller «til {about[1]}» for tida før.",
-                    $"{about[0]} has 53 weeks, so there are two odd weeks in a row. Write ‘fra {about[2]}’ to start after New Year, or ‘til {about[1]}’ to end before it."],
+                    $"{about[0]} has 53 weeks, so there are two odd weeks in a row. Enter ‘fra {about[2]}’ to start after New Year, or ‘til {about[1]}’ to end before it."],
                 Unclear.WeekNumbers => words[
                     $"Skriv datoer i stedet for «{about[0]}», for eksempel «fra 5. januar til 30. mars».",
                     $"Skriv datoar i staden for «{about[0]}», til dømes «frå 5. januar til 30. mars».",
-                    $"Write dates instead of ‘{about[0]}’, such as ‘fra 5. januar til 30. mars’."],
+                    $"Enter dates instead of ‘{about[0]}’, such as ‘fra 5. januar til 30. mars’."],
                 Unclear.OwnRows => words[
                     "Disse tidene begynner eller slutter i ulike uker. Legg dem inn som hvert sitt tilbud.",
                     "Desse tidene byrjar eller sluttar i ulike veker. Legg dei inn som kvart sitt tilbod.",
@@ -85,11 +85,11 @@ internal static class ListQuestionWords
                 Unclear.OfMonth => words[
                     "Hvilken uke i måneden er det? Skriv for eksempel «første mandag i måneden 18–20».",
                     "Kva veke i månaden er det? Skriv til dømes «første måndag i månaden 18–20».",
-                    "Which week of the month is it? For the first Monday, write ‘første mandag i måneden 18–20’."],
+                    "Which week of the month is it? For the first Monday, enter ‘første mandag i måneden 18–20’."],
                 Unclear.OtherRhythm => words[
                     $"Vi kan ikke lagre «{about[0]}». Skriv hver uke, annenhver uke eller hvilken uke i måneden.",
                     $"Vi kan ikkje lagre «{about[0]}». Skriv kvar veke, annakvar veke eller kva veke i månaden.",
-                    $"‘{about[0]}’ is not supported. Write ‘hver uke’ (weekly), ‘annenhver uke’ (every other week) or the week of the month."],
+                    $"‘{about[0]}’ is not supported. Enter ‘hver uke’ (weekly), ‘annenhver uke’ (every other week) or the week of the month."],
                 Unclear.RhythmElsewhere => words[
                     $"Det står «{about[0]}» i listen, men ikke ved tiden. Skriv det ved tiden, eller skriv «hver uke» der.",
                     $"Det står «{about[0]}» i lista, men ikkje ved tida. Skriv det ved tida, eller skriv «kvar veke» der.",
@@ -141,7 +141,7 @@ internal static class ListQuestionWords
                 _ => words[
                     $"Vi forstår ikke «{about[0]}». Skriv for eksempel «mandag og torsdag 18–20».",
                     $"Vi forstår ikkje «{about[0]}». Skriv til dømes «måndag og torsdag 18–20».",
-                    $"We could not understand ‘{about[0]}’. Write it in Norwegian, such as ‘mandag og torsdag 18–20’."],
+                    $"We could not understand ‘{about[0]}’. Enter it in Norwegian, such as ‘mandag og torsdag 18–20’."],
             };
         }
     }

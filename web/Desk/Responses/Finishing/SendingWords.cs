@@ -20,7 +20,7 @@ internal static class SendingWords
         public string OpeningAgainMeans => words[
             "Fant dere en feil, eller vil flere svare? Åpner dere teksten igjen, må dere lage en ny fil. Svarene står til dere retter noe.",
             "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de lage ei ny fil. Svara står til de rettar noko.",
-            "To fix a mistake or collect more signatures, reopen the text. You will need to create a new file. Existing answers remain valid unless you edit the text."];
+            "To fix a mistake or collect more signatures, reopen the text. You will need to generate a new file. Existing answers remain valid unless you edit the text."];
 
         public string CorrectingNeedsLaterDeadline => words[
             "Fristen er ute. For å arbeide videre må dere legge inn en senere frist.",
@@ -35,7 +35,7 @@ internal static class SendingWords
         public string FileMayHaveOldTime => words[
             "Høringen er flyttet, så fila kan ha den gamle tiden. Er den ikke sendt, kan dere åpne teksten igjen og lage en ny.",
             "Høyringa er flytt, så fila kan ha den gamle tida. Er ho ikkje send, kan de opne teksten att og lage ei ny.",
-            "The hearing was rescheduled, so the file may show the old time. If you have not sent it, reopen the text and create a new file."];
+            "The hearing was rescheduled, so the file may show the old time. If you have not sent it, reopen the text and generate a new file."];
 
         public string OpenTextAgain => words[
             "Åpne teksten igjen",

@@ -112,7 +112,7 @@ internal static class PartyWords
             PartyChangeKind.SignedWithReservation => words[
                 $"{name} har signert med forbehold.",
                 $"{name} har signert med atterhald.",
-                $"{name} has signed with a reservation."],
+                $"{name} has signed with reservations."],
             PartyChangeKind.Left => words[$"{name} har trukket seg.", $"{name} har trekt seg.", $"{name} has withdrawn."],
             PartyChangeKind.Resumed => words[
                 $"{name} har tatt opp arbeidet igjen.",

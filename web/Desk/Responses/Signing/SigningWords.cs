@@ -24,12 +24,12 @@ internal static class SigningWords
         public string AnswerWithReservation => words[
             "Ja, med et forbehold",
             "Ja, med eit atterhald",
-            "Yes, with a reservation"];
+            "Yes, with reservations"];
         public string AnswerNo => words["Nei", "Nei", "No"];
         public string ReservationOrReason => words[
             "Forbeholdet, eller hvorfor dere sier nei",
             "Atterhaldet, eller kvifor de seier nei",
-            "Your reservation or reason"];
+            "Your reservations or reasons"];
         public string WhatALetterShows => words[
             "Navnet på organisasjonen, svaret og det dere skriver her, blir offentlig sammen med teksten.",
             "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten.",
@@ -59,7 +59,7 @@ internal static class SigningWords
             + "ser bare de som er med.",
             "Seier de ja, blir namnet på organisasjonen og atterhaldet offentleg saman med kronikken. Eit nei ser"
             + " berre dei som er med.",
-            "If you sign, your organisation’s name and any reservation will be published with the op-ed. If you decline, only the invited organisations will know."];
+            "If you sign, your organisation’s name and any reservations will be published with the op-ed. If you decline, only the invited organisations will know."];
         public string ExceptWholeSections => words[
             "Forbehold om hele deler",
             "Atterhald om heile delar",
