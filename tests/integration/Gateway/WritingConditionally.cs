@@ -1,6 +1,7 @@
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class WritingConditionally(RunningGateway gateway)
 {
     [Fact]

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 /// A grain decides on what it has sent but not yet seen recorded. Should another process come in between, nothing of it
 /// may stand.
 /// </summary>
+[Trait("Size", "rest")]
 public class ARequestThatRestsOnAnother
 {
     private static readonly DateTimeOffset at = Request("x", 0).At;

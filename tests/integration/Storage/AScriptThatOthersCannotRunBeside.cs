@@ -6,6 +6,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>Several silos are on the database, and one of them is of a newer release.</summary>
+[Trait("Size", "rest")]
 public class AScriptThatOthersCannotRunBeside
 {
     private static readonly MigrationScript plain = new(901, "plain", "CREATE TABLE plain (id {text} PRIMARY KEY);");

@@ -5,6 +5,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>The database beneath a running process is suddenly one that lacks what the process knows.</summary>
+[Trait("Size", "rest")]
 public class AnOlderCopyInItsPlace
 {
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);

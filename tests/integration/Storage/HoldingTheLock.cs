@@ -5,6 +5,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>All processes share one lock, so an append holds it for one round trip at most.</summary>
+[Trait("Size", "rest")]
 public class HoldingTheLock
 {
     private const string Feed = "feed/f:all";
@@ -97,7 +98,7 @@ public class HoldingTheLock
         Assert.Null((await one.Verify()).Break);
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task positions_and_hash_chain_stay_intact_when_two_busy_processes_interleave(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);

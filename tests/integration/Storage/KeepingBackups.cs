@@ -4,6 +4,7 @@ using NetworkBackend.Silo.Storage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>One folder has a backup of each night.</summary>
+[Trait("Size", "rest")]
 public sealed class KeepingBackups : IAsyncLifetime
 {
     private readonly SteppingClock clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));

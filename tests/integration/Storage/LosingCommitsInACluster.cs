@@ -6,6 +6,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>Of two silos, only the writer knows the event that the database loses.</summary>
+[Trait("Size", "rest")]
 public sealed class LosingCommitsInACluster : IAsyncLifetime
 {
     private const string LoseEvents = "DELETE FROM journal; UPDATE journal_head SET position = 0";

@@ -5,6 +5,7 @@ using NetworkBackend.Silo.Storage.Chain;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>There is a backup without the secrets, and <c>journal.key</c> was only on the lost disk.</summary>
+[Trait("Size", "rest")]
 public class LosingTheDiskWithTheKey
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -6,6 +6,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
+[Trait("Size", "rest")]
 public class LosingTheJournalKey
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -4,6 +4,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
+[Trait("Size", "rest")]
 public class OneProcessOrSharingOnes
 {
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);

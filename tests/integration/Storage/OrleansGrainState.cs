@@ -5,6 +5,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>What Orleans' ADO.NET persistence asks of its four query rows.</summary>
+[Trait("Size", "rest")]
 public class OrleansGrainState
 {
     private static readonly byte[] hello = "{\"a\":\"hæ\"}"u8.ToArray();

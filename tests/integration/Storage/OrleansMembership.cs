@@ -4,6 +4,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>What Orleans' ADO.NET clustering asks of its nine query rows.</summary>
+[Trait("Size", "rest")]
 public class OrleansMembership
 {
     private const int Active = 3;

@@ -4,6 +4,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>What Orleans' ADO.NET reminders ask of their seven query rows.</summary>
+[Trait("Size", "rest")]
 public class OrleansReminders
 {
     private static readonly DateTime noon = new(2026, 3, 1, 12, 0, 0, DateTimeKind.Utc);

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Storage;
 /// Many callers do random things to few streams through two processes; a model is told what each was answered and must
 /// agree.
 /// </summary>
+[Trait("Size", "rest")]
 public class RandomHistories(ITestOutputHelper output)
 {
     private const int Callers = 8;

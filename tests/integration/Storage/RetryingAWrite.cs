@@ -6,6 +6,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>PostgreSQL ends a transaction of a server that stood still, or its connection breaks.</summary>
+[Trait("Size", "rest")]
 public class RetryingAWrite
 {
     private const string Rows = "SELECT count(*) AS number FROM installation WHERE name = 'retried'";

@@ -7,6 +7,7 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
 
+[Trait("Size", "rest")]
 public class Starting
 {
     [PostgresFact]

@@ -2,6 +2,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 
 namespace NetworkBackend.Tests.Storage;
 
+[Trait("Size", "rest")]
 public class TwoProcesses
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

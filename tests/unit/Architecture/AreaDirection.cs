@@ -24,7 +24,7 @@ public partial class AreaDirection
     private static readonly Dictionary<string, int> levels = DeclaredLevels().Distinct().ToDictionary();
     private static readonly string[] upwardUses = [.. UpwardUses().Distinct().Order(StringComparer.Ordinal)];
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void an_area_uses_only_lower_areas_apart_from_the_listed_exceptions() =>
         Assert.All(upwardUses, it => Assert.Contains(it, exceptions));
 

@@ -34,7 +34,7 @@ public class GrainCalls
 
     private readonly Dictionary<MethodBase, MethodBase[]> callees = [];
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void grain_calls_form_no_cycle_except_the_listed_harmless_ones()
     {
         var cycles =

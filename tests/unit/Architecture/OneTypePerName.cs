@@ -32,7 +32,7 @@ public class OneTypePerName
             .Select(it => it.ToArray()),
     ];
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void no_two_types_share_a_name_apart_from_the_exceptions() =>
         Assert.Empty(repeated.Where(it => !IsException(it)).Select(it => string.Join(" and ", it.AsEnumerable())));
 

@@ -24,7 +24,7 @@ public class WhatKnowsWhat
     ];
     private static readonly string?[] design = ["NetworkBackend.Web.Layout", "NetworkBackend.Web.Words"];
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void only_the_gateways_composition_root_uses_the_silo_assembly() =>
         Assert.DoesNotContain(api.GetTypes(), it => !IsComposition(it) && Mentions.Assemblies(it).Contains(Silo));
 
@@ -66,6 +66,7 @@ public class WhatKnowsWhat
     [InlineData(typeof(NetworkBackend.Html.HtmlSanitizer))]
     [InlineData(typeof(NetworkBackend.Lists.Rows.ImportedRow))]
     [InlineData(typeof(NetworkBackend.Places.Place))]
+    [Trait("Size", "rest")]
     public void a_library_calls_no_grain_database_or_network(Type member)
     {
         string[] forbidden =

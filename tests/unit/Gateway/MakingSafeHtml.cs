@@ -110,7 +110,7 @@ public class MakingSafeHtml
         AssertSafe(HtmlSanitizer.SanitizeHtml(text));
     }
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void randomly_cut_and_joined_hostile_input_gives_safe_html()
     {
         Random random = new(42);
@@ -130,6 +130,7 @@ public class MakingSafeHtml
     [InlineData("<b>")]
     [InlineData("[")]
     [InlineData("*a ")]
+    [Trait("Size", "rest")]
     public void input_nested_3000_levels_deep_gives_safe_html(string nesting)
     {
         var text = string.Concat(Enumerable.Repeat(nesting, 3000)) + "x";

@@ -23,6 +23,7 @@ public class SeededBugs(ITestOutputHelper output)
     public static TheoryData<string> All => [.. Enum.GetNames<Bug>().Where(it => it != nameof(Bug.None))];
 
     [Theory, MemberData(nameof(All))]
+    [Trait("Size", "rest")]
     public void the_simulation_finds_every_deliberately_seeded_bug(string name)
     {
         var bug = Enum.Parse<Bug>(name);

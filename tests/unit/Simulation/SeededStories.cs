@@ -15,7 +15,7 @@ public class SeededStories(ITestOutputHelper output)
         ? it
         : Trials.Size(100, 400, 2000);
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void no_simulated_run_violates_an_invariant()
     {
         var started = TestClock.Provider.GetTimestamp();

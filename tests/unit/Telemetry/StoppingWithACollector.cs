@@ -17,7 +17,7 @@ public class StoppingWithACollector
     /// On a busy machine the three may miss each other, or one is sent again. One stop that sends them together is
     /// proof: one after the other, they never meet.
     /// </summary>
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public async Task the_last_traces_metrics_and_logs_are_flushed_concurrently()
     {
         var accepted = await Stop();

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Activities;
 
 /// <summary>An activity with <c>listed: false</c> is for people with its link or QR code.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class FindingItOnlyWithTheLink(RunningGateway gateway)
 {
     private static readonly DateTimeOffset starts = new(2099, 10, 6, 8, 0, 0, TimeSpan.Zero);

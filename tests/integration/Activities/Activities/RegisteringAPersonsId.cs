@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Activities;
 /// Joint responses show the ids of other centres' colleagues. Registering one of them must not tell who that is.
 /// </summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class RegisteringAPersonsId(RunningGateway gateway)
 {
     private const string Name = "Kari Nordmann";

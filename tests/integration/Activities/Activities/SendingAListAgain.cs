@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Activities;
 
 /// <summary>A spreadsheet that is corrected and sent again, as people do.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class SendingAListAgain(RunningGateway gateway)
 {
     private static object Row(string id, string name) =>

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Activities;
 
 /// <summary>A program leaves out the steps and fields that a simple activity does not need.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class SendingShortRequests(RunningGateway gateway)
 {
     private static readonly object kari = new { name = "Kari Nordmann", externalId = "17" };

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Agendas;
 /// course.
 /// </summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class ClosingACentreAtTheDesk(RunningGateway gateway)
 {
     [Fact]

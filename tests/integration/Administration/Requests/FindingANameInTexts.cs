@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Requests;
 
 /// <summary>A leader searches at the desk for somebody whom texts mention.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class FindingANameInTexts(RunningGateway gateway)
 {
     private const string Name = "Torunn Vikesland";

@@ -6,9 +6,10 @@ using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
 
+[Trait("Size", "rest")]
 public class HearingOfARestore
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_restore_is_made_known_to_staff_participants_operators_and_api_clients(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();

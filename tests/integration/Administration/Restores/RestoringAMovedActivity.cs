@@ -3,6 +3,7 @@ using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
 
+[Trait("Size", "rest")]
 public class RestoringAMovedActivity
 {
     [Fact, Trait("Size", "long")]
@@ -44,7 +45,7 @@ public class RestoringAMovedActivity
         Assert.DoesNotContain("schedule-lost", await server.Text(activity), StringComparison.Ordinal);
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task after_a_restore_a_moved_activity_says_ring_first_until_staff_enter_time_and_place(
         DatabaseKind kind
     )

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>A program leads one text with one deadline and one question.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 {
     private const string Draft = "Vi støtter forslaget.";

@@ -13,6 +13,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Attention;
 
 /// <summary>People sign up, and the mail server refuses some of them.</summary>
+[Trait("Size", "rest")]
 public class DeliveringMail
 {
     private const string Eva = "eva@gmial.example";
@@ -23,7 +24,7 @@ public class DeliveringMail
     private readonly RecordingPost post = new();
     private readonly SetClock clock = new(Noon.AddSeconds(30));
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_refused_email_blocks_no_other_email_and_is_given_up_after_five_days(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -66,7 +67,7 @@ public class DeliveringMail
         Assert.Equal((tries, 1), (TriesFor(Eva), TriesFor(Ola)));
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task each_participant_gets_one_email_after_a_mail_outage_and_a_restart(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -120,7 +121,7 @@ public class DeliveringMail
         );
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task failures_for_three_recipients_are_reported_as_mail_trouble_and_retried(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -143,7 +144,7 @@ public class DeliveringMail
         Assert.Null(await silo.Grains.Mailer.Trouble(none));
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task refused_mail_stays_a_trouble_after_a_restart_until_a_message_is_accepted(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -177,7 +178,7 @@ public class DeliveringMail
         }
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_delayed_email_is_sent_once_with_only_the_latest_state(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -214,7 +215,7 @@ public class DeliveringMail
         Assert.Empty(await silo.Grains.Attention.Undelivered([ola], none));
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_undelivered_cancellation_is_a_task_to_call_until_the_email_is_sent(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -242,7 +243,7 @@ public class DeliveringMail
         Assert.DoesNotContain(tasks, it => it.Type == "activity.unheard");
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_seat_offer_outlasts_a_mail_outage_and_the_organiser_is_asked_to_call(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Webhooks;
 
 /// <summary>Through the API: a server of its own for each test, on this machine.</summary>
 [Collection("receivers")]
+[Trait("Size", "rest")]
 public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 {
     private Receiver _receiver = null!;

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Gateway.Conventions;
 
 /// <summary>The conventions of docs/api/conventions.md, for all operations of the OpenAPI document.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class EveryOperation(RunningGateway gateway)
 {
     /// <summary>

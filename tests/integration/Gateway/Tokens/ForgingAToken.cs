@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Gateway.Tokens;
 
 /// <summary>Each of these is one that holds, but for one thing.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class ForgingAToken(RunningGateway gateway)
 {
     private const string Audience = "https://network.example";

@@ -7,6 +7,7 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Tests.Gateway.Tokens;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class PresentingAPersonsToken(RunningGateway gateway)
 {
     private const string Audience = "https://network.example";

@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace NetworkBackend.Tests.Feeds;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class PinningInAFeed(RunningGateway gateway)
 {
     private static readonly object later = new { until = "2099-07-01T09:00" };

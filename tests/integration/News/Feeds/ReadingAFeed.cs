@@ -1,6 +1,7 @@
 namespace NetworkBackend.Tests.Feeds;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class ReadingAFeed(RunningGateway gateway)
 {
     [Fact]

@@ -10,6 +10,7 @@ using NetworkBackend.Tests.Silo;
 namespace NetworkBackend.Tests.Updates;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 {
     private string centre = "";

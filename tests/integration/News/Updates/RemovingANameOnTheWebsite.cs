@@ -12,6 +12,7 @@ namespace NetworkBackend.Tests.Updates;
 /// <summary>
 /// A centre takes a name out of a post on its own website, which a source, a mirror or an import has copied.
 /// </summary>
+[Trait("Size", "rest")]
 public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFromSources(gateway)
 {
     private const string Anonymous = "deltakeren";
@@ -51,7 +52,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         Assert.Contains(Anonymous, await Read(Gateway.Public, path), StringComparison.Ordinal);
     }
 
-    [Theory, Trait("Size", "rest")]
+    [Theory]
     [InlineData("source"), InlineData("mirror")]
     public async Task after_an_erasure_corrections_arrive_but_the_name_does_not_return(string way)
     {
@@ -67,7 +68,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         Assert.Contains("gjesten", await Read(Gateway.Public, path), StringComparison.Ordinal);
     }
 
-    [Theory, Trait("Size", "rest")]
+    [Theory]
     [InlineData(false), InlineData(true)]
     public async Task a_name_only_in_an_earlier_version_of_a_held_draft_is_found_and_erased(bool isPublished)
     {
@@ -90,7 +91,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         await AssertErased(staff);
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public async Task correcting_the_link_after_the_title_removes_the_name_from_public_outputs()
     {
         await Post("title and link", name);
@@ -125,7 +126,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         staff.Shows("Vi fant ingen saker");
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public async Task a_removed_name_disappears_from_an_earlier_export_and_a_feed_archive()
     {
         await Post("mirror", name);

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Networks;
 
 /// <summary>Every way in which an item names an organisation or a network: who is told, and how they get off.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class NamingOthers(RunningGateway gateway)
 {
     private const string Reason = "Hører til i nord";

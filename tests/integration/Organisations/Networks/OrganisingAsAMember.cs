@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class OrganisingAsAMember(RunningGateway gateway)
 {
     [Fact]

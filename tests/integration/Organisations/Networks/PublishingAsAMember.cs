@@ -1,6 +1,7 @@
 namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class PublishingAsAMember(RunningGateway gateway)
 {
     [Fact]

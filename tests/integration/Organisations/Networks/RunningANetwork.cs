@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class RunningANetwork(RunningGateway gateway)
 {
     [Fact]

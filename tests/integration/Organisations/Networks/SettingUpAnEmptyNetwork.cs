@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Networks;
 
 /// <summary>Begins with the printed link, and writes through pages only.</summary>
+[Trait("Size", "rest")]
 public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     private static readonly string[] centres = ["Solsiden", "Brygga", "Tunet", "Varden", "Kilden"];

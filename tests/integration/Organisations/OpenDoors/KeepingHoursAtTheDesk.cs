@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.OpenDoors;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class KeepingHoursAtTheDesk(RunningGateway gateway)
 {
     [Fact]

@@ -6,6 +6,7 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Caching;
 
+[Trait("Size", "rest")]
 public class SearchingSlowly
 {
     private const int Connections = 4;

@@ -6,6 +6,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Changes;
 
 /// <summary>A follower never has to look back: what it has not seen comes after what it has.</summary>
+[Trait("Size", "rest")]
 public class FollowingWhileManyWrite(ITestOutputHelper output)
 {
     private const int Writers = 64;
@@ -22,7 +23,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2000000) SELECT COUNT(*) FROM n",
     };
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_follower_misses_no_change_while_many_processes_write(DatabaseKind kind)
     {
         var seed = Environment.TickCount & 0xffff;

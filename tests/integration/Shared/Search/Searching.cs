@@ -2,6 +2,7 @@ namespace NetworkBackend.Tests.Search;
 
 /// <summary>What people find, in which order, and what nobody finds.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class Searching(RunningGateway gateway)
 {
     [Fact]

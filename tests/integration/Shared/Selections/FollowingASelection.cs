@@ -5,9 +5,10 @@ namespace NetworkBackend.Tests.Selections;
 
 /// <summary>Webhooks and WebSub subscribers with a selection learn what enters it, changes and leaves.</summary>
 [Collection("receivers")]
+[Trait("Size", "rest")]
 public sealed class FollowingASelection(RunningGateway shared)
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task webhooks_and_websub_subscribers_are_notified_of_changes_in_their_selection(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, shared, gateway =>
             Task.WhenAll(

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Activities;
 public class AMillionCommands
 {
     [Theory, InlineData(250), InlineData(550)]
+    [Trait("Size", "rest")]
     public void random_commands_never_overbook_or_leave_seats_free_for_the_first_waiting_party(int capacity)
     {
         Random random = new(Trials.Seed + capacity);

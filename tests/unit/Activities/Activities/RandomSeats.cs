@@ -12,7 +12,7 @@ public class RandomSeats
 {
     private const int Steps = 150;
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_commands_give_the_same_seats_as_a_naive_reference_model()
     {
         var stories = Trials.Size(50, 1_500, 10_000);

@@ -12,7 +12,7 @@ public class SnapshotsOfSeats
 {
     private const int Steps = 120;
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void an_activity_read_from_a_snapshot_handles_random_commands_like_the_original()
     {
         Dictionary<string, int> done = [];

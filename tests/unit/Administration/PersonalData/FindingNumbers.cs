@@ -231,6 +231,7 @@ public class FindingNumbers(ITestOutputHelper output)
     [InlineData("Kari ble syk. ")]
     [InlineData("(at)")]
     [InlineData("Kari ")]
+    [Trait("Size", "rest")]
     public void the_scan_of_200000_repetitive_characters_finishes(string again)
     {
         var text = string.Concat(Enumerable.Repeat(again, 200_000 / again.Length));

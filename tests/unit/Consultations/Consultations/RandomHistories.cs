@@ -14,6 +14,7 @@ public class RandomHistories
     private static readonly int stories = Trials.Size(60, 100, 300);
 
     [Theory, InlineData(false), InlineData(true)]
+    [Trait("Size", "rest")]
     public void random_commands_never_leave_a_signature_on_unread_text_or_lose_an_edit(bool leadFinishes)
     {
         var done = new Dictionary<string, int>();

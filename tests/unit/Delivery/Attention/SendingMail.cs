@@ -60,7 +60,7 @@ public class SendingMail
         Assert.Contains("use smtp://", failure.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public async Task a_subject_with_norwegian_letters_and_a_line_break_injects_no_bcc_header()
     {
         using MockMailServer server = new();
@@ -292,6 +292,7 @@ public class SendingMail
         MailFault.Server,
         "the mail server wants a user and password in NETWORK_SMTP: 5.7.0 sign in first"
     )]
+    [Trait("Size", "rest")]
     public async Task an_smtp_refusal_is_classified_and_its_message_omits_the_recipient(
         string command,
         string answer,

@@ -49,7 +49,7 @@ public class ReadingTexts
             Text(Word, Papers.Zip(part, xml)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
         );
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void every_pdf_page_and_word_paragraph_is_read()
     {
         Assert.Equal(

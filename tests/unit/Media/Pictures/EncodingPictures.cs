@@ -4,7 +4,7 @@ namespace NetworkBackend.Tests.Pictures;
 
 public class EncodingPictures
 {
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void a_large_picture_is_encoded_480_960_and_1600_pixels_wide()
     {
         var (files, problem) = PictureEncoder.EncodeJpegsInAllSizes(Drawings.Jpeg(3000, 2000));
@@ -66,6 +66,7 @@ public class EncodingPictures
         InlineData(0xC2, 3, "picture.too_many_pixels"),
         InlineData(0xC0, 1, "picture.too_many_pixels")
     ]
+    [Trait("Size", "rest")]
     public void a_huge_progressive_or_multi_scan_jpeg_is_refused(byte frame, byte componentsInScan, string? problem) =>
         Assert.Equal(
             problem,
@@ -74,7 +75,7 @@ public class EncodingPictures
                 .Problem?.Code
         );
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public async Task queued_pictures_are_all_encoded_even_if_one_waiting_caller_cancels()
     {
         var picture = Drawings.Jpeg(1200, 800);

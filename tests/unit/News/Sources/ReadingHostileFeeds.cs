@@ -69,6 +69,7 @@ public partial class ReadingHostileFeeds
 
     [Theory]
     [InlineData(1), InlineData(2), InlineData(3), InlineData(4)]
+    [Trait("Size", "rest")]
     public void randomly_mutated_feeds_are_read_without_failing(int seed)
     {
         Random random = new(seed);

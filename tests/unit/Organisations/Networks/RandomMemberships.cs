@@ -17,7 +17,7 @@ public class RandomMemberships
         Member,
     }
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_commands_make_a_member_only_when_both_sides_agreed()
     {
         for (var seed = 0; seed < Seeds; seed++)

@@ -31,6 +31,7 @@ public class SayingWhatWasDone
         select name;
 
     [Theory, MemberData(nameof(Events))]
+    [Trait("Size", "rest")]
     public void every_event_has_a_well_formed_audit_sentence(string type)
     {
         var (sentence, _) = Show(type);

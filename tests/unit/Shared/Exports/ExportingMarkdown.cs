@@ -193,7 +193,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     /// differences are ends of lines beside pasted HTML tags, which are blanks there and breaks without the tags, and
     /// addresses that run into an emoji or a letter with an accent.
     /// </summary>
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_markdown_keeps_all_its_words_in_the_export()
     {
         Random random = new(Trials.Seed);

@@ -225,7 +225,7 @@ public class ExportingOffice
         Assert.Contains(expected, document.MainDocumentPart!.Document!.Body!.InnerText, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_markdown_always_gives_a_valid_docx_with_all_its_words()
     {
         Random random = new(Trials.Seed);

@@ -14,7 +14,7 @@ public class FindingWhatIsMeant(ITestOutputHelper output)
     private const double LowestRecall = 0.95;
     private const double LowestPrecision = 0.90;
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void recall_and_precision_on_the_corpus_meet_their_thresholds()
     {
         var wanted = 0;

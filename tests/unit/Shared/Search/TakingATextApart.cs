@@ -87,7 +87,7 @@ public class TakingATextApart
     public void search_terms_are_encoded_in_ascii_letters_and_digits(string what, string word, string term) =>
         Assert.Equal(term, SearchTerms.EncodeTerm(what[0], word));
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void the_terms_of_a_huge_text_stay_within_the_databases_size_limit()
     {
         var count = Trials.Size(8_000, 40_000, 40_000);

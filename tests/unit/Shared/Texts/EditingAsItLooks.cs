@@ -51,7 +51,7 @@ public partial class EditingAsItLooks
             EditableText.Of(Written).Html.Select(it => it.Split('<', '>', ' ')[1])
         );
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_texts_render_the_same_in_parts_and_keep_their_unedited_bytes()
     {
         foreach (var text in WrittenTexts.All(Trials.Size(100, 3_000, 20_000)))

@@ -80,7 +80,7 @@ public class MergingAnAmendment
     }
 
     /// <summary>The test knows its sentences from making them, and does not ask the splitter.</summary>
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_merges_contain_only_sentences_that_somebody_wrote()
     {
         foreach (var seed in Seeds())

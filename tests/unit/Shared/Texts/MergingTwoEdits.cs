@@ -92,7 +92,7 @@ public class MergingTwoEdits
         }
     }
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void the_proposal_is_the_same_when_the_sides_are_swapped()
     {
         var proposed = 0;

@@ -14,7 +14,7 @@ public class SayingWhatWasTyped
     private const string Before = "Førforfør";
     private const string After = "Etteretter";
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_typed_text_keeps_its_words_in_every_output_format()
     {
         Random random = new(Trials.Seed);

@@ -64,7 +64,7 @@ public class SplittingAnEditIntoAmendments
         Assert.Equal(count, Split(Text(string.Join('/', paragraphs)), Text(string.Join('/', edited))).Length);
     }
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void accepting_all_amendments_of_a_random_edit_in_any_order_gives_the_typed_text()
     {
         foreach (var seed in Enumerable.Range(Trials.Seed, Trials.Size(200, 2000, 10_000)))

@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Activities.Access;
 
 /// <summary>A participant ends the private link that the history of somebody else's browser has.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class LeavingABorrowedMachine(RunningGateway gateway)
 {
     public const string Leave = "Steng lenken og gå ut";

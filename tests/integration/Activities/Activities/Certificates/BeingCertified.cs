@@ -6,11 +6,12 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Activities.Certificates;
 
+[Trait("Size", "rest")]
 public class BeingCertified
 {
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task only_the_attendee_and_organisers_get_a_certificate_until_the_retention_period_ends(
         DatabaseKind kind
     )
@@ -52,7 +53,7 @@ public class BeingCertified
         Assert.Equal("registration.not_found", await Code(there, Person(1), hers));
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_certificate_needs_the_minimum_attendance_and_states_the_days_attended(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -87,7 +88,7 @@ public class BeingCertified
         );
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task erasing_the_person_makes_the_certificate_unavailable(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);

@@ -6,6 +6,7 @@ using NetworkBackend.Tests.UnsavedTexts.Desk;
 namespace NetworkBackend.Tests.Activities.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposable
 {
     private Visitor staff = null!;

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 /// Three Thursdays from 19 March 2099, 18 to 20. The clocks change on the 29th, and Easter is on 12 April.
 /// </summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposable
 {
     private const string Unchanged = "19.3 18-20, 26.3 18-20, 2.4 18-20";

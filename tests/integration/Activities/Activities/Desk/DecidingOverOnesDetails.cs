@@ -10,6 +10,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 /// People who sign up see, correct and erase what is stored about that, and so does the centre for them.
 /// </summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class DecidingOverOnesDetails(RunningGateway gateway)
 {
     /// <summary>An activity that is open for registration, of a centre with a telephone.</summary>

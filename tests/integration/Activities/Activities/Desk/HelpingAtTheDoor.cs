@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Activities.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class HelpingAtTheDoor(RunningGateway gateway)
 {
     /// <summary>An activity with a participant, and its organiser, who looks at the list.</summary>

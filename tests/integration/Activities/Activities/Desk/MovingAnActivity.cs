@@ -4,6 +4,7 @@ using NetworkBackend.Tests.UnsavedTexts.Desk;
 namespace NetworkBackend.Tests.Activities.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class MovingAnActivity(RunningGateway gateway)
 {
     [Fact]

@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Activities.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SigningUp(RunningGateway gateway)
 {
     private async Task<(Visitor Organiser, string Path, string Activity)> Open(

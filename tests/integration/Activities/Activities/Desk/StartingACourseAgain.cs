@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Activities.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class StartingACourseAgain(RunningGateway gateway)
 {
     /// <summary>Two clicks, of which the first opens the section, and a date.</summary>

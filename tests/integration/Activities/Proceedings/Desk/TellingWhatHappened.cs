@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Networks;
 namespace NetworkBackend.Tests.Proceedings.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
 {
     private const string Question = "Kan alle lese dette?";

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 
 /// <summary>Who is asked about a draft, and what they and the others are told.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
 {
     private const string Draft = "Vi ber om tjue millioner.";

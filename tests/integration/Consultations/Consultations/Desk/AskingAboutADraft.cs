@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 
 /// <summary>A lead asks one party about a draft, without scripts.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 {
     private const string Draft = "## Kort sagt\n\nVi støtter forslaget.\n\n## Tvang\n\nGunnvor ba om fire uker.";

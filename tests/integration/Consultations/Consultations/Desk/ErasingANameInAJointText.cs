@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 
 /// <summary>A name is in every free text of a joint text, and the lead follows docs/privacy/requests.md.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ErasingANameInAJointText(RunningGateway shared)
 {
     private const string KeptText = "Vi ber om mer tid.";
@@ -26,7 +27,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
 
     private string DeskPage => $"/desk/{leadId}/svar/{id}";
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task after_erasing_every_hit_the_name_remains_only_in_the_description_in_the_event_log(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {

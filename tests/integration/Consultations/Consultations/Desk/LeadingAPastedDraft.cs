@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 
 /// <summary>The lead sees and decides each change to its draft, and reads what the letter will say.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 {
     private const string Draft = "Vi støtter forslagget.\n\nDøra må stå åpen. Alle kan komme.\n\nGi kommunene to år.";

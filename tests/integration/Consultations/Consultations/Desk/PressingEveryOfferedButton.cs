@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 
 /// <summary>No button on the pages of a joint text is refused. Each is pressed on a text of its own.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class PressingEveryOfferedButton(RunningGateway gateway)
 {
     private const string GoOn = "Dette kan stå, gå videre";

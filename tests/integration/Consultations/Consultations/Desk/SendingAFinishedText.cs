@@ -7,6 +7,7 @@ using NetworkBackend.Tests.Restores;
 namespace NetworkBackend.Tests.Consultations.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SendingAFinishedText(RunningGateway gateway)
 {
     private const string Finish = "Lag det ferdige svaret";

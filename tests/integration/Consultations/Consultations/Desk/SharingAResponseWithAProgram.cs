@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 
 /// <summary>Staff and a program take turns with one response, under the same rules.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SharingAResponseWithAProgram(RunningGateway gateway)
 {
     [Fact]

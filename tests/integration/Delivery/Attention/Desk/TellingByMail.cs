@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Attention.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class TellingByMail(RunningGateway gateway)
 {
     /// <summary>Twice, because the first may only wait for a round that had begun before.</summary>

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Attention.SignInByMail;
 /// restore.
 /// </summary>
 [Collection("ageing sessions")]
+[Trait("Size", "rest")]
 public class RefusingWrongWaysIn(AgeingSessions gateway)
 {
     [Fact]

@@ -7,6 +7,7 @@ using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 namespace NetworkBackend.Tests.Feeds.Syndication;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public partial class ReadingFeedFiles(RunningGateway gateway)
 {
     private const string Hostile = "<b>Fet</b> & «sitat» 👩‍⚕️ ]]> &amp;";

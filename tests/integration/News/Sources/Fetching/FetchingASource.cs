@@ -6,6 +6,7 @@ using NetworkBackend.Sources.Fetching;
 
 namespace NetworkBackend.Tests.Sources.Fetching;
 
+[Trait("Size", "rest")]
 public sealed class FetchingASource : IAsyncDisposable
 {
     private readonly ScriptedServer _server = new();

@@ -6,13 +6,14 @@ using NetworkBackend.Tests.Restores;
 namespace NetworkBackend.Tests.Keys.Desk;
 
 [Collection("ageing sessions")]
+[Trait("Size", "rest")]
 public class SigningOutEverywhere(AgeingSessions gateway)
 {
     private const string OperatorsIdentity = "identity of operator";
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
-    [Theory, InlineData("link"), InlineData("mail"), InlineData("passkey"), Trait("Size", "rest")]
+    [Theory, InlineData("link"), InlineData("mail"), InlineData("passkey")]
     public async Task only_the_current_browser_stays_signed_in_and_is_prompted_to_set_up_the_next_sign_in(
         string session
     )
@@ -58,7 +59,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         Assert.DoesNotContain(keys.Value, it => it is { Request: { Person: not null, Purpose: null }, Revoked: null });
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public async Task the_first_transaction_revokes_all_credentials_and_in_flight_requests_cannot_add_any()
     {
         using var kari = await CredentialTable.Make(() => gateway);
@@ -98,7 +99,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         Assert.True(await kari.Opens(await kari.Link()));
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public async Task credentials_created_after_signing_out_everywhere_all_work()
     {
         using var earlier = await StaffMember.SignedIn(gateway);
@@ -111,7 +112,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         Assert.Equal(kari.Names, await kari.Working());
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public async Task regaining_a_role_reactivates_no_session_passkey_or_link()
     {
         using var kari = await CredentialTable.Make(() => gateway);
@@ -123,7 +124,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         Assert.True(await returned.IsSignedIn(returned.Phone));
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public async Task a_time_as_a_reader_ends_only_the_door_links_made_before_it()
     {
         using var kari = await CredentialTable.Make(() => gateway);
@@ -133,7 +134,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         Assert.Equal(kari.Names.Where(OutlastsDemotion), await kari.Working());
     }
 
-    [Theory, OnDatabases, Trait("Size", "rest")]
+    [Theory, OnDatabases]
     public async Task a_restore_reactivates_no_revoked_credential(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);

@@ -155,6 +155,7 @@ public class WritingACertificate
     }
 
     [Theory, InlineData("Markdown"), InlineData("Html"), InlineData("Docx")]
+    [Trait("Size", "rest")]
     public void certificates_with_the_same_content_have_identical_bytes(string name)
     {
         var format = Enum.Parse<ExportFormat>(name);

@@ -151,7 +151,7 @@ public class CleaningTexts
                 .MarkdownBody
         );
 
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public void random_inline_html_keeps_every_word_and_shows_no_markdown_marks()
     {
         Random random = new(25);
