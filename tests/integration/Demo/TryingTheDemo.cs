@@ -151,7 +151,9 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         Assert.DoesNotContain("Vi prøver", await TitlesInFeed("eksempel-midt"));
         await newcomer.Follow("Midt");
         var tasks = newcomer.Page.QuerySelectorAll(".tasks h2 a").Select(it => it.TextContent);
-        Assert.Contains("Vi prøver", tasks.Take(2));
+
+        // Only the four tasks with deadlines come first, so the invitation is on a laptop's first screen.
+        Assert.Equal("Vi prøver", tasks.ElementAt(4));
         await newcomer.Follow("Vi prøver");
         await newcomer.Press("Ja, vi står bak");
         await Tests.Waiting.Until(async () => (await TitlesInFeed("eksempel-midt")).Contains("Vi prøver"));

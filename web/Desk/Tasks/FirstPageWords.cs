@@ -30,6 +30,7 @@ internal static class FirstPageWords
         /// <summary>What a task is about. It stands in place of the sender, if there is none.</summary>
         public string? SubjectKindOf(WaitingTask task) => task switch
         {
+            { Type: WaitingTypes.Call } => words["Venteliste", "Venteliste", "Waiting list"],
             { Consultation: not null } => words["Felles tekst", "Felles tekst", "Joint text"],
             { Activity: not null } => words["Aktivitet", "Aktivitet", "Activity"],
             { Update: not null } => words["Sak", "Sak", "Update"],
