@@ -10,7 +10,7 @@ internal static class EditorWords
         public string PublishingPanel => words["Publisering", "Publisering", "Publishing"];
         public string PublishingTime => words["Dato og klokkeslett", "Dato og klokkeslett", "Date and time"];
         public string CaptionAndMore => words[
-            "Bildetekst og flere valg", "Bildetekst og fleire val", "Caption and more options"];
+            "Bildetekst og flere valg", "Bildetekst og fleire val", "Caption and details"];
         public string AnswerPanel => words["Svaret deres", "Svaret dykkar", "Your answer"];
         public string UnansweredCountLabel(int count) => words[
             $"Har ikke svart ({count})", $"Har ikkje svart ({count})", $"Awaiting reply ({count})"];

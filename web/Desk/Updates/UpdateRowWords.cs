@@ -38,7 +38,9 @@ internal static class UpdateRowWords
             if (update.Owner != at.Organisation)
             {
                 var owner = at.ShortNameOf(update.Owner);
-                yield return words[$"Av {owner}", $"Av {owner}", $"By {owner}"];
+                yield return NamesWithConsentState(at, update, ConsentState.Accepted) is { } others
+                    ? words[$"Av {owner}, med {others}", $"Av {owner}, med {others}", $"By {owner}, with {others}"]
+                    : words[$"Av {owner}", $"Av {owner}", $"By {owner}"];
                 yield break;
             }
 

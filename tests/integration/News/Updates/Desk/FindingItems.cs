@@ -81,7 +81,7 @@ public class FindingItems(RunningGateway gateway)
             ["Planlagt", "Planlagt", "Utkast"],
             writer.Page.QuerySelectorAll(".found .state").Select(it => it.TextContent)
         );
-        writer.Shows("Publiseres søndag 1. mars 2099");
+        writer.Shows("1. mars 2099 kl. 9");
     }
 
     [Fact]
