@@ -132,7 +132,7 @@ internal sealed partial class StartupBanner(
         var isInCluster = options.Advertise is not null;
         return isInCluster
             ? "was written to the data folder of the silo that was ready first"
-            : "no longer there (NETWORK_NEW_OPERATOR_KEY=true issues another)";
+            : "no longer there (NETWORK_NEW_OPERATOR_KEY=true for one start issues another)";
     }
 
     /// <summary>

@@ -106,26 +106,42 @@ is_of_another_installation() {
   [ -s "$1/anchors.log" ] && ! shares_first_anchor "$1"
 }
 
+count_events() { grep -osP '"events":\s*\K[0-9]+' "$1/manifest.json" || echo 0; }
+
+# Prints the backup of another installation that the operator means, if there is one: find_foreign_backup NEWEST OLDER …
+find_foreign_backup() {
+  local candidate
+  for candidate; do
+    # Before a move, the new server may back up its nearly empty database. That backup stays in the folder afterwards.
+    [ "$candidate" = "$1" ] || [ "$(count_events "$candidate")" -gt "$(count_events "$1")" ] || continue
+    if is_of_another_installation "$candidate"; then echo "$candidate"; return; fi
+  done
+}
+
+# After anchors.log was removed, only the secrets show that a backup is this server's own: shares_secrets BACKUP
+shares_secrets() { as_service --verify && as_service --try-restore "$1"; } >/dev/null 2>&1
+
 # Decides whether the restore is a move from another machine, and fails if that would replace a network in use.
 # Sets $is_move, and may narrow $backup to one backup.
 plan_restore() {
-  local candidates candidate foreign='' centres
+  local candidates newest foreign centres
   is_move=false
   mapfile -t candidates < <(list_backups "$backup")
-  for candidate in "${candidates[@]}"; do
-    if is_of_another_installation "$candidate"; then foreign=$candidate; break; fi
-  done
-  if [ -z "$foreign" ] && [ -s "${candidates[0]}/anchors.log" ]; then return; fi
+  newest=${candidates[0]}
+  foreign=$(find_foreign_backup "${candidates[@]}")
+  if [ -z "$foreign" ] && [ -s "$newest/anchors.log" ]; then return; fi
 
   # The number is unknown if the database is damaged, or is a new one on PostgreSQL.
   centres=$(as_service --count-centres 2>/dev/null) || centres=unknown
-  if [ "$centres" = 0 ]; then
+  if [ -z "$foreign" ]; then
+    if [ "$centres" = 0 ]; then is_move=true; fi
+  elif [ "$centres" = 0 ] || [ "$centres" = unknown ]; then
     is_move=true
-    # The new server may have made newer backups of its own empty database.
-    if [ -n "$foreign" ] && [ "$foreign" != "${candidates[0]}" ]; then backup=$foreign; fi
-  elif [ "$foreign" = "${candidates[0]}" ]; then
-    [ "$centres" = unknown ] || refuse_move "$foreign"
-    is_move=true
+    if [ "$foreign" != "$newest" ]; then backup=$foreign; fi
+  else
+    shares_secrets "$foreign" || refuse_move "$foreign"
+    # As in a move, the backup's anchors replace the present ones.
+    if [ "$foreign" = "$newest" ]; then is_move=true; fi
   fi
 }
 
@@ -146,10 +162,11 @@ set_own_logs_aside() {
   if [ -e "$data/anchors.log" ]; then mv "$data/anchors.log" "$1/" || return; fi
 
   # The old server's erased.log continues the backup's. Without that file, the restore warns that erased data is back.
+  [ -e "$data/erased.log" ] || return 0
   first_erasure=$(first_line "$(list_backups "$2" | head -n 1)/erased.log")
-  if [ -n "$first_erasure" ] && [ -e "$data/erased.log" ] && ! grep -qxF -- "$first_erasure" "$data/erased.log"; then
-    mv "$data/erased.log" "$1/"
-  fi
+
+  # An empty pattern matches every line, so an empty file is always set aside. The new server made one for itself.
+  grep -qF -- "$first_erasure" "$data/erased.log" || mv "$data/erased.log" "$1/"
 }
 
 # If it fails, the data folder has nothing of the backup: replace_data ASIDE BACKUP [OPTION …]
@@ -210,7 +227,7 @@ restore() {
   wait_until_ready
   set_stale_operator_key_aside "$aside"
   echo "The server is running."
-  if $is_move; then echo "Sign in with your passkey or the old server's operator key."; fi
+  if $is_move; then echo "Sign in with the passkey or operator key that you had when the backup was made."; fi
 }
 
 if [ "${1:---help}" = --help ]; then usage; exit 0; fi

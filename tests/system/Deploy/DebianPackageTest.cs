@@ -40,8 +40,14 @@ public abstract class DebianPackageTest : IAsyncLifetime
 
     protected static string Install(string version) => $"version={version}\n{PackageManual.Upgrade}";
 
-    protected async Task Build(string version) =>
-        await Machine.Do($"DPKG_DEB_COMPRESSOR_TYPE=none bash /mnt/deploy/debian/build.sh /root/archive {version} .");
+    protected async Task Build(string version, string archive = "/root/archive") =>
+        await Machine.Do($"DPKG_DEB_COMPRESSOR_TYPE=none bash /mnt/deploy/debian/build.sh {archive} {version} .");
+
+    protected async Task SetUpPostgres()
+    {
+        var setup = SystemdManual.PostgresSetup.Replace("…", "hemmelig", StringComparison.Ordinal);
+        await Machine.Do(setup, "hemmelig\nhemmelig\n");
+    }
 
     protected async Task AddCentre()
     {

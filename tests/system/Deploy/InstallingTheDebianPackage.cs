@@ -68,13 +68,21 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
     }
 
     [DebianFact]
-    public async Task the_package_installs_backs_up_and_restores_with_a_configured_postgres_database()
+    public async Task the_package_installs_upgrades_backs_up_and_restores_with_a_configured_postgres_database()
     {
-        var setup = SystemdManual.PostgresSetup.Replace("…", "hemmelig", StringComparison.Ordinal);
-        await Machine.Do(setup, "hemmelig\nhemmelig\n");
+        await PackagePreviousReleaseIfAvailable();
+        await SetUpPostgres();
         await Machine.Do(PackageManual.Installation);
         await AddCentre();
         await Publish("Morgenkaffe");
+        var settings = await Machine.Do($"cat {Settings}");
+
+        await Build("1.1.0");
+        await Machine.Do(Install("1.1.0"));
+        await AssertNews("Morgenkaffe");
+        Assert.Equal(settings, await Machine.Do($"cat {Settings}"));
+
+        await Machine.Do($"rm -r {Backups}/*Z");
         await Machine.Do($"systemctl start network-backend-backup && test -f {Backups}/*/database.dump");
         await Publish("Fjelltur");
 
@@ -84,6 +92,17 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         await Machine.Do($"{SystemdManual.NewDatabase}\n{PackageManual.Restore}");
         await AssertNews("Morgenkaffe");
         await Machine.Do("apt-get purge -y network-backend && test -s /etc/network-backend/journal.key");
+    }
+
+    /// <summary>Makes 1.0.0 a package of the previous release's program, with the present scripts.</summary>
+    private async Task PackagePreviousReleaseIfAvailable()
+    {
+        if (DebianMachine.Previous is not null)
+        {
+            await Machine.Unpack("/mnt/previous", "/root/previous");
+            await Machine.Do("touch /root/previous/LICENSE");
+            await Build("1.0.0", "/root/previous");
+        }
     }
 
     private async Task InstallAndSignIn()

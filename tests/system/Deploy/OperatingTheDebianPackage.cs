@@ -144,8 +144,12 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
         await AddCentre();
         await Machine.Do($"cp -r /root/old/network-backend-backups/. {Backups}");
         var running = await Machine.Do(ServerProcess);
-        var refusal = await Fail(PackageManual.Restore, "Nothing was changed");
-        Assert.Matches("another installation.*has a centre", refusal.Split('\n')[0]);
+        await AssertMoveIsRefused();
+
+        // Also if its own backup is the newest, and the secrets are the old server's.
+        await Machine.Do("systemctl start network-backend-backup");
+        await Machine.Do($"cp /root/old/network-backend/{{journal.key,keys.secret}} {Data}/");
+        await AssertMoveIsRefused();
         Assert.Equal(running, await Machine.Do(ServerProcess));
 
         // The new server's own first backup is the newest in the folder.
@@ -172,6 +176,61 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
         await Publish("Fjelltur");
         await Machine.Do(PackageManual.Restore);
         await AssertNews("Morgenkaffe");
+    }
+
+    [DebianFact]
+    public async Task a_move_on_postgres_skips_the_new_servers_backup_and_warns_if_the_erasure_log_was_not_copied()
+    {
+        await SetUpPostgres();
+        await InstallWithCentre();
+        await Publish("Morgenkaffe");
+        await Restart();
+        await Machine.Do("systemctl start network-backend-backup");
+
+        await Machine.Do(
+            $"""
+            {SystemdManual.NewDatabase}
+            cd /etc/network-backend
+            cp journal.key keys.secret /root/
+            openssl rand -hex 32 >journal.key
+            openssl rand -hex 32 >keys.secret
+            """
+        );
+        await InstallAnew(keepAs: "old");
+        await Machine.Do(
+            $"""
+            systemctl stop network-backend
+            systemctl start network-backend-backup
+            cp -r /root/old/network-backend-backups/*Z {Backups}/
+            cp /root/journal.key /root/keys.secret /etc/network-backend/
+            cp /root/old/operator.key /root/
+            """
+        );
+
+        var printed = await Machine.Do($"{SystemdManual.NewDatabase}\n{PackageManual.Restore}");
+
+        await AssertNews("Morgenkaffe");
+        Assert.Contains("erased after the backup are back", printed, StringComparison.Ordinal);
+    }
+
+    [DebianFact]
+    public async Task the_servers_own_backup_is_restored_after_its_anchors_were_removed()
+    {
+        await InstallWithCentre();
+        await Publish("Morgenkaffe");
+        await Restart();
+        await Machine.Do("systemctl start network-backend-backup");
+        await Publish("Fjelltur");
+
+        await Machine.Do($"rm {Data}/anchors.log\n{PackageManual.Restore}");
+
+        await AssertNews("Morgenkaffe");
+    }
+
+    private async Task AssertMoveIsRefused()
+    {
+        var refusal = await Fail(PackageManual.Restore, "Nothing was changed");
+        Assert.Matches("another installation.*has a centre", refusal.Split('\n')[0]);
     }
 
     private async Task InstallWithCentre()

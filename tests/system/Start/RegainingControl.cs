@@ -32,7 +32,7 @@ public class RegainingControl
         await using (var second = await Server.On(database))
         {
             Assert.Equal(
-                "no longer there (NETWORK_NEW_OPERATOR_KEY=true issues another)",
+                "no longer there (NETWORK_NEW_OPERATOR_KEY=true for one start issues another)",
                 second.Line("Operator's key")
             );
             Assert.Equal(0, await second.Stop());
