@@ -16,7 +16,7 @@ internal static partial class AttendeeLists
     /// <summary>Groups and roles, which stand above and beside the names of a list.</summary>
     private const string Group =
         "ansatte|tilsette|bruk(?:ere|arar)|gjest(?:er|ar)|frivillige|pårørande|pårørende|styret|andre|øvrige|digitalt"
-        + "|(?:møte|nest)?le(?:der|iar)|bruk[ae]rrådet|referent|navn|namn|staff|guests|volunteers";
+        + "|dagl[ie]g|(?:møte|nest)?le(?:der|iar)|bruk[ae]rrådet|referent|navn|namn|staff|guests|volunteers";
 
     private const string From = "fra|frå|from";
 
@@ -34,7 +34,7 @@ internal static partial class AttendeeLists
             {
                 if (FindLabel(clause.Value) is not { } label)
                 {
-                    // One long remark among bullets does not end them.
+                    // One bullet about another topic does not end the others.
                     list = isBullet && list?.HasBullets == true ? list : null;
                     continue;
                 }
@@ -53,7 +53,8 @@ internal static partial class AttendeeLists
             list = list with
             {
                 AcceptsLowerCase = list.AcceptsLowerCase && entries.All(it => char.IsLower(it.Value[0])),
-                HasBullets = entries.Count == 0 ? null : isBullet,
+                HasBullets = entries.Count == 0 && !isBullet ? null : isBullet,
+                AwaitsEntries = EndsWithLabelPattern().IsMatch(clause.Value[start..]),
             };
         }
     }
@@ -67,12 +68,12 @@ internal static partial class AttendeeLists
         }
 
         var rest = clause[(label.Index + label.Length)..];
-        return rest.Contains(':') || !IsProse(rest) ? label : null;
+        return rest.Contains(':') || !IsProse(rest) || MayNameSomebody(clause) ? label : null;
     }
 
     private static bool Continues(OpenList list, string clause, bool beginsParagraph)
     {
-        if (OtherTopicPattern().IsMatch(clause) || IsProse(clause))
+        if (OtherTopicPattern().IsMatch(clause))
         {
             return false;
         }
@@ -83,12 +84,18 @@ internal static partial class AttendeeLists
             return isSubheading || GroupHeadingPattern().IsMatch(clause) || IsGivenName(clause);
         }
 
-        if (beginsParagraph && clause.TrimEnd().EndsWith('.') && LowerCasePhrasePattern().IsMatch(clause))
+        var isBullet = BulletPattern().IsMatch(clause);
+        if (list.AwaitsEntries || (isBullet && list.HasBullets == true))
+        {
+            return true;
+        }
+
+        if ((beginsParagraph || IsSentence(clause)) && IsProse(clause) && !MayNameSomebody(clause))
         {
             return false;
         }
 
-        var changesLayout = list.HasBullets is { } hasBullets && hasBullets != BulletPattern().IsMatch(clause);
+        var changesLayout = list.HasBullets is { } hasBullets && hasBullets != isBullet;
         return !(beginsParagraph && changesLayout) || clause.Contains(':') || GroupHeadingPattern().IsMatch(clause);
     }
 
@@ -100,8 +107,19 @@ internal static partial class AttendeeLists
         var firstEntry = EntryPattern().Match(HideSubLabelsAndOrigins(clause)).Value;
         var words = WordPattern().Matches(firstEntry).Select(it => it.Value).ToArray();
         var lowerCaseCount = words.Count(it => char.IsLower(it[0]) && !NameWords.Particles.Contains(it));
-        var isSentence = clause.TrimEnd() is [.., '.' or '!' or '?'];
-        return lowerCaseCount >= 3 || (lowerCaseCount > 0 && isSentence && char.IsUpper(words[0][0]));
+        return lowerCaseCount >= 3 || (lowerCaseCount > 0 && IsSentence(clause) && char.IsUpper(words[0][0]));
+    }
+
+    private static bool IsSentence(string clause) => clause.TrimEnd() is [.., '.' or '!' or '?'];
+
+    /// <summary>A given name, or a capital letter that no sentence start, origin or institution explains.</summary>
+    private static bool MayNameSomebody(string clause)
+    {
+        var sentenceStart = WordPattern().Match(clause).Index;
+        return WordPattern()
+            .Matches(HideOrigins(clause))
+            .Where(it => char.IsUpper(it.Value[0]) && !NameWords.IsInstitutionWord(it.Value))
+            .Any(it => it.Index > sentenceStart || IsGivenName(it.Value));
     }
 
     /// <summary>Capitalised words and given names, or short entries if the list is typed in lower case.</summary>
@@ -119,8 +137,11 @@ internal static partial class AttendeeLists
     {
         var separated = SeparatorPattern().Replace(clause, Hide);
         var withoutLabels = SubLabelPattern().Replace(separated, it => IsGivenName(it.Value) ? it.Value : Hide(it));
-        return OriginPattern().Replace(withoutLabels, Hide);
+        return HideOrigins(withoutLabels);
     }
+
+    private static string HideOrigins(string clause) =>
+        OriginPattern().Replace(clause, it => NameWords.Given.Contains(it.Groups["place"].Value) ? it.Value : Hide(it));
 
     /// <summary>Commas of the same length, so that the positions of the other words stay.</summary>
     private static string Hide(Match match) => new(',', match.Length);
@@ -159,14 +180,15 @@ internal static partial class AttendeeLists
     )]
     private static partial Regex OtherTopicPattern();
 
-    [GeneratedRegex(@"[;|&/\t()\[\]–—]|\s\\?[-+]\s|\s(?:og|and|samt)\s")]
+    /// <summary>Also "ved", because a centre can be present through a person: "Sagatun ved Kari".</summary>
+    [GeneratedRegex(@"[;|&/\t()\[\]–—]|\s\\?[-+]\s|\s(?:og|and|samt|ved|hos)\s")]
     private static partial Regex SeparatorPattern();
 
     [GeneratedRegex(@"(?<=^|[,:])[^,:]{0,60}:")]
     private static partial Regex SubLabelPattern();
 
     /// <summary>Where somebody comes from, or takes part: "fra Sagatun", "på Teams".</summary>
-    [GeneratedRegex($@"\b(?i:{From}|på|via|ved|hos) (?:\p{{Lu}}[\p{{L}}-]*|\p{{Ll}}+(?: \p{{Ll}}+)*)")]
+    [GeneratedRegex($@"\b(?i:{From}|på|via) (?:(?<place>\p{{Lu}}[\p{{L}}-]*)|\p{{Ll}}+(?: \p{{Ll}}+)*)")]
     private static partial Regex OriginPattern();
 
     /// <summary>A count with the rest of its entry, a label, a group or a role.</summary>
@@ -177,9 +199,9 @@ internal static partial class AttendeeLists
     )]
     private static partial Regex NoNamePattern();
 
-    /// <summary>Four words in lower case, outside brackets.</summary>
-    [GeneratedRegex(@"(?: \p{Ll}+){4}(?![^(]*\))")]
-    private static partial Regex LowerCasePhrasePattern();
+    /// <summary>Nothing but formatting, in all or after the last colon.</summary>
+    [GeneratedRegex(@"(?:^|:)[\s*_\\]*$")]
+    private static partial Regex EndsWithLabelPattern();
 
     [GeneratedRegex(@"\p{L}[^,:]*")]
     private static partial Regex EntryPattern();
@@ -198,6 +220,12 @@ internal static partial class AttendeeLists
 
     /// <param name="AcceptsLowerCase">True until an entry shows that the writer capitalises names.</param>
     /// <param name="HeadingLevel">The level of its label; 0 if that is no heading.</param>
-    /// <param name="HasBullets">The layout of the last line; null if it had no entries.</param>
-    private sealed record OpenList(bool AcceptsLowerCase, int HeadingLevel, bool? HasBullets = null);
+    /// <param name="HasBullets">The layout of the last line; null if it had neither a bullet nor entries.</param>
+    /// <param name="AwaitsEntries">True if the last line ended with a label, so that the next one is no prose.</param>
+    private sealed record OpenList(
+        bool AcceptsLowerCase,
+        int HeadingLevel,
+        bool? HasBullets = null,
+        bool AwaitsEntries = false
+    );
 }

@@ -66,7 +66,7 @@ public partial class FindingNamesInMinutes
     {
         var alarms = minutes.SelectMany(it => FindIn(it).Where(found => !NamesIn(it).Any(found.Overlaps)));
 
-        Assert.Equal("Mitt Liv, Økonomi", string.Join(", ", alarms.Select(it => it.Text)));
+        Assert.Equal("Helse Førde, Sunnfjord, Mitt Liv, Økonomi", string.Join(", ", alarms.Select(it => it.Text)));
     }
 
     [Theory]
@@ -86,6 +86,45 @@ public partial class FindingNamesInMinutes
     [InlineData("Deltakerne var glade og fornøyde."), InlineData("Deltakere fikk servert suppe på Hamar.")]
     public void a_list_of_those_present_is_found_in_any_layout(string marked) =>
         Assert.Equal(NamesIn(marked), FindIn(marked));
+
+    [Theory]
+    [InlineData("Til stede:\n\n[Kari], [Ola] og to gjester fra kommunen.")]
+    [InlineData("Til stades:\n\n[Dawit], [Njål] og to som ikkje ville seie namnet.")]
+    [InlineData("## Deltakere\n\n[Dawit] og en venn av ham.")]
+    [InlineData("**Til stede:**\r\n\r\n[Dawit] kom sammen med en venn.")]
+    [InlineData("Til stede:\n\n[Kari]\n\n[Dawit] og to gjester fra kommunen.")]
+    [InlineData("Til stede: [Kari]\n\nForfall:\n\n[Dawit] er på ferie denne uka.")]
+    public void a_list_after_a_blank_line_can_be_a_sentence(string marked) =>
+        Assert.Equal(NamesIn(marked), FindIn(marked));
+
+    [Theory]
+    [InlineData("Til stede:\nDaglig leder [Kari], [Ola] og [Dawit].")]
+    [InlineData("Til stede:\n- [Kari] som er ny her\n- [Ola]")]
+    [InlineData("Til stades:\nDagleg leiar [Dawit].")]
+    [InlineData("Til stede:\n- [Ola]\n- en som ikke ville si det\n- [Dawit] som er ny her.\n- [Njål]")]
+    [InlineData("Til stede:\n[Ola]\n[Dawit] som er ny her\n[Njål]")]
+    [InlineData("Til stede: [Ola].\nAnsatte: [Dawit] som er ny her.")]
+    [InlineData("Til stede: [Ola]. [Kari] kom litt senere. Vi spiste suppe.")]
+    public void a_title_or_remark_does_not_end_a_list(string marked) => Assert.Equal(NamesIn(marked), FindIn(marked));
+
+    [Theory]
+    [InlineData("Til stede var to nye gjester, [Kari] og [Ola].")]
+    [InlineData("Til stades var tre nye frivillige og [Dawit].")]
+    [InlineData("Til stede var [Dawit] som er ny her.")]
+    [InlineData("Deltakerne var en gjeng unge sammen med [Njål].")]
+    [InlineData("Present were two new guests, [Dawit] and [Olena].")]
+    [InlineData("Til stede – to helt nye gjester, [Dawit] og [Njål]")]
+    public void names_after_other_words_in_the_labels_sentence_are_found(string marked) =>
+        Assert.Equal(NamesIn(marked), FindIn(marked));
+
+    [Theory]
+    [InlineData("Til stede: Sagatun ved [Kari], Bikuben ved [Ola]")]
+    [InlineData("Til stede: Sagatun ved [Kari], Bikuben ved [Ola], Vårres ved [Dawit]")]
+    [InlineData("Til stades:\n- Kommunen ved [Njål] og [Dawit]")]
+    [InlineData("Til stede: sagatun ved [dawit]"), InlineData("Til stede: Sagatun v/[Dawit]")]
+    [InlineData("Til stede: [Ola] (bor hos [Dawit]), med hilsen fra [Kari]")]
+    public void a_person_after_a_preposition_is_not_taken_for_a_place(string marked) =>
+        Assert.All(NamesIn(marked), name => Assert.Contains(FindIn(marked), name.Overlaps));
 
     [Fact]
     public void other_texts_are_not_searched_for_names() =>
