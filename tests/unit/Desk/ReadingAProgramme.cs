@@ -86,6 +86,23 @@ public class ReadingAProgramme
         Assert.Equal(line, ProgrammeParser.Parse(text, starts, ends, default).Wrong);
 
     [Theory]
+    [InlineData("Onsdag: Ankomst og middag\nTorsdag: Fjelltur\nFredag 10:00 Avreise", "Onsdag: Ankomst og middag")]
+    [InlineData("Dag 1: Ankomst\nDag 2\n10.00 Avreise", "Dag 1: Ankomst")]
+    [InlineData("Tirsdag\nAnkomst\nOnsdag\n10.00 Avreise", "Ankomst")]
+    [InlineData("10.00 Kaffe\nOnsdag: Fjelltur\nTorsdag kl. 10 Avreise", "Onsdag: Fjelltur")]
+    [InlineData("Vårtur\n27. april – Ankomst\n28. april 10.00 Avreise", "27. april – Ankomst")]
+    [InlineData("Tuesday: Arrival\nTuesday 18:00 Dinner", "Tuesday: Arrival")]
+    public void a_day_with_text_but_no_timed_session_is_reported(string text, string line) =>
+        Assert.Equal(line, ProgrammeParser.Parse(text, starts, ends, default).Wrong);
+
+    [Theory]
+    [InlineData("Kl. 10. Velkommen"), InlineData("10. Velkommen"), InlineData("Klokka 9. frokost")]
+    [InlineData("Kl. 10–11. Foredrag"), InlineData("Kaffe 09.30. Ta med kopp"), InlineData("10. Maiblomster")]
+    [InlineData("Kl. 10. August forteller"), InlineData("10. Samling i stua")]
+    public void a_time_with_a_full_stop_is_reported_and_not_dropped_as_a_date(string line) =>
+        Assert.Equal(line, ProgrammeParser.Parse($"{line}\n12:00 Lunsj", starts, ends, default).Wrong);
+
+    [Theory]
     [InlineData("10.00–11.00\tKaffe\tKari\tStua"), InlineData("10:00\t11:00\tKaffe\t\tKari\tStua\t")]
     public void further_columns_follow_the_title(string text) =>
         Assert.Equal(["27.4. 10.00-11.00 Kaffe, Kari, Stua"], Read(text));

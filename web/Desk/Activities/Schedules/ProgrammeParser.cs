@@ -48,10 +48,20 @@ internal static partial class ProgrammeParser
         var day = starts.Date;
         var lines = text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         List<string> headingLines = [];
+        var hasNamedDay = false;
+        string? dayHeading = null;
         foreach (var line in lines)
         {
             var (namedDay, rest) = ReadLeadingDay(DecorationPattern().Replace(line, ""), day, starts, ends, moved);
+
+            // Text that is all that a day has is its programme, and no heading.
+            if (namedDay is not null && dayHeading is not null)
+            {
+                return ([], dayHeading);
+            }
+
             day = namedDay ?? day;
+            hasNamedDay |= namedDay is not null;
             if (rest.Length == 0 || HeaderRowPattern().IsMatch(rest))
             {
                 continue;
@@ -61,6 +71,7 @@ internal static partial class ProgrammeParser
             if (mayBeHeading && headingLines.Count < MostHeadingLines && !HasTime(rest))
             {
                 headingLines.Add(line);
+                dayHeading ??= hasNamedDay ? line : null;
                 continue;
             }
 
@@ -78,6 +89,7 @@ internal static partial class ProgrammeParser
             var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
             sessions.Add((day + from, to is null ? null : day + to + overnight, title));
             headingLines.Clear();
+            dayHeading = null;
         }
 
         // A heading without a session below it is a session that lacks its time.
@@ -181,9 +193,12 @@ internal static partial class ProgrammeParser
         return clock <= TimeSpan.FromDays(1) ? clock : null;
     }
 
+    private const string NorwegianMonth =
+        "januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember";
+
     /// <summary><c>10.30</c> is a time. As a date it needs a point at its end, or a time after it.</summary>
     private const string NorwegianDate =
-        @"(?<day>\d{1,2})\.\s*(?:(?<name>januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember)\b"
+        $@"(?<day>\d{{1,2}})\.\s*(?:(?<name>{NorwegianMonth})\b"
         + @"|(?<month>0?[1-9]|1[0-2])(?:\.(?:20)?\d\d(?![\d.:]\d)\b|\.(?!\d)|(?=\s+(?:kl\.?\s*)?\d{1,2}(?:[.:]\d{2})?\s*[-–—])))";
 
     private const string EnglishDate =
@@ -205,12 +220,14 @@ internal static partial class ProgrammeParser
 
     /// <summary>Dates that cannot be times: <c>12.10.2027</c>, <c>12.–13. oktober</c> or <c>12.10.–13.10.</c></summary>
     [GeneratedRegex(
-        @"\b(?:\d{1,2}\.?(?:\d{1,2}\.)?\s*[-–—]\s*)?\d{1,2}\.(?:\s*\p{L}{3,}|(?:0?[1-9]|1[0-2])\.(?:(?:20)?\d\d\b(?![.:]\d)|(?!\d)))"
+        @"\b(?=\d)(?<!\bkl(?:okk[ae]n?|\.)?\s*)(?:\d{1,2}\.?(?:\d{1,2}\.)?\s*[-–—]\s*)?\d{1,2}\."
+            + $@"(?:\s*(?:{NorwegianMonth})\b|(?:0?[1-9]|1[0-2])\.(?:(?:20)?\d\d\b(?![.:]\d)|(?!\d)))",
+        RegexOptions.IgnoreCase
     )]
     private static partial Regex DatesPattern();
 
-    /// <summary>A number at the beginning, except as in "10-årsjubileum", or a time anywhere.</summary>
-    [GeneratedRegex(@"^\d+(?!\d|-\p{L})|\d[.:]\d\d|\bkl(?:okk[ae]n?|\.)?\s*\d", RegexOptions.IgnoreCase)]
+    /// <summary>A number at the beginning, except as in "10-årsjubileum" or "3. samling", or a time anywhere.</summary>
+    [GeneratedRegex(@"^\d+(?!\d|-\p{L}|(?-i:\. samling))|\d[.:]\d\d|\bkl(?:okk[ae]n?|\.)?\s*\d", RegexOptions.IgnoreCase)]
     private static partial Regex BeginsOrHasTimePattern();
 
     /// <summary>The first row of a table, such as "Tid, Tema, Ved".</summary>
