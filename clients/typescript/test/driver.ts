@@ -62,8 +62,8 @@ async function webhooks() {
 }
 
 async function lists() {
-  const news = await all(client.feeds.news("all", { centre: ["kbt", "sagatun"], from: new Date(0), limit: 2 }));
-  assert.ok(news.length > 2);
+  const news = await all(client.feeds.news("all", { centre: ["kbt", "sagatun"], from: new Date(0), limit: 1 }));
+  assert.ok(news.length > 1);
   assert.deepEqual(news, await all(client.feeds.news("all", { centre: ["kbt", "sagatun"], limit: 100 })));
   assert.ok(
     (await all(client.feeds.agenda({ from: "2099-05-06", to: "2099-05-06" }))).some((it) => it.activity === first),

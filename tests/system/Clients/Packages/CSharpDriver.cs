@@ -170,10 +170,10 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
     {
         Selection centres = new() { Centre = ["kbt", "sagatun"], Limit = 100 };
         var news = await _client
-            .Feeds.NewsAsync("all", centres with { From = DateTimeOffset.UnixEpoch, Limit = 2 })
+            .Feeds.NewsAsync("all", centres with { From = DateTimeOffset.UnixEpoch, Limit = 1 })
             .Select(it => it.Id)
             .ToListAsync();
-        Assert.True(news.Count > 2);
+        Assert.True(news.Count > 1);
         Assert.Equal(news, await _client.Feeds.NewsAsync("all", centres).Select(it => it.Id).ToListAsync());
         DateOnly day = new(2099, 5, 6);
         Assert.True(
