@@ -21,8 +21,8 @@ internal static class CalendarWords
         public string WhatHappens => words["Hva skjer?", "Kva skjer?", "What to expect"];
         public string InTheCalendar => words["I kalenderen", "I kalenderen", "In your calendar"];
         public string OnlyAppointment => words[
-            "Der står det bare «Avtale» og stedet, så andre kan se kalenderen din.",
-            "Der står det berre «Avtale» og staden, så andre kan sjå kalenderen din.",
+            "Der står det bare «Avtale» og stedet, i tilfelle andre ser kalenderen din.",
+            "Der står det berre «Avtale» og staden, i tilfelle andre ser kalenderen din.",
             "The calendar entry shows only ‘Appointment’ and the location, in case anyone else can see your calendar."];
         public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Call us."];
         public string ThisIsOver => words["Dette er over", "Dette er over", "This activity has ended"];

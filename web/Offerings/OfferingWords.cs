@@ -48,8 +48,8 @@ internal static class OfferingWords
         public string WeekLabel(int number) => string.Create(CultureInfo.InvariantCulture, $"{words["Uke", "Veke", "Week"]} {number}");
 
         public string NeutralTitle => words[
-            "Der står det ikke hva det heter, så andre kan se kalenderen din.",
-            "Der står det ikkje kva det heiter, så andre kan sjå kalenderen din.",
+            "Der står det ikke hva det heter, i tilfelle andre ser kalenderen din.",
+            "Der står det ikkje kva det heiter, i tilfelle andre ser kalenderen din.",
             "The name is hidden in case anyone else can see your calendar."];
         public string AlsoOn => words["Også", "Òg", "Also on"];
         public string When => words["Når?", "Når?", "When"];

@@ -161,7 +161,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
 
     internal static async Task<string> WordFile(Phone lead)
     {
-        var download = await lead.Page.RunAndWaitForDownloadAsync(() => lead.Follow("Last ned filen som skal sendes"));
+        var download = await lead.Page.RunAndWaitForDownloadAsync(() => lead.Follow("Last ned fila som skal sendes"));
         await using var file = await ZipFile.OpenReadAsync(await download.PathAsync());
         await using var document = await file.GetEntry("word/document.xml")!.OpenAsync();
         return XDocument.Load(document).Root!.Value;

@@ -115,7 +115,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
     public string SubmittingMeans => PickByKind(
         words.SubmittingMeans,
         words[
-            "Send filen til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
+            "Send fila til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
             "Send fila til avisa sjølve. Kom tilbake og sei frå når kronikken står på trykk. Då blir han offentleg her òg.",
             "Send the file to the newspaper yourself. Once it has appeared, mark it as printed to publish it here too."],
         words.SubmittingMeans);

@@ -170,7 +170,7 @@ internal static class ResponseWords
             "This creates a file for you to send. Nothing is made public until you mark it as sent."];
         public string Submit => words["Lag det ferdige svaret", "Lag det ferdige svaret", "Finalise the response"];
         public string FileToSend => words[
-            "Last ned filen som skal sendes", "Last ned fila som skal sendast", "Download file"];
+            "Last ned fila som skal sendes", "Last ned fila som skal sendast", "Download file"];
         public string WasSent => words[
             "Dere har sendt svaret til dem som spurte.",
             "De har sendt svaret til dei som spurde.",

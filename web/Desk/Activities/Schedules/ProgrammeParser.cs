@@ -227,7 +227,10 @@ internal static partial class ProgrammeParser
     private static partial Regex DatesPattern();
 
     /// <summary>A number at the beginning, except as in "10-årsjubileum" or "3. samling", or a time anywhere.</summary>
-    [GeneratedRegex(@"^\d+(?!\d|-\p{L}|(?-i:\. samling))|\d[.:]\d\d|\bkl(?:okk[ae]n?|\.)?\s*\d", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^\d+(?!\d|-\p{L}|(?-i:\. samling))|\d[.:]\d\d|\bkl(?:okk[ae]n?|\.)?\s*\d",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex BeginsOrHasTimePattern();
 
     /// <summary>The first row of a table, such as "Tid, Tema, Ved".</summary>
