@@ -339,6 +339,10 @@ internal sealed partial record Activity
 
     private ConsentState? ConsentOf(OrganisationId centre) => OrganiserList.ConsentOf(centre);
 
+    /// <summary>Agreeing to be a host or a partner does not take that back.</summary>
+    private bool HasDeclinedToOrganise(OrganisationId organisation) =>
+        ConsentOf(organisation) is ConsentState.Declined or ConsentState.Withdrawn;
+
     private Refusal? CheckRevision(long? basedOn) =>
         basedOn is { } revision && revision != Revision ? ActivityRefusals.StaleRevision(Revision) : null;
 

@@ -319,8 +319,8 @@ internal sealed partial record Activity
                 Mentions = Mentions.WithNotified(named.Organisations, named.Change),
             },
             OrganisersTold told => WithOrganisersNotified(told),
-            MentionAnswered { Agrees: true } answered => ApplyEvent(answered)
-                .WithoutDeclineNoticeFrom(answered.Organisation),
+            MentionAnswered { Agrees: true } yes when !HasDeclinedToOrganise(yes.Organisation) => ApplyEvent(yes)
+                .WithoutDeclineNoticeFrom(yes.Organisation),
             MentionAnswered answered => ApplyEvent(answered),
             ActivityNetworkRemoved removed => ApplyEvent(removed),
             RemovalSeen => this with { HasUnreadRemoval = false },

@@ -144,7 +144,7 @@ internal sealed partial record Consultation
             return ConsultationRefusals.BeingSigned;
         }
 
-        ConsultationChanged changed = new(wanted.Profile, wanted.Deadline, wanted.Rule);
+        ConsultationChanged changed = new(wanted.Profile, wanted.Deadline, wanted.Rule) { By = by.Organisation };
         var hasTimeLeft = wanted.ReadyBy > now;
         if (IsOver && hasTimeLeft)
         {

@@ -92,10 +92,10 @@ internal sealed partial record Consultation
         var response = Response with { LeftToOperator = Response.LeftToOperator && staysImported };
         if (change.Profile.IsCancelled != Profile.IsCancelled)
         {
-            return response.WithHearingCancelled(change.Profile.IsCancelled);
+            return response.WithHearingCancelled(change.Profile.IsCancelled, change.By);
         }
 
-        return change.Profile.HeldAt == Profile.HeldAt ? response : response.WithHearingMoved();
+        return change.Profile.HeldAt == Profile.HeldAt ? response : response.WithHearingMoved(change.By);
     }
 
     /// <summary>Nothing but the plan ends a sign-off at the very instant of its stop.</summary>

@@ -102,7 +102,7 @@ internal sealed partial record Consultation
         {
             { } refusal => refusal,
             _ when Profile.IsCancelled == isCancelled => Decision.AlreadySo,
-            _ => ProfileChangedEvent(Profile with { IsCancelled = isCancelled }),
+            _ => ProfileChangedEvent(Profile with { IsCancelled = isCancelled }) with { By = by.Organisation },
         };
 
     /// <summary>

@@ -66,7 +66,12 @@ internal sealed record ConsultationChanged(
     DateTimeOffset Deadline,
     PlanRule Rule,
     bool LeftToOperator = false
-) : ConsultationEvent;
+) : ConsultationEvent
+{
+    /// <summary>Who edited or cancelled it; null for the operator and the server, and before release 0.11.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? By { get; init; }
+}
 
 /// <summary>
 /// A text got another title, issuer or reference, so the verdicts that were given until now no longer count.

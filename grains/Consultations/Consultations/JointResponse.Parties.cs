@@ -65,7 +65,9 @@ internal sealed partial record JointResponse
     }
 
     public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
-        CheckCanLeave(by, party) is { } refusal ? refusal : AppendReadinessChange([new PartyLeft(party)]);
+        CheckCanLeave(by, party) is { } refusal
+            ? refusal
+            : AppendReadinessChange([new PartyLeft(party) { CountsAsNo = true }]);
 
     /// <summary>It takes a leader, because it ends a verdict, which only leaders give.</summary>
     public Refusal? CheckCanLeave(Caller by, OrganisationId party) =>
@@ -162,17 +164,17 @@ internal sealed partial record JointResponse
     public ImmutableArray<PartyChange> ChangesUnseenBy(OrganisationId party) =>
         [.. NoticesShownTo(party).Select(it => it.Change)];
 
-    public JointResponse WithHearingMoved() =>
-        WithPartiesNotified(new PartyChange(PartyChangeKind.HearingMoved, Lead), actor: null);
+    public JointResponse WithHearingMoved(OrganisationId? by) =>
+        WithNotified(Centres, new PartyChange(PartyChangeKind.HearingMoved, Lead), by);
 
     /// <summary>A party that has not seen the opposite change yet is notified only of the latest one.</summary>
-    public JointResponse WithHearingCancelled(bool isCancelled)
+    public JointResponse WithHearingCancelled(bool isCancelled, OrganisationId? by)
     {
         var kind = isCancelled ? PartyChangeKind.HearingCancelled : PartyChangeKind.HearingReinstated;
         var others = Unseen.RemoveAll(it =>
             it.Change.Kind is PartyChangeKind.HearingCancelled or PartyChangeKind.HearingReinstated
         );
-        return (this with { Unseen = others }).WithPartiesNotified(new PartyChange(kind, Lead), actor: null);
+        return (this with { Unseen = others }).WithNotified(Centres, new PartyChange(kind, Lead), by);
     }
 
     private JointResponse With(ResponseReopened reopened)
@@ -258,7 +260,11 @@ internal sealed partial record JointResponse
             return after with { Unseen = after.Unseen.RemoveAll(it => it.Change == joined) };
         }
 
-        return after.WithPartiesNotified(new PartyChange(PartyChangeKind.Left, party), party);
+        return after.WithNotified(
+            after.Centres,
+            new PartyChange(PartyChangeKind.Left, party),
+            countsAsNo: left.CountsAsNo
+        );
     }
 
     private JointResponse With(LeadChanged changed)
@@ -293,10 +299,23 @@ internal sealed partial record JointResponse
     private JointResponse WithPartiesNotified(PartyChange change, OrganisationId? actor) =>
         WithNotified(Centres.Where(it => it != actor), change);
 
-    private JointResponse WithNotified(IEnumerable<OrganisationId> recipients, PartyChange change) =>
+    private JointResponse WithNotified(
+        IEnumerable<OrganisationId> recipients,
+        PartyChange change,
+        OrganisationId? by = null,
+        bool countsAsNo = false
+    ) =>
         this with
         {
             PartyChanges = PartyChanges + 1,
-            Unseen = [.. Unseen, .. recipients.Select(it => new UnseenChange(it, change, PartyChanges + 1))],
+            Unseen =
+            [
+                .. Unseen,
+                .. recipients.Select(it => new UnseenChange(it, change, PartyChanges + 1)
+                {
+                    By = by,
+                    CountsAsNo = countsAsNo,
+                }),
+            ],
         };
 }

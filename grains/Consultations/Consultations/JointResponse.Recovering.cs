@@ -18,10 +18,10 @@ internal sealed partial record JointResponse
         {
             return AppendReadinessChange([
                 new LeadChanged(Centres.First(it => it != party), By: null),
-                new PartyLeft(party),
+                new PartyLeft(party) { CountsAsNo = true },
             ]);
         }
 
-        return AppendReadinessChange([new PartyLeft(party) { IsTakenOff = isTakenOff }]);
+        return AppendReadinessChange([new PartyLeft(party) { IsTakenOff = isTakenOff, CountsAsNo = !isTakenOff }]);
     }
 }

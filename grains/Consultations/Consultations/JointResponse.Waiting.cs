@@ -103,9 +103,10 @@ internal sealed partial record JointResponse
             WaitingTypes.ResponseAnswered => step with { By = latest.Change.Party, Events = EventsForLead(notices) },
             WaitingTypes.Parties when asker is null => step with { Events = EventsForLead(notices) },
             WaitingTypes.Parties => step,
+            _ when latest.By == latest.Recipient => step with { Origin = TaskOrigin.OwnStep },
 
-            // An e-mail to a public address has no title, so only the lead's name says which text it is about.
-            _ => step with { By = asker },
+            // An e-mail to a public address has no title, so without a sender the lead's name says which text it is.
+            _ => step with { By = latest.By ?? asker },
         };
     }
 
@@ -115,7 +116,7 @@ internal sealed partial record JointResponse
             .. notices.Select(notice =>
                 notice.Change.Kind switch
                 {
-                    PartyChangeKind.Declined or PartyChangeKind.Left => new TaskEvent(
+                    var kind when kind == PartyChangeKind.Declined || notice.CountsAsNo => new TaskEvent(
                         TaskEventKind.Declined,
                         notice.Change.Party,
                         notice.Number

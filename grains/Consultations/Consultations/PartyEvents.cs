@@ -19,6 +19,10 @@ internal sealed record PartyLeft(OrganisationId Party) : ConsultationEvent
     /// <summary>True if the lead took the party off. The others then get no task.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTakenOff { get; init; }
+
+    /// <summary>True if the lead hears of it as of a no. False before release 0.11.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool CountsAsNo { get; init; }
 }
 
 /// <param name="Lead">The new lead.</param>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
@@ -7,12 +8,20 @@ namespace NetworkBackend.Consultations;
 /// </summary>
 internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change, int Number)
 {
+    /// <summary>The organisation that moved, cancelled or reinstated the hearing, if one did.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? By { get; init; }
+
+    /// <inheritdoc cref="PartyLeft.CountsAsNo"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool CountsAsNo { get; init; }
+
     public bool OutlastsSubmission(OrganisationId lead) =>
         TaskType() switch
         {
             WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled => true,
             WaitingTypes.Decided or WaitingTypes.ResponseAnswered => true,
-            _ => Change.Kind == PartyChangeKind.Left && Recipient == lead,
+            _ => CountsAsNo && Recipient == lead,
         };
 
     public bool IsVerdictNotice() => TaskType() == WaitingTypes.ResponseAnswered;

@@ -35,7 +35,7 @@ internal sealed class MailText(
         _say[
             "Svar på denne e-posten kommer ikke fram til noe senter, så bruk lenken over.",
             "Svar på denne e-posten kjem ikkje fram til noko senter, så bruk lenka over.",
-            "This mailbox is not monitored, so please use the link above."
+            "Replies to this e-mail do not reach any centre, so please use the link above instead."
         ];
 
     /// <param name="tasks">At least one task, earliest deadline first.</param>

@@ -11,7 +11,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
     /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
     private static readonly TimeSpan longestPeriod = TimeSpan.FromDays(366);
 
-    /// <summary>How long a no or a cancellation is shown if it came after the activity's last day had begun.</summary>
+    /// <summary>How long a no or a cancellation is shown, even if the activity's last day has begun.</summary>
     private static readonly TimeSpan timeToHearLate = TimeSpan.FromDays(14);
 
     private static readonly ImmutableArray<ActivityState> toCome =
@@ -66,8 +66,8 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
         };
 
     /// <summary>
-    /// What others have moved, cancelled, changed or said no to, until the last day has begun. Later, a partner can
-    /// still say no, and a postponed activity can be cancelled.
+    /// What others have moved, cancelled, changed or said no to, until the last day has begun. A recent no or
+    /// cancellation stays longer, because it may have come just before the start, or after it.
     /// </summary>
     private async Task<IEnumerable<WaitingTask>> ChangedActivityTasks(
         Caller staff,
@@ -86,10 +86,8 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             cancellation
         );
         var coming = unseen.Where(it => it.LastStart is null || it.LastStart > now).Select(it => it.Id).ToArray();
-        var notices = coming.Length == unseen.Length ? [] : await ReadRecentNotices(centre, now, cancellation);
-        var changedLate = unseen
-            .Where(it => notices.Any(notice => notice.Activity == it.Id && notice.At >= it.LastStart))
-            .Select(it => it.Id);
+        var recent = coming.Length == unseen.Length ? [] : await FindRecentlyChanged(centre, now, cancellation);
+        var changedLate = unseen.Select(it => it.Id).Intersect(recent);
         var found = await Task.WhenAll(
             coming.Union(changedLate).Select(it => grains.Activity(it).Get(staff, cancellation))
         );
@@ -109,19 +107,19 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             happened.Kind is TaskEventKind.Declined or TaskEventKind.Cancelled;
     }
 
-    private Task<ImmutableArray<(ActivityId Activity, DateTimeOffset At)>> ReadRecentNotices(
+    private Task<ImmutableArray<ActivityId>> FindRecentlyChanged(
         OrganisationId centre,
         DateTimeOffset now,
         CancellationToken cancellation
     ) =>
         readModel.Query(
             $"""
-            SELECT activity, at FROM activity_notice
+            SELECT activity FROM activity_notice
             WHERE centre = {centre.Value} AND at > {now - timeToHearLate}
               AND type IN ('activity.declined', 'activity.left', 'activity.reshaped')
             ORDER BY seq DESC LIMIT {(long)TaskPaging.MaxRows}
             """,
-            row => (new ActivityId(row.Text("activity")), row.Time("at")),
+            row => new ActivityId(row.Text("activity")),
             cancellation
         );
 

@@ -19,19 +19,30 @@ internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock)
     )
     {
         var now = clock.GetUtcNow();
-        if (task.Origin != TaskOrigin.OwnStep || task.Deadline > now + longestWarning)
+
+        // A draft with unread answers is news only while an answer is the last thing that has happened to it.
+        var hasUnreadAnswers = task is { Type: WaitingTypes.Draft, Origin: TaskOrigin.Elsewhere };
+        var isOwnWork = task.Origin == TaskOrigin.OwnStep || hasUnreadAnswers;
+        if (!isOwnWork || task.Deadline > now + longestWarning)
         {
             return task;
         }
 
         var stream = task.Update is { } update ? $"update/u:{update}" : $"consultation/h:{task.Consultation}";
+        var anybodysStepFlag = hasUnreadAnswers ? 1L : 0L;
         var found = await readModel.Query(
             $"""
-            SELECT version, type, at FROM journal
-            WHERE stream = {stream} AND (organisation = {organisation.Value} OR version = 1)
+            SELECT version, type, at, organisation FROM journal
+            WHERE stream = {stream} AND (organisation = {organisation.Value} OR version = 1 OR {anybodysStepFlag} = 1)
             ORDER BY version DESC LIMIT 1
             """,
-            row => (Version: (int)row.Long("version"), Type: row.Text("type"), At: row.Time("at")),
+            row =>
+                (
+                    Version: (int)row.Long("version"),
+                    Type: row.Text("type"),
+                    At: row.Time("at"),
+                    By: row.IdOrNull<OrganisationId>("organisation")
+                ),
             cancellation
         );
         if (found is not [var lastStep])
@@ -42,6 +53,11 @@ internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock)
         // The staff believe that a scheduled update has been published, so they are reminded at once.
         var idleTime = task.Deadline is null ? idleTimeWithoutDeadline : idleTimeWithDeadline;
         var isDue = lastStep.Type == "update.schedule_missed" || lastStep.At + idleTime <= now;
-        return isDue ? task with { Origin = TaskOrigin.Reminder, Change = lastStep.Version } : task;
+        if (isDue)
+        {
+            return task with { Origin = TaskOrigin.Reminder, Change = lastStep.Version };
+        }
+
+        return lastStep.By == organisation ? task with { Origin = TaskOrigin.OwnStep } : task;
     }
 }

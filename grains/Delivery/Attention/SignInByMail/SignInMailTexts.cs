@@ -94,7 +94,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         say[
             "Svar på denne e-posten kommer ikke fram til senteret, så snakk med en leder der hvis du trenger hjelp.",
             "Svar på denne e-posten kjem ikkje fram til senteret, så snakk med ein leiar der om du treng hjelp.",
-            "This mailbox is not monitored. If you need help, ask a leader at your centre."
+            "Replies to this e-mail do not reach your centre, so ask a leader there if you need help."
         ];
 
     private string LinkParagraph(string organisation, KeyView link, PhraseSelector say)

@@ -163,19 +163,17 @@ public class DeliveringMail
         }
 
         clock.Now += TimeSpan.FromMinutes(6);
-        await using (var restarted = await SiloHost.Start(database, with: Set))
-        {
-            await Round(restarted);
-            Assert.Equal(trouble, await restarted.Grains.Mailer.Trouble(none));
+        await using var restarted = await SiloHost.Start(database, with: Set);
+        await Round(restarted);
+        Assert.Equal(trouble, await restarted.Grains.Mailer.Trouble(none));
 
-            await SignUp(restarted, "per@example.org");
-            await Round(restarted);
-            Assert.Null(await restarted.Grains.Mailer.Trouble(none));
+        await SignUp(restarted, "per@example.org");
+        await Round(restarted);
+        Assert.Null(await restarted.Grains.Mailer.Trouble(none));
 
-            // As after another restart.
-            restarted.Get<MailRefusalRecord>().Unload();
-            Assert.Null(await restarted.Grains.Mailer.Trouble(none));
-        }
+        // As after another restart.
+        restarted.Get<MailRefusalRecord>().Unload();
+        Assert.Null(await restarted.Grains.Mailer.Trouble(none));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

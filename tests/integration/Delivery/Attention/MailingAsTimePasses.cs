@@ -42,14 +42,37 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
     }
 
     [Fact]
-    public async Task a_scheduled_update_that_could_not_be_published_is_mailed_at_once()
+    public async Task a_draft_with_an_unread_answer_is_mailed_as_news_and_later_as_a_reminder()
+    {
+        var draft = await fyret.Does(it => RunningGateway.Draft(it, fyret.Id, "Ny lov", [brua.Id]));
+        var path = draft.Header("Location")!;
+        await PassDays(4);
+        await brua.Does(it => it.Post($"{path}/consents/{brua.Id}", new { answer = "accept" }));
+        await fyret.Does(it => it.Patch(path, new { tags = (string[])["tur"] }, IfMatch.Any));
+        fyret.WasMailed([Draft]);
+        Assert.DoesNotContain(Reminder, fyret.MailText, StringComparison.Ordinal);
+
+        await PassDays(3);
+
+        fyret.WasMailed([Draft, Draft]);
+        Assert.Contains(Reminder, fyret.MailText, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task a_scheduled_update_that_could_not_be_published_is_mailed_at_once(bool hasUnreadAnswer)
     {
         var network = await gateway.Network();
         var membership = $"/v1/networks/{network}/members/{fyret.Id}";
         await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = fyret.Id }).IsStatus(201);
         await fyret.Does(it => it.Post($"{membership}/accept", new { }));
-        var draft = await fyret.Does(it => it.Post("/v1/updates", ExampleItems.Update(fyret.Id, networks: [network])));
+        var body = ExampleItems.Update(fyret.Id, networks: [network], inviteCentres: hasUnreadAnswer ? [brua.Id] : []);
+        var draft = await fyret.Does(it => it.Post("/v1/updates", body));
         var path = draft.Header("Location")!;
+        if (hasUnreadAnswer)
+        {
+            await brua.Does(it => it.Post($"{path}/consents/{brua.Id}", new { answer = "accept" }));
+        }
+
         var publishAt = gateway.Clock.Now.AddSeconds(2);
         await fyret.Does(it => it.Put($"{path}/schedule", new { publishAt }, IfMatch.Any));
         await fyret.Does(it => it.Post($"{membership}/leave", null));
@@ -59,9 +82,9 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
         await Waiting.Until(async () =>
         {
             await fyret.WaitForMail();
-            return fyret.Subjects.Contains(Draft);
+            return fyret.MailText.Contains(Reminder, StringComparison.Ordinal);
         });
-        Assert.Contains(Reminder, fyret.MailText, StringComparison.Ordinal);
+        fyret.WasMailed(hasUnreadAnswer ? [Draft, Draft] : [Draft]);
     }
 
     [Fact]
@@ -92,6 +115,18 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
         await PassDays(15);
         using var staff = await Visitor.For(gateway, fyret.Id);
         staff.ShowsNo("Dere har fått nei");
+    }
+
+    [Fact]
+    public async Task a_no_shortly_before_the_start_stays_at_the_desk_after_the_start()
+    {
+        var activity = await ConfirmedWithBrua();
+        await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/leave", null));
+
+        await PassDays(3);
+
+        using var staff = await Visitor.For(gateway, fyret.Id);
+        staff.Shows("Dere har fått nei");
     }
 
     [Fact]

@@ -195,6 +195,32 @@ public class NamingPartnersAndHosts
         Assert.Empty(Checked(named, Say(named, Bikuben, agrees: true)).Unaware);
     }
 
+    [Fact]
+    public void lending_the_premises_does_not_take_back_an_unread_withdrawal()
+    {
+        var withdrawn = Checked(Opened, Say(Opened, Kbt, agrees: false));
+        var named = Edit(withdrawn, In(Kbt));
+
+        var lent = Checked(named, Say(named, Kbt, agrees: true));
+
+        Assert.Equal(Kbt, Assert.Single(lent.Notices.UnseenBy(Sagatun)).From);
+        Assert.Contains(Sagatun, lent.Unaware);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void a_partners_later_yes_takes_back_its_unread_no(bool isCoOrganiser)
+    {
+        var named = Edit(Opened, Profile with { Partners = [new(Bikuben, PartnerRole.Funder)] });
+        var declined = Checked(named, Say(named, Bikuben, agrees: false));
+        var asked = isCoOrganiser ? declined.With(new OrganisersInvited([Bikuben])) : declined;
+
+        var agreed = Checked(asked, Say(asked, Bikuben, agrees: true));
+
+        Assert.Contains(Sagatun, asked.Unaware);
+        Assert.Empty(agreed.Notices.UnseenBy(Sagatun));
+        Assert.Empty(agreed.Unaware);
+    }
+
     private static ActivityProfile In(OrganisationId house) =>
         Profile with
         {

@@ -60,6 +60,21 @@ public class TellingTheLead
     }
 
     [Fact]
+    public void a_withdrawal_from_an_earlier_release_ends_with_the_work()
+    {
+        var left = asked.Signed(Kbt, Bikuben).With(new PartyLeft(Varres));
+        Consultation[] ended =
+        [
+            left.After(left.Submit(Noon)),
+            left.After(it => it.Abandon(Editor(Kbt), "For sent", "hash")),
+            left.After(left.ApplyDueSteps(Deadline.AddDays(1))),
+        ];
+
+        Assert.Contains(StepsOf(Kbt, left), it => it.Type == WaitingTypes.Parties);
+        Assert.All(ended, text => Assert.DoesNotContain(StepsOf(Kbt, text), it => it.Type == WaitingTypes.Parties));
+    }
+
+    [Fact]
     public void a_hidden_no_is_shown_when_the_missed_quorum_ends_the_work()
     {
         var hidden = Declined(Signing with { Response = Signing.Response with { HidesVerdicts = true } }, Varres);

@@ -1,5 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Exports;
+using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -217,6 +218,23 @@ public class WritingOtherKinds
         Assert.Equal("so", Word(cancelled.SetCancelled(Editor(Kbt), isCancelled: true)));
         Assert.Equal(signing.NextDueAt, reinstated.NextDueAt);
         Assert.Equal(PartyChangeKind.HearingReinstated, Assert.Single(reinstated.Response.ChangesUnseenBy(Kbt)).Kind);
+    }
+
+    [Theory, InlineData(WaitingTypes.HearingMoved), InlineData(WaitingTypes.HearingCancelled)]
+    public void an_owner_that_changes_the_hearing_is_named_to_the_lead_and_is_not_mailed(string type)
+    {
+        var hearing = SigningOf(oral).With(new LeadChanged(Varres, Kbt));
+
+        var changed =
+            type == WaitingTypes.HearingMoved
+                ? Moved(hearing, days: 31)
+                : hearing.After(hearing.SetCancelled(Editor(Kbt), isCancelled: true));
+
+        Assert.Equal((Kbt, TaskOrigin.Elsewhere), (NoticeTo(Varres).By, NoticeTo(Varres).Origin));
+        Assert.Equal((null, TaskOrigin.OwnStep), (NoticeTo(Kbt).By, NoticeTo(Kbt).Origin));
+
+        ResponseStep NoticeTo(OrganisationId party) =>
+            ResponseTasks.ForParty(changed, party, isAsked: false, Noon).Single(it => it.Type == type);
     }
 
     [Fact]

@@ -121,7 +121,7 @@ public class WritingMailAboutTasks
         Theory,
         InlineData("nb", "kommer ikke fram"),
         InlineData("nn", "kjem ikkje fram"),
-        InlineData("en", "is not monitored")
+        InlineData("en", "do not reach any centre")
     ]
     public void a_staff_mail_says_that_a_reply_reaches_no_centre(string language, string warning) =>
         Assert.Contains(warning, Write(leader with { Language = language }, request).Text, StringComparison.Ordinal);

@@ -1,6 +1,8 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
+using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 
@@ -145,6 +147,22 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 
         Assert.All(both, it => it.Shows("Forslagene er sendt"));
         Assert.Equal(2, (await gateway.Operator.Get($"{Response}/amendments")).Items.Count());
+    }
+
+    [Fact]
+    public async Task repeated_suggestions_store_no_copy_that_an_erasure_would_miss()
+    {
+        await Ask();
+        using var colleague = await Visitor.For(gateway, partyId);
+        Visitor[] both = [party, colleague];
+        await Task.WhenAll(both.Select(it => it.Open($"/desk/{partyId}/svar/{id}/del/1")));
+
+        await Task.WhenAll(both.Select(it => it.Press("Foreslå endring", ("tekst-del", $"Gunnvor: {Draft}"))));
+        await Suggest($"Gunnvor: {Draft}\n\nTakk.");
+
+        var readModel = gateway.Services.GetRequiredService<IReadModel>();
+        var stored = await StreamTexts.ReadUnerasedTexts(readModel, $"consultation/h:{id}", default);
+        Assert.Single(stored, it => it.Body.Contains("Gunnvor", StringComparison.Ordinal));
     }
 
     [Fact]
