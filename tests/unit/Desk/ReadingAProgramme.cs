@@ -96,10 +96,19 @@ public class ReadingAProgramme
         Assert.Equal(line, ProgrammeParser.Parse(text, starts, ends, default).Wrong);
 
     [Theory]
-    [InlineData("Kl. 10. Velkommen"), InlineData("10. Velkommen"), InlineData("Klokka 9. frokost")]
-    [InlineData("Kl. 10–11. Foredrag"), InlineData("Kaffe 09.30. Ta med kopp"), InlineData("10. Maiblomster")]
-    [InlineData("Kl. 10. August forteller"), InlineData("10. Samling i stua")]
-    public void a_time_with_a_full_stop_is_reported_and_not_dropped_as_a_date(string line) =>
+    [InlineData("Kl. 10. Velkommen\nKl. 11. Foredrag", "Velkommen")]
+    [InlineData("Kl. 10–11. Velkommen\n11.00–12.00. Foredrag", "Velkommen")]
+    [InlineData("Kl. 10. August forteller\n11.00. Foredrag", "August forteller")]
+    public void a_full_stop_can_follow_the_time(string text, string title) =>
+        Assert.Equal(
+            [$"27.4. 10.00-11.00 {title}", "27.4. 11.00-12.00 Foredrag", "27.4. 12.00-12.00 Lunsj"],
+            Read($"{text}\n12:00 Lunsj")
+        );
+
+    [Theory]
+    [InlineData("10. Velkommen"), InlineData("Klokka 9. frokost"), InlineData("Kaffe 09.30. Ta med kopp")]
+    [InlineData("10. Maiblomster"), InlineData("10. Samling i stua")]
+    public void an_unreadable_time_with_a_full_stop_is_not_dropped_as_a_date(string line) =>
         Assert.Equal(line, ProgrammeParser.Parse($"{line}\n12:00 Lunsj", starts, ends, default).Wrong);
 
     [Theory]

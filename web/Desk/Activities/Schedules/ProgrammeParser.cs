@@ -256,7 +256,7 @@ internal static partial class ProgrammeParser
     /// A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.
     /// </summary>
     [GeneratedRegex(
-        @"^(?:ca\.?\s*)?(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s+(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\s+)(?<title>.*\p{L}.*)$",
+        @"^(?:ca\.?\s*)?(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s+(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\.\s+(?=\p{L})|\s+)(?<title>.*\p{L}.*)$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
     private static partial Regex TimesAndTitlePattern();
