@@ -22,12 +22,12 @@ internal static class DemoWords
         public string TryUpdateSteps => words[
             "Spør et annet eksempelsenter, bytt dit og si ja.",
             "Spør eit anna eksempelsenter, byt dit og sei ja.",
-            "Invite a centre, switch to it and accept."];
+            "Invite a centre, switch and accept."];
         public string TryResponse => words["Signer et høringssvar", "Signer eit høyringssvar", "Sign a joint response"];
         public string TryResponseSteps => words[
             $"Bytt senter og signer der også. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
             $"Byt senter og signer der òg. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
-            "Sign as another centre too, then finalise the response as Mjøsa."];
+            "Sign as Lågen, then as Mjøsa."];
         public string TryActivity => words["Arranger noe sammen", "Arranger noko saman", "Share an activity"];
         public string TryActivitySteps => words[
             "Inviter et senter, bytt dit og bli med.",

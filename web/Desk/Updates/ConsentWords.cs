@@ -168,9 +168,9 @@ internal static class ConsentWords
         /// <summary>An organisation's answer, in a notice.</summary>
         public string AnswerSentence(string name, ConsentState consent) => consent switch
         {
-            ConsentState.Accepted when words.IsEnglish => $"{name} is now a co-publisher.",
-            ConsentState.Declined when words.IsEnglish => $"{name} declined to co-publish.",
-            _ => $"{name}: {words.ConsentLabel(consent)}",
+            ConsentState.Accepted when words.IsEnglish => $"{name} is now a co-publisher",
+            ConsentState.Declined when words.IsEnglish => $"{name} declined to co-publish",
+            _ => $"{name} {words.ConsentLabel(consent)}",
         };
 
         public string ConsentLabel(ConsentState consent) => consent switch

@@ -18,7 +18,7 @@ internal static class UpdateWords
         public string AskingLead => words[
             "De som sier ja, får navnet sitt på saken. De blir spurt også om du lagrer uten å publisere.",
             "Dei som seier ja, får namnet sitt på saka. Dei blir spurde òg om du lagrar utan å publisere.",
-            "Each centre’s name is added once it accepts. Saving a draft also sends the invitations."];
+            "Each centre is named once it accepts. Saving a draft also invites them."];
         public string AllRegional => words[
             "Spør alle de regionale sentrene", "Spør alle dei regionale sentera", "Invite all regional centres"];
         public string ChooseCentres => words[
