@@ -62,7 +62,9 @@ public class TellingTheLead
     [Fact]
     public void a_withdrawal_from_an_earlier_release_ends_with_the_work()
     {
-        var left = asked.Signed(Kbt, Bikuben).With(new PartyLeft(Varres));
+        var signed = asked.Signed(Kbt, Bikuben);
+        var events = signed.Leave(Leader(Varres), Varres).Events;
+        var left = signed.With([.. events.Select(it => it is PartyLeft ? new PartyLeft(Varres) : it)]);
         Consultation[] ended =
         [
             left.After(left.Submit(Noon)),
