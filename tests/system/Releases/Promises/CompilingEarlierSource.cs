@@ -66,17 +66,19 @@ public sealed class CompilingEarlierSource
 
     private static async Task Build(Release release, string folder)
     {
+        // In a folder of its own, because the release's manifest of tools would hide the one with ApiCompat.
+        var source = Directory.CreateDirectory(Path.Combine(folder, "source")).FullName;
         var archive = Path.Combine(folder, "source.tar");
         await OtherProgram.Run(Repository.Root, "git", "archive", "-o", archive, release.Commit, "--", ".", ":!tests");
-        await OtherProgram.Run(folder, "tar", "-xf", archive);
+        await OtherProgram.Run(source, "tar", "-xf", archive);
 
         var projects = new[] { "clients/dotnet", "grains.interfaces", "lib" }.SelectMany(it =>
-            Directory.GetFiles(Path.Combine(folder, it), "*.csproj", SearchOption.AllDirectories)
+            Directory.GetFiles(Path.Combine(source, it), "*.csproj", SearchOption.AllDirectories)
         );
         XElement solution = new("Solution", projects.Select(it => new XElement("Project", new XAttribute("Path", it))));
-        await File.WriteAllTextAsync(Path.Combine(folder, "offered.slnx"), solution.ToString());
+        await File.WriteAllTextAsync(Path.Combine(source, "offered.slnx"), solution.ToString());
         await OtherProgram.Run(
-            folder,
+            source,
             "dotnet",
             "build",
             "offered.slnx",
