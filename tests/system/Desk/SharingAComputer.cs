@@ -130,8 +130,8 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
 
     private static async Task FindByName(IPage page, string typed, string found)
     {
-        await page.GetByLabel("Finn på navn").FillAsync(typed);
-        await page.GetByLabel("Finn på navn").PressAsync("Enter");
+        await page.GetByLabel("Søk etter navn").FillAsync(typed);
+        await page.GetByLabel("Søk etter navn").PressAsync("Enter");
         await Assertions.Expect(page.Locator(".tasks h3:visible")).ToHaveTextAsync([found]);
     }
 

@@ -93,7 +93,7 @@ internal static class AttendanceWords
         public string AddAPerson => words["Legg til noen", "Legg til nokon", "Add someone"];
         public string UndoAdding => words["Fjern fra lista", "Fjern frå lista", "Remove"];
         public string ListIsEmpty => words["Ingen står på lista.", "Ingen står på lista.", "No one is on the list yet."];
-        public string FindByName => words["Finn på navn", "Finn på namn", "Search by name"];
+        public string FindByName => words["Søk etter navn", "Søk etter namn", "Search by name"];
         public string PrintTheList => words[
             "Skriv ut denne siden, så får du en liste til å krysse av på.",
             "Skriv ut denne sida, så får du ei liste til å krysse av på.",
