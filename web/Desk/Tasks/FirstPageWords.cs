@@ -25,6 +25,7 @@ internal static class FirstPageWords
             "Et høringssvar eller en kronikk", "Eit høyringssvar eller ein kronikk", "A response or op-ed"];
         public string ShortYes => words["Ja", "Ja", "Yes"];
         public string ShortNo => words["Nei", "Nei", "No"];
+        public string DismissAll => words["Greit", "Greitt", "Dismiss all"];
         public string OpenTask => words["Åpne", "Opne", "Open"];
 
         /// <summary>What a task is about. It stands in place of the sender, if there is none.</summary>
