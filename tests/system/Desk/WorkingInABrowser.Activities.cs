@@ -28,7 +28,8 @@ public partial class WorkingInABrowser
         await Press(page, "Lagre utkastet");
 
         await Assertions.Expect(page.Locator("[name=partner]:checked")).ToHaveAttributeAsync("value", "usn");
-        await Assertions.Expect(page.Locator(".who li", new() { HasText = "Trondheim kommune" })).ToBeVisibleAsync();
+        var unanswered = page.Locator(".who li", new() { HasText = "Har ikke" });
+        await Assertions.Expect(unanswered.Filter(new() { HasText = "Trondheim kommune" })).ToBeVisibleAsync();
     }
 
     [BrowserFact]
