@@ -191,10 +191,11 @@ internal static partial class AttendeeLists
     [GeneratedRegex($@"\b(?i:{From}|på|via) (?:(?<place>\p{{Lu}}[\p{{L}}-]*)|\p{{Ll}}+(?: \p{{Ll}}+)*)")]
     private static partial Regex OriginPattern();
 
-    /// <summary>A count with the rest of its entry, a label, a group or a role.</summary>
+    /// <summary>A count with the rest of its entry, a label, a group, a role, or an opening pronoun.</summary>
     [GeneratedRegex(
         @"(?:\b\p{L}+ )?\b(?:person(?:er|ar)|stykk(?:er|e)?|people)\b[^,]*"
-            + $@"|\b(?:{Label}|{Group}|meldt|ingen|alle|ca|stk|til sammen|til saman|totalt)\b",
+            + $@"|\b(?:{Label}|{Group}|meldt|ingen|alle|ca|stk|til sammen|til saman|totalt)\b"
+            + @"|^\s*(?:vi|me|jeg|eg|de|dei|den|det|dette|we|they)\b",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex NoNamePattern();
