@@ -1,7 +1,8 @@
 namespace NetworkBackend.Waiting;
 
 /// <summary>
-/// The order of tasks at the desk and in e-mails. The API keeps the order of deadlines, on which its cursors rely.
+/// The order of tasks in e-mails, and at the desk among those with the same deadline. The API keeps the order of
+/// deadlines, on which its cursors rely.
 /// </summary>
 public static class TaskOrder
 {
