@@ -36,7 +36,9 @@ internal static class HtmlExport
             {page}</body>
             </html>
 
-            """.ReplaceLineEndings("\n");
+            """.ReplaceLineEndings(
+            "\n"
+        );
     }
 
     private static void WriteHeader(DocumentModel model, SanitizedHtmlWriter page)
