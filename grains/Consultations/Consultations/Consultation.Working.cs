@@ -92,7 +92,7 @@ internal sealed partial record Consultation
     )
     {
         var own = earlier.Where(it => it.Organisation == work.By.Organisation && it.State != AmendmentState.Rejected);
-        var added = parts.RemoveAll(part => own.Any(part.Repeats));
+        var added = parts.RemoveAll(part => own.Any(part.IsRepeatOf));
 
         // The same form can arrive twice at once, so an amendment that came after the list was read may be a repeat.
         var unread = Response.OpenAmendments.ExceptBy(earlier.Select(it => it.Id), it => it.Id).ToArray();

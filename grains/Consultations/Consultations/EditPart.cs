@@ -8,7 +8,7 @@ internal sealed record EditPart(int Section, ProposedAmendment Amendment, Stored
     public static EditPart Of(int section, ProposedAmendment amendment) =>
         new(section, amendment, StoredTextFactory.ToSalted(amendment.Text));
 
-    public bool Repeats(AmendmentView earlier) => earlier.Section == Section && earlier.Amendment == Amendment;
+    public bool IsRepeatOf(AmendmentView earlier) => earlier.Section == Section && earlier.Amendment == Amendment;
 
     public bool HasRangeOf(OpenAmendment other) =>
         (other.Section, other.BasedOn, other.From, other.To)

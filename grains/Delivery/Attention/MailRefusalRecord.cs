@@ -35,7 +35,7 @@ internal sealed class MailRefusalRecord(IReadModel readModel, IEventStore store,
         // A delivery that ended meanwhile knows better.
         if (!_isLoaded)
         {
-            Remember(stored.SingleOrDefault());
+            SetCachedTrouble(stored.SingleOrDefault());
         }
 
         return _trouble;
@@ -45,7 +45,7 @@ internal sealed class MailRefusalRecord(IReadModel readModel, IEventStore store,
     {
         var now = clock.Now();
         var earlier = await Read(cancellation);
-        Remember(new(earlier?.Since ?? now, reason));
+        SetCachedTrouble(new(earlier?.Since ?? now, reason));
         var statement = Statement.Of(
             $"""
             INSERT INTO installation (name, value) VALUES ({Row}, {JsonSerializer.Serialize(_trouble)})
@@ -56,12 +56,12 @@ internal sealed class MailRefusalRecord(IReadModel readModel, IEventStore store,
     }
 
     /// <summary>Ends the trouble in memory. <see cref="ClearStatement"/> ends it in the database.</summary>
-    public void NoteAcceptance() => Remember(null);
+    public void NoteAcceptance() => SetCachedTrouble(null);
 
     /// <summary>Makes the next read ask the database, which the mailer on another silo may have changed.</summary>
-    public void Unload() => _isLoaded = false;
+    public void InvalidateCache() => _isLoaded = false;
 
-    private void Remember(MailServerTrouble? trouble)
+    private void SetCachedTrouble(MailServerTrouble? trouble)
     {
         _trouble = trouble;
         _isLoaded = true;

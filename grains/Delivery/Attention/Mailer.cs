@@ -46,7 +46,7 @@ internal sealed class Mailer(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        refusalRecord.Unload();
+        refusalRecord.InvalidateCache();
         return base.OnActivateAsync(cancellationToken);
     }
 

@@ -30,7 +30,7 @@ internal static partial class AttendeeLists
             var isBullet = BulletPattern().IsMatch(clause.Value);
             var start = 0;
             previousEnd = clause.Index + clause.Length;
-            if (list is null || !Continues(list, clause.Value, beginsParagraph))
+            if (list is null || !ContinuesList(list, clause.Value, beginsParagraph))
             {
                 if (FindLabel(clause.Value) is not { } label)
                 {
@@ -71,7 +71,7 @@ internal static partial class AttendeeLists
         return rest.Contains(':') || !IsProse(rest) || MayNameSomebody(clause) ? label : null;
     }
 
-    private static bool Continues(OpenList list, string clause, bool beginsParagraph)
+    private static bool ContinuesList(OpenList list, string clause, bool beginsParagraph)
     {
         if (OtherTopicPattern().IsMatch(clause))
         {
@@ -125,7 +125,7 @@ internal static partial class AttendeeLists
     /// <summary>Capitalised words and given names, or short entries if the list is typed in lower case.</summary>
     private static List<Match> FindEntriesIn(string clause, bool acceptsLowerCase)
     {
-        var entries = NoNamePattern().Replace(HideSubLabelsAndOrigins(clause), Hide);
+        var entries = NoNamePattern().Replace(HideSubLabelsAndOrigins(clause), MaskWithCommas);
         var capitalised = CapitalisedWordsPattern().Matches(entries);
         var acceptsAnyWord = acceptsLowerCase && capitalised.Count == 0;
         var lowerCase = LowerCaseEntryPattern().Matches(entries).Where(it => acceptsAnyWord || IsGivenName(it.Value));
@@ -135,16 +135,18 @@ internal static partial class AttendeeLists
     /// <summary>In "Kari: leder", the name stands before the colon.</summary>
     private static string HideSubLabelsAndOrigins(string clause)
     {
-        var separated = SeparatorPattern().Replace(clause, Hide);
-        var withoutLabels = SubLabelPattern().Replace(separated, it => IsGivenName(it.Value) ? it.Value : Hide(it));
+        var separated = SeparatorPattern().Replace(clause, MaskWithCommas);
+        var withoutLabels = SubLabelPattern()
+            .Replace(separated, it => IsGivenName(it.Value) ? it.Value : MaskWithCommas(it));
         return HideOrigins(withoutLabels);
     }
 
     private static string HideOrigins(string clause) =>
-        OriginPattern().Replace(clause, it => NameWords.Given.Contains(it.Groups["place"].Value) ? it.Value : Hide(it));
+        OriginPattern()
+            .Replace(clause, it => NameWords.Given.Contains(it.Groups["place"].Value) ? it.Value : MaskWithCommas(it));
 
     /// <summary>Commas of the same length, so that the positions of the other words stay.</summary>
-    private static string Hide(Match match) => new(',', match.Length);
+    private static string MaskWithCommas(Match match) => new(',', match.Length);
 
     private static bool IsGivenName(string words) =>
         WordPattern().Match(words).Value is [var first, .. var rest]

@@ -172,7 +172,7 @@ public class DeliveringMail
         Assert.Null(await restarted.Grains.Mailer.Trouble(none));
 
         // As after another restart.
-        restarted.Get<MailRefusalRecord>().Unload();
+        restarted.Get<MailRefusalRecord>().InvalidateCache();
         Assert.Null(await restarted.Grains.Mailer.Trouble(none));
     }
 
