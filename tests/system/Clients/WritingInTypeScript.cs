@@ -56,7 +56,7 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
         await SayYesTo("Vi støtter forslagene.");
 
         Assert.Equal(
-            ["kbt: sign", "sagatun: sign-except Fristen er for kort.", "bikuben: sign"],
+            ["kbt: sign", "bikuben: sign", "sagatun: sign-except Fristen er for kort."],
             await program.Try("node", script, "submit", id)
         );
 
