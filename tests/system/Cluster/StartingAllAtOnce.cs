@@ -22,7 +22,7 @@ public class StartingAllAtOnce
         // One of them has loaded the demo network, and issued the key.
         Assert.Single(silos, it => File.Exists(cluster.Silo(it).KeyFile));
         Assert.All(silos, it =>
-            Assert.DoesNotContain("--new-operator-key", cluster.Silo(it).Output, StringComparison.Ordinal)
+            Assert.DoesNotContain("NETWORK_NEW_OPERATOR_KEY", cluster.Silo(it).Output, StringComparison.Ordinal)
         );
         var centres = await Centres(cluster);
         Assert.NotEmpty(centres);
