@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Access;
 
 /// <summary>What the public reads changes only with the permission to publish.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ChangingWhatIsPublished(RunningGateway gateway)
 {
     private const string OutOfScope = "update.publish_out_of_scope";

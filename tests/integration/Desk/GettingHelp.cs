@@ -1,6 +1,7 @@
 namespace NetworkBackend.Tests.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class GettingHelp(RunningGateway gateway)
 {
     [Theory]

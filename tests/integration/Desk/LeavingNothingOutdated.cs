@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Changes that concern more than the record that staff have in mind.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class LeavingNothingOutdated(RunningGateway gateway)
 {
     [Theory]
@@ -96,7 +97,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         kari.ShowsNo("men ikke teksten");
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task renaming_a_centre_updates_only_announcements_with_unedited_text(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {

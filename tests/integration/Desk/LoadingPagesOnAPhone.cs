@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Pictures;
 namespace NetworkBackend.Tests.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
 {
     [Fact]

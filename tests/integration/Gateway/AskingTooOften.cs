@@ -17,6 +17,7 @@ public class NarrowGateway : RunningGateway
         };
 }
 
+[Trait("Size", "rest")]
 public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway>
 {
     [Fact]

@@ -7,6 +7,7 @@ using NetworkBackend.Ids;
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class DescribingTheApi(RunningGateway gateway)
 {
     [Fact]

@@ -4,6 +4,7 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class ExplainingAProblem(RunningGateway gateway)
 {
     [Fact]

@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class PatchingResources(RunningGateway gateway)
 {
     [Fact]

@@ -3,6 +3,7 @@ using System.IO.Compression;
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class ReadingAndCaching(RunningGateway gateway)
 {
     [Fact]

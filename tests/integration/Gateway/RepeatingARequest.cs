@@ -1,6 +1,7 @@
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class RepeatingARequest(RunningGateway gateway)
 {
     [Fact]

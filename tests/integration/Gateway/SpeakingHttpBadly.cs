@@ -3,6 +3,7 @@ using System.Text;
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class SpeakingHttpBadly(RunningGateway gateway)
 {
     [Fact]

@@ -4,6 +4,7 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Silo;
 
+[Trait("Size", "rest")]
 public sealed class ErasingDeletedDrafts
 {
     private static readonly OrganisationId kbt = new("kbt");
@@ -11,7 +12,7 @@ public sealed class ErasingDeletedDrafts
     private static readonly CancellationToken none = CancellationToken.None;
 
     /// <summary>The sweep over all deadlines, which calls the grain, has tests of its own.</summary>
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_deleted_draft_is_erased_after_thirty_days_unless_restored(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);

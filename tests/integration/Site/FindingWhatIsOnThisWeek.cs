@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Site;
 
 /// <summary>The week as somebody meets it who needs somewhere to go.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class FindingWhatIsOnThisWeek(RunningGateway gateway)
 {
     private static readonly string[] everyDay = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Site;
 
 /// <summary>The site as somebody meets it who needs a place to go, or somebody to talk to.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class LookingForHelp(RunningGateway gateway)
 {
     [Fact]

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Site;
 
 /// <summary>The page of a group or drop-in, for somebody who thinks about going there.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ReadingAboutAnOffering(RunningGateway gateway)
 {
     private const string Mobile = "90 00 00 00";

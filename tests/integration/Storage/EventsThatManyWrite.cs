@@ -3,6 +3,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Storage;
 
 /// <summary>Events of one stream that come with appends to many others: see <see cref="SharedEvent"/>.</summary>
+[Trait("Size", "rest")]
 public class EventsThatManyWrite
 {
     private const string Feed = "feed/f:all";

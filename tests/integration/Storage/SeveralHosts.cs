@@ -5,6 +5,7 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
 
+[Trait("Size", "rest")]
 public class SeveralHosts
 {
     [Theory]

@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Architecture;
 
 /// <summary>In the project grains, an area uses the implementation only of areas below it.</summary>
+[Trait("Size", "rest")]
 public partial class AreaDirection
 {
     /// <summary>
@@ -24,7 +25,7 @@ public partial class AreaDirection
     private static readonly Dictionary<string, int> levels = DeclaredLevels().Distinct().ToDictionary();
     private static readonly string[] upwardUses = [.. UpwardUses().Distinct().Order(StringComparer.Ordinal)];
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public void an_area_uses_only_lower_areas_apart_from_the_listed_exceptions() =>
         Assert.All(upwardUses, it => Assert.Contains(it, exceptions));
 

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Architecture;
 /// <summary>
 /// What a consultation refuses has a test that has it refused: each code stands in one, as a text of its own.
 /// </summary>
+[Trait("Size", "rest")]
 public class EveryRefusal
 {
     private static readonly IReadOnlyList<string> codes = [.. CodesOf(typeof(ConsultationRefusals)).Distinct()];

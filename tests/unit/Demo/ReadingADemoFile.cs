@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Demo;
 
+[Trait("Size", "rest")]
 public class ReadingADemoFile
 {
     [Fact]

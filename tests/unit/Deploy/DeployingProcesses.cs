@@ -7,6 +7,7 @@ using NetworkBackend.Api.Start.Options;
 
 namespace NetworkBackend.Tests.Deploy;
 
+[Trait("Size", "rest")]
 public partial class DeployingProcesses
 {
     // What is the runtime's, OpenTelemetry's or a file's own.

@@ -7,6 +7,7 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Documentation;
 
 /// <summary>README.md and the pages in docs name only what exists.</summary>
+[Trait("Size", "rest")]
 public partial class DocumentationFiles
 {
     private static readonly string[] sources =

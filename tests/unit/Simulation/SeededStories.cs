@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Simulation;
 /// <summary>
 /// Random stories with faults keep every promise while the faults last, and come to rest when they stop.
 /// </summary>
+[Trait("Size", "rest")]
 public class SeededStories(ITestOutputHelper output)
 {
     private static readonly int seeds = int.TryParse(
@@ -15,7 +16,7 @@ public class SeededStories(ITestOutputHelper output)
         ? it
         : Trials.Size(100, 400, 2000);
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public void no_simulated_run_violates_an_invariant()
     {
         var started = TestClock.Provider.GetTimestamp();

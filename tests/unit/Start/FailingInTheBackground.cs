@@ -4,6 +4,7 @@ using NetworkBackend.Api.Start;
 
 namespace NetworkBackend.Tests.Start;
 
+[Trait("Size", "rest")]
 public class FailingInTheBackground
 {
     [Fact]

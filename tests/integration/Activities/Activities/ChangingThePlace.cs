@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Activities;
 
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ChangingThePlace(RunningGateway gateway)
 {
     [Fact]

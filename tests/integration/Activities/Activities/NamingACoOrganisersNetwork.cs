@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Activities;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class NamingACoOrganisersNetwork(RunningGateway gateway)
 {
     [Fact]

@@ -5,6 +5,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Tests.Offerings;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ImportingAList(RunningGateway gateway)
 {
     private const string Duplicate = "offering.duplicate";

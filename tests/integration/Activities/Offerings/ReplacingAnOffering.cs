@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Offerings;
 /// A group on Tuesdays, which goes on in a closed centre on 3 February 2099 and begins later on the 10th.
 /// </summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class ReplacingAnOffering(RunningGateway gateway)
 {
     [Fact]

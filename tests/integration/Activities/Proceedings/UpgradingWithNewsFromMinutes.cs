@@ -8,9 +8,10 @@ namespace NetworkBackend.Tests.Proceedings;
 
 /// <summary>Releases before 0.11.0 could not list the news that was made from an activity's minutes.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class UpgradingWithNewsFromMinutes(RunningGateway shared)
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task the_migration_finds_the_news_made_from_each_activitys_minutes(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, shared, async gateway =>
         {

@@ -4,6 +4,7 @@ using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Tests.Monitoring;
 
+[Trait("Size", "rest")]
 public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     [Fact]

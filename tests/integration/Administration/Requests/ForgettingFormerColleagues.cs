@@ -7,9 +7,10 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Requests;
 
+[Trait("Size", "rest")]
 public class ForgettingFormerColleagues
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_former_colleague_is_erased_a_month_after_the_last_role_ended(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);

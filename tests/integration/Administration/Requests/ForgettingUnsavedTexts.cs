@@ -6,11 +6,12 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Requests;
 
+[Trait("Size", "rest")]
 public class ForgettingUnsavedTexts
 {
     private static readonly Caller kari = TestCaller.Editor(Sagatun, new("per-typist0000"));
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_unsaved_text_is_deleted_within_a_month(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -45,7 +46,7 @@ public class ForgettingUnsavedTexts
     /// <summary>
     /// Requests of one page can overtake each other, and another window can have gone on with the text.
     /// </summary>
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_newest_unsaved_text_is_kept_when_requests_arrive_out_of_order(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);

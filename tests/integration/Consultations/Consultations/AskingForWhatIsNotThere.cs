@@ -6,12 +6,13 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Through the whole silo, on both databases.</summary>
+[Trait("Size", "rest")]
 public class AskingForWhatIsNotThere
 {
     private static readonly ConsultationId id = new("con-aaaaaaaaaaaa");
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_missing_consultation_section_or_amendment_is_refused_with_its_code_and_stores_nothing(
         DatabaseKind kind
     )
@@ -74,7 +75,7 @@ public class AskingForWhatIsNotThere
     }
 
     /// <summary>A verdict that is hidden is as one that was not given.</summary>
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_hidden_verdict_is_refused_like_a_missing_verdict(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);

@@ -6,6 +6,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>How many have signed of how many, and how many days there are left, on both databases.</summary>
+[Trait("Size", "rest")]
 public class TellingHowFarItIs
 {
     private static readonly OrganisationId agder = new("rom-agder");
@@ -13,7 +14,7 @@ public class TellingHowFarItIs
     private static readonly DateTimeOffset deadline = new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero);
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_signing_forecast_is_shown_only_to_parties_and_reveals_no_hidden_verdict(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);

@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Gateway;
 namespace NetworkBackend.Tests.Webhooks;
 
 /// <summary>Whose server answers never keeps nobody else from anything.</summary>
+[Trait("Size", "rest")]
 public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
 {
     /// <summary>More than are called side by side.</summary>

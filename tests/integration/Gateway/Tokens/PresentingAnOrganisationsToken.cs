@@ -3,6 +3,7 @@ using NetworkBackend.Api.Http.Auth.Tokens;
 namespace NetworkBackend.Tests.Gateway.Tokens;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class PresentingAnOrganisationsToken(RunningGateway gateway)
 {
     private const string Audience = "https://network.example";

@@ -7,12 +7,13 @@ using static NetworkBackend.Tests.Activities.Example;
 namespace NetworkBackend.Tests.Pictures;
 
 /// <summary>Two items show the same picture, on either database.</summary>
+[Trait("Size", "rest")]
 public class RememberingWhatShowsAPicture
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly PictureId picture = new("pic-aaaaaaaaaaaa");
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_pictures_audience_follows_the_items_using_it_and_survives_a_rebuild(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Pictures;
 
 /// <summary>Each letter is a picture.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class SendingBackPictures(RunningGateway gateway)
 {
     private readonly Dictionary<char, string> ids = [];

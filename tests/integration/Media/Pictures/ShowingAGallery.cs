@@ -5,9 +5,10 @@ using NetworkBackend.Tests.Silo;
 namespace NetworkBackend.Tests.Pictures;
 
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ShowingAGallery(RunningGateway gateway)
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task a_gallery_appears_in_every_output_and_a_deleted_picture_loses_all_its_captions(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {

@@ -3,6 +3,7 @@ using System.Text;
 namespace NetworkBackend.Tests.Pictures;
 
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ShowingPictures(RunningGateway gateway)
 {
     private static readonly (string, string) browser = ("Accept", "text/html");

@@ -11,6 +11,7 @@ namespace NetworkBackend.Tests.Recommendations;
 /// A centre's users have evaluated a service. The report has recommendations, and the service answers them.
 /// </summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class AnsweringAReport(RunningGateway gateway)
 {
     private static readonly string autumn = Oslo.DayOf(TestClock.Now)

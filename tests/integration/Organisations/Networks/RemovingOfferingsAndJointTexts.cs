@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
 {
     private const string Reason = "Hører til i nord";

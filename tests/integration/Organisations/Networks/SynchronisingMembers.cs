@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class SynchronisingMembers(RunningGateway gateway)
 {
     [Fact]

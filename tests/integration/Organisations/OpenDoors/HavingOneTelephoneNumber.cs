@@ -7,6 +7,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Tests.OpenDoors;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class HavingOneTelephoneNumber(RunningGateway gateway)
 {
     private const string First = "61 11 11 11",

@@ -7,6 +7,7 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Tests.OpenDoors;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class WritingOpeningHours(RunningGateway gateway)
 {
     private static readonly (string, string) create = ("If-None-Match", "*");

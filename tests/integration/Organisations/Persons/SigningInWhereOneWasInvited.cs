@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Persons;
 
 /// <summary>A leader can make an invitation for a colleague and link a login of their own with it.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class SigningInWhereOneWasInvited(RunningGateway gateway)
 {
     private string TokenOf(string subject) =>
@@ -108,7 +109,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     }
 
     /// <summary>Earlier releases did not store the organisation with the identity, but the event log has it.</summary>
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_migration_binds_identities_of_earlier_releases_to_their_organisation(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);

@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace NetworkBackend.Tests.Audit;
 
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ReadingTheHistory(RunningGateway gateway)
 {
     [Fact]

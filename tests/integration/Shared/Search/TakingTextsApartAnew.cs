@@ -8,11 +8,12 @@ namespace NetworkBackend.Tests.Search;
 /// <summary>
 /// A database whose texts a program took apart that knew words otherwise (see <c>SearchTerms</c>).
 /// </summary>
+[Trait("Size", "rest")]
 public class TakingTextsApartAnew
 {
     private static readonly CancellationToken none = CancellationToken.None;
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task outdated_search_terms_are_rebuilt_once_at_the_next_start(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);

@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Feeds.Syndication;
 namespace NetworkBackend.Tests.Selections;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public sealed class AskingForASelection(RunningGateway gateway)
 {
     [Theory]

@@ -2,6 +2,7 @@ using Xunit.Sdk;
 
 namespace NetworkBackend.Tests.Calendars;
 
+[Trait("Size", "rest")]
 public class PreparingForAnInstant
 {
     [Fact]

@@ -4,6 +4,7 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Tests.Calendars;
 
+[Trait("Size", "rest")]
 public class TakingATimeInNorway
 {
     [Theory]

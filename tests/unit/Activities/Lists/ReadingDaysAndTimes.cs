@@ -6,6 +6,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Tests.Lists;
 
 /// <summary>People write in many ways when something takes place.</summary>
+[Trait("Size", "rest")]
 public class ReadingDaysAndTimes
 {
     /// <summary>A Tuesday.</summary>

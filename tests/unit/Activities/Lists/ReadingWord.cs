@@ -4,6 +4,7 @@ using static NetworkBackend.Tests.Lists.OfficeFiles;
 namespace NetworkBackend.Tests.Lists;
 
 /// <summary>A table in Word gives what its author sees.</summary>
+[Trait("Size", "rest")]
 public class ReadingWord
 {
     private const string Cafe = "Kafé 1 10:00-12:00";

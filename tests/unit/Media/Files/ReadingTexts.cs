@@ -4,6 +4,7 @@ using NetworkBackend.Files;
 
 namespace NetworkBackend.Tests.Files;
 
+[Trait("Size", "rest")]
 public class ReadingTexts
 {
     private const string Pdf = "application/pdf";
@@ -49,7 +50,7 @@ public class ReadingTexts
             Text(Word, Papers.Zip(part, xml)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
         );
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public void every_pdf_page_and_word_paragraph_is_read()
     {
         Assert.Equal(

@@ -6,6 +6,7 @@ using NetworkBackend.Shared.PersonalData;
 namespace NetworkBackend.Tests.Files;
 
 /// <summary>The places in a file where personal data can stand. The identity number is made up.</summary>
+[Trait("Size", "rest")]
 public class SeeingWhatReadersSee
 {
     private const string Number = "01019012480";

@@ -19,6 +19,7 @@ using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Tests.Audit;
 
+[Trait("Size", "rest")]
 public class SayingWhatWasDone
 {
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
@@ -31,7 +32,6 @@ public class SayingWhatWasDone
         select name;
 
     [Theory, MemberData(nameof(Events))]
-    [Trait("Size", "rest")]
     public void every_event_has_a_well_formed_audit_sentence(string type)
     {
         var (sentence, _) = Show(type);

@@ -8,6 +8,7 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Exports;
 
+[Trait("Size", "rest")]
 public partial class ExportingHtml
 {
     [Fact]

@@ -10,6 +10,7 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Exports;
 
+[Trait("Size", "rest")]
 public class ExportingOffice
 {
     [
@@ -225,7 +226,7 @@ public class ExportingOffice
         Assert.Contains(expected, document.MainDocumentPart!.Document!.Body!.InnerText, StringComparison.Ordinal);
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public void random_markdown_always_gives_a_valid_docx_with_all_its_words()
     {
         Random random = new(Trials.Seed);

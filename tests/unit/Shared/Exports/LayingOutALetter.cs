@@ -8,6 +8,7 @@ using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Tests.Exports;
 
+[Trait("Size", "rest")]
 public class LayingOutALetter
 {
     private const string Draft = "## 1. Innledning\n\n### Bakgrunn\n\nTekst.";

@@ -3,6 +3,7 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Tests.Texts;
 
+[Trait("Size", "rest")]
 public class FindingTheDifference
 {
     [Theory]
@@ -85,7 +86,6 @@ public class FindingTheDifference
     [InlineData("of one line")]
     [InlineData("of emoji")]
     [InlineData("of one character")]
-    [Trait("Size", "rest")]
     public void the_difference_of_200_kb_texts_finishes_and_is_correct(string how)
     {
         var (before, after) = Large(how);

@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Texts;
 
+[Trait("Size", "rest")]
 public class MergingAnAmendment
 {
     private static readonly string[] verbs = ["støtter", "støtter ikke", "avviser"];
@@ -80,7 +81,7 @@ public class MergingAnAmendment
     }
 
     /// <summary>The test knows its sentences from making them, and does not ask the splitter.</summary>
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public void random_merges_contain_only_sentences_that_somebody_wrote()
     {
         foreach (var seed in Seeds())

@@ -2,6 +2,7 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Tests.Texts;
 
+[Trait("Size", "rest")]
 public class MergingTwoEdits
 {
     private const string Base = "Sentrene mener at loven er god. Den bør vedtas.\n";
@@ -92,7 +93,7 @@ public class MergingTwoEdits
         }
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public void the_proposal_is_the_same_when_the_sides_are_swapped()
     {
         var proposed = 0;

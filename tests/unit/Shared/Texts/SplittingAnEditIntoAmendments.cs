@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Faults;
 namespace NetworkBackend.Tests.Texts;
 
 /// <summary>In the examples, a slash stands for the empty line between two paragraphs.</summary>
+[Trait("Size", "rest")]
 public class SplittingAnEditIntoAmendments
 {
     private const string A = "Vi støtter forslaget om åpne hus.";
@@ -64,7 +65,7 @@ public class SplittingAnEditIntoAmendments
         Assert.Equal(count, Split(Text(string.Join('/', paragraphs)), Text(string.Join('/', edited))).Length);
     }
 
-    [Fact, Trait("Size", "rest")]
+    [Fact]
     public void accepting_all_amendments_of_a_random_edit_in_any_order_gives_the_typed_text()
     {
         foreach (var seed in Enumerable.Range(Trials.Seed, Trials.Size(200, 2000, 10_000)))

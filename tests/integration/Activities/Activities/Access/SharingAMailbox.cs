@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Tests.Activities.Access;
 
 [Collection("site")]
+[Trait("Size", "rest")]
 public class SharingAMailbox(RunningGateway gateway)
 {
     [Fact]

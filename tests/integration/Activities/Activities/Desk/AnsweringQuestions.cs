@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 
 /// <summary>An organiser ticks what people are asked, and they answer when they sign up.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class AnsweringQuestions(RunningGateway gateway)
 {
     [Fact]

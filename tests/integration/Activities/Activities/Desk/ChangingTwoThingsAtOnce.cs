@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 /// Such a command is one transaction, or repeating it completes it. Its first step alone stands in for a crash.
 /// </summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ChangingTwoThingsAtOnce(RunningGateway gateway)
 {
     private static readonly RegistrantDetails kari = new(

@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Consultations.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public sealed class GivingADeadlineItsHour(RunningGateway gateway)
 {
     [Fact]

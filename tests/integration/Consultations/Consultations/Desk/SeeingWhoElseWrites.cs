@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Consultations.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SeeingWhoElseWrites(RunningGateway gateway)
 {
     [Theory, InlineData(1, false), InlineData(2, true)]

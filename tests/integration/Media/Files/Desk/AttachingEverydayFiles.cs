@@ -4,6 +4,7 @@ using NetworkBackend.Web.Desk.Materials;
 namespace NetworkBackend.Tests.Files.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class AttachingEverydayFiles(RunningGateway gateway)
 {
     [Fact]

@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Updates.Desk;
 namespace NetworkBackend.Tests.Files.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SeeingWhatOthersAttach(RunningGateway gateway)
 {
     [Fact]

@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Networks;
 namespace NetworkBackend.Tests.Pages.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class PublishingACentresPage(RunningGateway gateway)
 {
     [

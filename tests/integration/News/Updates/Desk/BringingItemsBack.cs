@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Updates.Desk;
 
 /// <summary>Somebody deletes a draft or withdraws a published item, and wants it back.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class BringingItemsBack(RunningGateway gateway)
 {
     [Fact]

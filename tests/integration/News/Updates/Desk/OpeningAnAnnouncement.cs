@@ -5,9 +5,10 @@ namespace NetworkBackend.Tests.Updates.Desk;
 
 /// <summary>Staff cannot take an announcement for its source.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class OpeningAnAnnouncement(RunningGateway gateway)
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task an_announcement_can_be_erased_at_the_desk_without_cancelling_the_activity(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {

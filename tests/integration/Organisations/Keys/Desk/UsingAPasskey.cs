@@ -3,6 +3,7 @@ using NetworkBackend.Tests.Desk;
 namespace NetworkBackend.Tests.Keys.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class UsingAPasskey(RunningGateway gateway)
 {
     [Fact]

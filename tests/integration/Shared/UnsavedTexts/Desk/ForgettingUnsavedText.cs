@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 
 /// <summary>Unsaved text is personal data: it can be asked for, and goes when it is saved or erased.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ForgettingUnsavedText(RunningGateway gateway)
 {
     [Fact]

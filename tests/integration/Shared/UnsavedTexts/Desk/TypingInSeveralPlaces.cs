@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 
 /// <summary>Unsaved text meets other windows, other devices and what colleagues save.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class TypingInSeveralPlaces(RunningGateway gateway)
 {
     [Fact]

@@ -9,6 +9,7 @@ using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities.Certificates;
 
+[Trait("Size", "rest")]
 public class WritingACertificate
 {
     private static readonly ActivityFacts facts = new(Profile, new(Starts, Ends, null), []);
@@ -155,7 +156,6 @@ public class WritingACertificate
     }
 
     [Theory, InlineData("Markdown"), InlineData("Html"), InlineData("Docx")]
-    [Trait("Size", "rest")]
     public void certificates_with_the_same_content_have_identical_bytes(string name)
     {
         var format = Enum.Parse<ExportFormat>(name);

@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Calendars.Files;
 
+[Trait("Size", "rest")]
 public class WritingLines
 {
     private const int MostOctets = 75;

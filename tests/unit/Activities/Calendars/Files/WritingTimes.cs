@@ -3,6 +3,7 @@ using NetworkBackend.Api.Calendars;
 
 namespace NetworkBackend.Tests.Calendars.Files;
 
+[Trait("Size", "rest")]
 public class WritingTimes
 {
     private static readonly TimeZoneInfo oslo = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
