@@ -237,10 +237,18 @@ internal sealed partial class GoldenStory
             ? await Send(method, address, body, keyOrCondition, "*")
             : await As(keyOrCondition, method, address, body);
 
-    private async Task<HttpResponseMessage> As(string key, HttpMethod method, string address, object body)
+    private async Task<HttpResponseMessage> As(string key, HttpMethod method, string address, object? body = null)
     {
-        using HttpRequestMessage request = new(method, address) { Content = JsonContent.Create(body, body.GetType()) };
+        using HttpRequestMessage request = new(method, address)
+        {
+            Content = body is null ? null : JsonContent.Create(body, body.GetType()),
+        };
         request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {key}");
+        if (NeedsCondition(method, address))
+        {
+            request.Headers.TryAddWithoutValidation("If-Match", "*");
+        }
+
         var answer = await by.SendAsync(request);
         Assert.True(
             answer.IsSuccessStatusCode,

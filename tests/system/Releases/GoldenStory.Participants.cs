@@ -52,4 +52,30 @@ internal sealed partial class GoldenStory
         await organiser.Open($"/desk/kbt/aktiviteter/{walk.Split('/')[^1]}/folk");
         await organiser.Press("Har fått beskjed");
     }
+
+    /// <summary>It took place yesterday, because nobody can be added after the retention period.</summary>
+    private async Task LateParticipantAndNewsFromMinutes()
+    {
+        var starts = TestClock.Now.AddDays(-1);
+        var activity = await Id(
+            HttpMethod.Post,
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "gathering",
+                title = "Frokostmøte",
+                format = "physical",
+                starts = In(starts),
+                ends = In(starts.AddHours(2)),
+                pools = new { physical = new { } },
+            }
+        );
+        var there = $"/v1/activities/{activity}";
+        await Send(HttpMethod.Post, $"{there}/confirm");
+        await Send(HttpMethod.Post, $"{there}/hold");
+        await Send($"{there}/registrations", new { mode = "physical", name = "Leif Nordmann" });
+        await Send(HttpMethod.Put, $"{there}/minutes", new { title = "Referat", text = "Vi kom." }, "If-None-Match");
+        await Send("/v1/updates", new { owner = "kbt", source = new { activity, part = "minutes" } });
+    }
 }

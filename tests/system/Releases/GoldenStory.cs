@@ -61,6 +61,8 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Recommendations();
         await TakenConsultation();
         await ChangedParties();
+        await ChangesByACentre();
+        await LateParticipantAndNewsFromMinutes();
         await RequestedData();
     }
 
@@ -629,6 +631,9 @@ internal sealed partial class GoldenStory(HttpClient by)
         return answer.Headers.Location!.ToString();
     }
 
+    private static bool NeedsCondition(HttpMethod method, string address) =>
+        method != HttpMethod.Post || conditional.Any(it => address.EndsWith(it, StringComparison.Ordinal));
+
     private async Task<HttpResponseMessage> Send(
         HttpMethod method,
         string address,
@@ -645,7 +650,7 @@ internal sealed partial class GoldenStory(HttpClient by)
             "Idempotency-Key",
             string.Create(CultureInfo.InvariantCulture, $"golden-{_sent++}")
         );
-        if (method != HttpMethod.Post || conditional.Any(it => address.EndsWith(it, StringComparison.Ordinal)))
+        if (NeedsCondition(method, address))
         {
             request.Headers.TryAddWithoutValidation(condition, version);
         }
