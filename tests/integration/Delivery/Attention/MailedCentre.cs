@@ -58,6 +58,13 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
         var mailer = Gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
+
+        // A round waits only some seconds for its messages, and those to a whole network can take longer.
+        var queue = Gateway.Services.GetRequiredService<NetworkBackend.Attention.MailQueue>();
+        await Tests.Waiting.Until(async () => await queue.NextDue([], CancellationToken.None) is null);
+
+        // The last messages are no longer due while they are being sent.
+        await mailer.Start(CancellationToken.None);
     }
 
     /// <summary>Publishes an update. Returns its id.</summary>
