@@ -95,7 +95,13 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             AsksAboutPersonNames = true,
         };
         form.AddText(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
-            .AddText(PartTextFields.Text, words.Text, "tekst-tekst", it => it with { Type = InputType.Editor });
+            .AddText(PartTextFields.Text, words.Text, "tekst-tekst", it =>
+                it with
+                {
+                    Type = InputType.Editor,
+                    TextLanguage = activity.Profile.Language,
+                }
+            );
         return new(
             activity,
             part,

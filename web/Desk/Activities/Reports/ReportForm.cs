@@ -55,7 +55,13 @@ internal static class ReportForm
                 : [],
         };
         return form.AddFields(activity.Pools.Select(pool => HeadCountFields.ToField(activity, pool.Mode, words)))
-            .AddText(PartTextFields.Text, words.WhatHappened, Text, it => it with { Type = InputType.Editor });
+            .AddText(PartTextFields.Text, words.WhatHappened, Text, it =>
+                it with
+                {
+                    Type = InputType.Editor,
+                    TextLanguage = activity.Profile.Language,
+                }
+            );
     }
 
     /// <summary>The title of the minutes and the group work, which have pages of their own.</summary>
