@@ -77,7 +77,9 @@ public partial class WorkingInABrowser
 
         await page.FillAsync("[name=tittel-nb]", "Uten skript");
         await page.FillAsync("[name=tekst-nb]", "Det går likevel.");
-        await page.SelectOptionAsync("select[name=spor]", "napha");
+
+        // No other test works with this member. An earlier partner has a checkbox, and is not in the list.
+        await page.SelectOptionAsync("select[name=spor]", "klepp");
         await page.GetByLabel("Legg til bilde").SetInputFilesAsync(photograph);
         await Assertions.Expect(page.Locator(".pictures .trouble")).ToContainTextAsync("hus.jpg");
         await page.GetByLabel("Legg til bilde").SetInputFilesAsync(photograph);
@@ -85,7 +87,7 @@ public partial class WorkingInABrowser
         await Press(page, "Publiser");
 
         await Assertions.Expect(page.Locator(".preview").GetByAltText("Et hus")).ToBeVisibleAsync();
-        await Assertions.Expect(page.Locator("p.done")).ToContainTextAsync("NAPHA");
+        await Assertions.Expect(page.Locator("p.done")).ToContainTextAsync("Klepp kommune");
     }
 
     private async Task<IPage> BeginUpdate(IBrowserContext context)
