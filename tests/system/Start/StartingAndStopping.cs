@@ -41,6 +41,7 @@ public class StartingAndStopping
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using (var first = await Server.On(database, "--demo-network"))
         {
+            await Tests.Waiting.Until(() => first.Output.Contains("API reference", StringComparison.Ordinal));
             Assert.Equal("loaded", first.Line("Demo network"));
             Assert.EndsWith("/en", first.Line("Site").Split(' ')[0], StringComparison.Ordinal);
             Assert.Contains(
@@ -54,9 +55,7 @@ public class StartingAndStopping
 
         await using var second = await Server.On(database, "--demo-network", "--sign-in-link");
 
-        await Tests.Waiting.Until(() =>
-            Task.FromResult(second.Output.Contains("/logg-inn?kode=", StringComparison.Ordinal))
-        );
+        await Tests.Waiting.Until(() => second.Output.Contains("This link works once", StringComparison.Ordinal));
         Assert.Matches("(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Sign in ", second.Output);
         var link = new Uri(second.Line("In English")).PathAndQuery;
         Assert.Contains("Eksempelsenteret Fjell", await second.Client.GetStringAsync(link), StringComparison.Ordinal);
