@@ -41,6 +41,10 @@ internal static class RestoreWords
             "Teksten er slettet, så nettstedet sier at saken er fjernet. Skriv den på nytt hvis den skal vises.",
             "Teksten er sletta, så nettstaden seier at saka er fjerna. Skriv ho på nytt om ho skal visast.",
             "The text has been erased, so the site shows this update as removed. Re-enter the text to republish it."];
+        public string SavingRepublishes => words[
+            "Når du lagrer, ser alle saken på nettstedet igjen.",
+            "Når du lagrar, ser alle saka på nettstaden att.",
+            "When you save, the update will appear on the site again."];
         public string FieldsAreRewritten => words["Tekstene er i orden", "Tekstane er i orden", "Mark text as checked"];
         public string RemovedContactsLead => words[
             "Disse fikk ny e-postadresse, nytt nummer eller ny lenke etter at kopien ble tatt. Det gamle er fjernet. Legg inn det som mangler, og gi dem en ny lenke.",

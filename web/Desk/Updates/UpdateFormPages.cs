@@ -4,6 +4,7 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Pictures;
+using NetworkBackend.Web.Desk.Restores;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
@@ -107,8 +108,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             )
         )
         {
+            var explanation = found.Value.IsEmptied ? UpdateMessages.Emptied : null;
             return found.Value.Content.Texts.IsEmpty
-                ? DeskResponse.Redirect(request.Context.Links.Updates)
+                ? DeskResponse.Redirect(request.Context.Links.Updates, explanation)
                 : await ShowOthersUpdate(request, found.Value, cancellation);
         }
 

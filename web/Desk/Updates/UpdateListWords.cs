@@ -24,10 +24,6 @@ internal static class UpdateListWords
         /// <summary>Before a time: when a deleted draft is erased.</summary>
         public string GoneOn => words["Borte for godt", "Borte for godt", "Will be erased on"];
         public string News => words["Saker", "Saker", "Updates"];
-        public string NoUpdates => words[
-            "Dere har ikke skrevet noen saker ennå.",
-            "De har ikkje skrive nokon saker enno.",
-            "You have not written any updates yet."];
 
         /// <summary>The result for the address of another centre's update.</summary>
         public string OwnedByOtherCentreNotice(string centre) => words[

@@ -26,6 +26,12 @@ internal sealed class UpdateMessages : IDeskMessages
         "Saka er sletta for godt, med alle tidlegare versjonar.",
         "The update and all its earlier versions have been erased permanently.");
 
+    public static DeskMessage Emptied { get; } = new(
+        "sak-uten-tekst",
+        "Teksten i saken er slettet. Du kan åpne saken når den er skrevet på nytt.",
+        "Teksten i saka er sletta. Du kan opne saka når ho er skriven på nytt.",
+        "The text of that update has been erased. You can open the update once it has been rewritten.");
+
     public static DeskMessage ActivityAnnouncementErased { get; } = new(
         "aktiviteten-star",
         "Nyheten er slettet. Aktiviteten og siden dens er som før.",

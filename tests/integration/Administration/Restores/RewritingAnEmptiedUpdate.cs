@@ -10,7 +10,14 @@ public class RewritingAnEmptiedUpdate
     {
         await using var server = await RestartedServer.Start(kind);
         var owner = await server.Gateway.Centre();
-        var body = ExampleItems.Update(owner, "Gunnvor på tur", "Gunnvor gikk.", publish: true);
+        var invited = await server.Gateway.Centre();
+        var body = ExampleItems.Update(
+            owner,
+            "Gunnvor på tur",
+            "Gunnvor gikk.",
+            inviteCentres: [invited],
+            publish: true
+        );
         var update = await server.Make("/v1/updates", body);
         await server.BackUp();
         var texts = ExampleItems.InBokmal("På tur", "Vi gikk.");
@@ -26,10 +33,18 @@ public class RewritingAnEmptiedUpdate
         Assert.Equal(update.Split('/')[^1], editor.CurrentId);
         editor.Shows("nettstedet sier at saken er fjernet");
         editor.ShowsNo("Publisert");
+        editor.ShowsNo("er publisert");
+        editor.Shows("Når du lagrer, ser alle saken på nettstedet igjen.");
         var id = editor.CurrentId;
+        await editor.Open($"/desk/{owner}/saker");
+        editor.Shows("Det er ingen saker her nå.");
         await editor.Open($"/desk/{owner}/saker?vis=publisert");
         Assert.Null(editor.Page.QuerySelector($"main a[href*='{id}']"));
         await editor.Open($"/desk/{owner}/saker?vis=trukket");
         Assert.NotNull(editor.Page.QuerySelector($"main a[href*='{id}']"));
+
+        using var invitedEditor = await Visitor.For(server.Gateway, invited);
+        await invitedEditor.Open($"/desk/{invited}/saker/{id}");
+        invitedEditor.Shows("Teksten i saken er slettet.");
     }
 }
