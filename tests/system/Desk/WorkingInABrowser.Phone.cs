@@ -39,7 +39,7 @@ public partial class WorkingInABrowser
             Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
         }
 
-        foreach (var width in new[] { 320, 360, 390 })
+        foreach (var width in new[] { 320, 360, 470, 390 })
         {
             await page.SetViewportSizeAsync(width, 844);
             Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
