@@ -8,6 +8,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/benchmarks/measuring.sh"
 . "$root/deploy/benchmarks/clusters.sh"
 . "$root/deploy/benchmarks/mix.sh"
+. "$root/deploy/benchmarks/responses.sh"
 . "$root/deploy/benchmarks/upgrade.sh"
 
 usage() {
@@ -25,7 +26,7 @@ Modes; without one, the first five run:
                    on PostgreSQL, with 0, 2 and 10 ms to it; and in clusters of up to three silos and two gateways
   --silos          publishing on three silos and on one, with 50 ms to the database
   --deep           long feeds, with 1,000,000 updates
-  --responses      large joint responses
+  --responses      the lead's page of a letter with 70 suggestions, and large joint responses
   --offerings      the week of one town among the offerings of the whole country
   --selections     selections of news among 100,000 updates and among 10,000
   --files          files in the database and in backups
@@ -41,7 +42,8 @@ Options:
   --seconds  the length of each measurement; 3 for the mix
   --turns    how often a measurement and its reference alternate
   --warm-up  the most seconds of load before a server is measured; it ends earlier when the rate is level
-  --against  NetworkBackend.Api.dll of another build, as a further reference for --posts, --mix and --upgrade
+  --against  NetworkBackend.Api.dll of another build, as a further reference for --posts, --mix, --responses
+             and --upgrade
   --mix-on   runs only this part of --mix; can be repeated
   --tiny     sizes that only show that the modes run; the figures mean nothing
 TEXT
@@ -121,7 +123,7 @@ if [ -z "${BUILT_BENCH:-}" ]; then
   echo "Building …" >&2
   dotnet build "$root/tests/bench/bench.csproj" -c Release -p:RunAnalyzers=false -v quiet --nologo >&2
 fi
-! wants start posts pages mix silos streams costs upgrade || build_program >&2
+! wants start posts pages mix silos responses streams costs upgrade || build_program >&2
 bench() { dotnet "$bench_program" "$@"; }
 
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])' 2>/dev/null || shuf -i 20000-40000 -n 1; }
@@ -186,7 +188,6 @@ fill() {
 }
 
 measure_registrations() { on_both registrations; }
-measure_responses() { on_both responses; }
 measure_offerings() { on_both offerings; }
 measure_selections() {
   local number=${updates:-$(scaled 100000 500)}

@@ -33,6 +33,8 @@ internal static class AllowedResponseOperations
         ResponseAction.ChooseSpeakers => [ChooseSpeakers],
         ResponseAction.Leave => [LeaveResponse],
         ResponseAction.Redact => [RedactResponse],
+        ResponseAction.SetReplyDate => [SetReplyDate],
+        ResponseAction.ReplyNothingToAdd => [ReplyNothingToAdd],
         _ => [],
     };
 }

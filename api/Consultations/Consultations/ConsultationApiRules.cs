@@ -103,12 +103,17 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.AcceptAmendment, ConsultationOperations.RenewAmendment],
             """
-            Only the sentences that an amendment changes count, however wide its range is. It collides where somebody else has
-            changed the same sentence in another way. The same change counts once. If it collides,
-            accepting returns `409 amendment.collides`, and `collision` shows the first such passage. Its
-            author can then renew it, also after a rejection. That creates a new amendment, and an open one becomes `rejected`.
+            Only the sentences that an amendment changes count, however wide its range is. They follow their paragraph if it
+            has moved. Different additions at one place all apply, in the order of acceptance, and the same change counts
+            once. A list is merged without its numbers, and numbered again.
 
-            A change to an item of a list also collides with a change to the sentence that introduces the list.
+            An amendment collides where somebody else has changed the same sentence, or where its paragraph is gone or cannot
+            be told from another. So do a list and its introduction, a move and a deletion, and a sentence that would be
+            doubled. Accepting then returns `409 amendment.collides`, and `collision` shows the first such passage.
+
+            To resolve it, accept with the whole section in `text`, and its version in `basedOn`. With other words than its
+            own, the amendment is `accepted` and `reworded`. Its author can also renew it, even after a rejection. That
+            creates a new amendment, and an open one becomes `rejected`.
             """
         );
 

@@ -298,19 +298,17 @@ internal sealed class ConsultationEndpoints : IEndpoints
     private static async Task<ApiResult<JointResponseResponse>> BeginSigning(
         ConsultationId id,
         RequireReview review,
-        Write<Nothing> write,
+        Write<ReplyDateRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
         var consultation = grains.Consultation(id);
+        var day = write.Body.ReplyBy;
+        ReviewedStep step = new(LockingStep.BeginSigning, Confirmed: []) { ReplyBy = day };
         var outcome = review.IsOn
-            ? await consultation.Advance(
-                write.Command,
-                new ReviewedStep(LockingStep.BeginSigning, Confirmed: []),
-                cancellation
-            )
-            : await consultation.BeginSigning(write.Command, cancellation);
+            ? await consultation.Advance(write.Command, step, cancellation)
+            : await consultation.BeginSigningWithReplyDate(write.Command, new ReplyDate(day), cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 

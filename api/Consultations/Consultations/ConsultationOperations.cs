@@ -16,6 +16,8 @@ internal static class ConsultationOperations
     private static readonly Access editorsOfText = Access.RoleInOrganisationOrOperator(
         Role.Editor, "the response's lead, or a centre that writes the section; for a statement, its centre");
     private static readonly Access editorsOfParticipants = Access.RoleInOrganisationOrOperator(Role.Editor, "a centre that takes part in the response");
+    private static readonly Access editorsOfAuthor = Access.RoleInOrganisationOrOperator(
+        Role.Editor, "the party that proposed it");
     private static readonly Access leadersOfSigner = Access.RoleInOrganisationOrOperator(Role.Leader, "the centre that gives it");
     private static readonly Access editorsOfCentre = Access.RoleInOrganisationOrOperator(Role.Editor, "the centre");
     private static readonly Access staffOfCentre = Access.RoleInOrganisationOrOperator(Role.Reader, "the centre");
@@ -89,9 +91,17 @@ internal static class ConsultationOperations
         "acceptAmendment", "Accepts an amendment and merges it into the current text.", "responses.write").WithAccess(editorsOfSectionOrLead);
     public static Operation RenewAmendment { get; } = Operation.CreateWrite(
         "renewAmendment", "Proposes an amendment that collides again, on the new text.", "responses.write", 201)
-        .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the party that proposed it"));
+        .WithAccess(editorsOfAuthor);
     public static Operation RejectAmendment { get; } = Operation.CreateWrite(
         "rejectAmendment", "Rejects an amendment, with a reason.", "responses.write").WithAccess(editorsOfSectionOrLead);
+    public static Operation ExplainAmendment { get; } = Operation.CreateWrite(
+        "explainAmendment", "Says why an open amendment was proposed.", "responses.write").WithAccess(editorsOfAuthor);
+    public static Operation WithdrawAmendment { get; } = Operation.CreateWrite(
+        "withdrawAmendment", "Withdraws an open amendment, which becomes rejected.", "responses.write").WithAccess(editorsOfAuthor);
+    public static Operation SetReplyDate { get; } = Operation.CreateWrite(
+        "setReplyDate", "Sets or removes the day by which the lead wants feedback or verdicts.", "responses.write").WithAccess(editorsOfLead);
+    public static Operation ReplyNothingToAdd { get; } = Operation.CreateWrite(
+        "replyNothingToAdd", "Replies that a party has read the draft and wants no change, without signing it.", "responses.write").WithAccess(editorsOfCentre);
     public static Operation WriteComment { get; } = Operation.CreateWrite(
         "writeComment", "Adds a comment to a section, or a reply to a thread.", "responses.write", 201).WithAccess(editorsOfParticipants);
     public static Operation ListComments { get; } = Operation.CreateRead(

@@ -175,12 +175,13 @@ internal static class DiscussionEndpoints
     private static async Task<ApiResult<AmendmentShownResponse>> AcceptAmendment(
         ConsultationId id,
         int number,
-        Write<Nothing> write,
+        Write<AcceptAmendmentRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).AcceptAmendment(write.Command, number, cancellation);
+        AmendmentAcceptance acceptance = new(number, write.Body.BasedOn, write.Body.Text, Confirmed: []);
+        var outcome = await grains.Consultation(id).SettleAmendment(write.Command, acceptance, cancellation);
         return outcome.ToResult(AmendmentShownResponse.From);
     }
 

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Persons;
@@ -25,7 +26,23 @@ internal sealed record AmendmentRequest
     [StringLength(ProposedAmendmentLimits.Text)]
     public required string Replacement { get; init; }
 
-    public ProposedAmendment ToAmendment() => new(BasedOn, From, To, Replacement);
+    /// <summary>Why you propose it, as plain text. The parties read it, and it never enters the letter.</summary>
+    [StringLength(AmendmentExplanationLimits.Text)]
+    public string? Explanation { get; init; }
+
+    public ProposedAmendment ToAmendment() => new(BasedOn, From, To, Replacement) { Explanation = Explanation };
+}
+
+/// <summary>How to accept an amendment. Without a body, it is merged with the current text.</summary>
+internal sealed record AcceptAmendmentRequest : IOptionalBody
+{
+    /// <summary>The section's version that you have read. If there is a newer one, nothing changes.</summary>
+    [Range(1, 1_000_000)]
+    public int? BasedOn { get; init; }
+
+    /// <summary>The whole section in your own wording, in Markdown. It requires <c>basedOn</c>.</summary>
+    [StringLength(AmendmentAcceptanceLimits.Text)]
+    public string? Text { get; init; }
 }
 
 /// <summary>An amendment to propose again.</summary>
@@ -99,6 +116,18 @@ internal sealed record AmendmentResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Renews { get; init; }
 
+    /// <summary>Why its author proposed it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Explanation { get; init; }
+
+    /// <summary>True if it was <c>accepted</c> with other words than its own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Reworded { get; init; }
+
+    /// <summary>True if it is <c>rejected</c> because its author withdrew it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Withdrawn { get; init; }
+
     public static AmendmentResponse Of(AmendmentView amendment) =>
         new(
             Id: amendment.Id,
@@ -115,6 +144,9 @@ internal sealed record AmendmentResponse(
         )
         {
             Renews = amendment.Renews,
+            Explanation = amendment.Explanation,
+            Reworded = amendment.IsReworded,
+            Withdrawn = amendment.IsWithdrawn,
         };
 }
 

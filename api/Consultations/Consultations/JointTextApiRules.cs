@@ -8,7 +8,7 @@ internal static class JointTextApiRules
         new(
             [ConsultationOperations.DiscoverConsultation],
             """
-            **Op-eds.** An `op-ed` has no reminders. Its `deadline` is the authors' aim, and nothing happens at it.
+            **Op-eds.** An `op-ed` has no reminders without `replyBy`. Its `deadline` is the authors' aim, and nothing happens at it.
             Until it is submitted, only its parties and operators find it; before its response is begun, that is its
             owner. The change log, webhooks and exports never have it, but they have the update that announces it. Lists
             have op-eds only with `?kind=op-ed`.
@@ -34,6 +34,16 @@ internal static class JointTextApiRules
             (`openFindings`), or names another centre than yours as the lead. The parties can already read such a draft.
             The lead asks with `POST …/response/signing`, which returns `409 response.findings_open` until a person has
             confirmed every finding. `hidesVerdicts` cannot be combined with `leadFinishes`.
+            """
+        );
+
+    public static ApiRule SettingAReplyDate =>
+        new(
+            [ConsultationOperations.SetReplyDate, ConsultationOperations.BeginSigning],
+            """
+            **`replyBy`** is for op-eds and for responses with `leadFinishes`. The parties' tasks, e-mails and reminders use
+            it, unless the deadline or `notesDue` is earlier. It locks nothing, and `plan` stays the same. If you move it
+            earlier, those who have not answered get one e-mail. A date for feedback ends when the signing begins.
             """
         );
 

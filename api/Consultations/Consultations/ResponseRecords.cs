@@ -93,6 +93,9 @@ internal sealed record ResponseRequest
     /// </summary>
     public bool LeadFinishes { get; init; }
 
+    /// <summary>The day by which the lead wants answers. Only for op-eds, and with <c>leadFinishes</c>.</summary>
+    public DateOnly? ReplyBy { get; init; }
+
     /// <summary>The signatures that are needed. By default, one is enough.</summary>
     public QuorumRecord Quorum { get; init; } = new() { AtLeast = 1, IfMissed = IfMissed.SubmitForSigners };
 
@@ -116,6 +119,7 @@ internal sealed record ResponseRequest
         {
             Change = ToConsultationChange(),
             LeadFinishes = LeadFinishes,
+            ReplyBy = ReplyBy,
             OpensConsultation = LeadFinishes,
             Asks = LeadFinishes,
             WaitsForReview = LeadFinishes,
@@ -367,8 +371,9 @@ internal sealed record JointResponseResponse(
     /// <summary>
     /// What you can do next: the <c>operationId</c> of each change that the state, your role and your scopes allow now,
     /// such as <c>putVerdict</c>. A request can still be refused for its content, and <c>beginSigning</c> for findings
-    /// that you have yet to confirm. <c>resolveThread</c> is never listed. <c>leaveResponse</c> is listed if your own
-    /// organisation can leave, and says nothing about taking another party off.
+    /// that you have yet to confirm. <c>resolveThread</c>, <c>explainAmendment</c> and <c>withdrawAmendment</c> are
+    /// never listed. <c>leaveResponse</c> is listed if your own organisation can leave, and says nothing about taking
+    /// another party off.
     /// </summary>
     public ImmutableArray<string> AllowedOperations { get; init; }
 
@@ -377,6 +382,14 @@ internal sealed record JointResponseResponse(
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
+
+    /// <summary>The day by which the lead wants the feedback or the verdicts that it asks for now.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? ReplyBy { get; init; }
+
+    /// <summary>The replies of all parties but the lead, while they are asked to read a draft.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<FeedbackResponse>? Feedback { get; init; }
 
     /// <summary>SHA-256 of the file that was finished at the desk, while it waits to be sent.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -415,6 +428,10 @@ internal sealed record JointResponseResponse(
         {
             Kind = response.Kind,
             LeadFinishes = response.LeadFinishes,
+            ReplyBy = response.ReplyBy,
+            Feedback = response.Feedback.IsEmpty
+                ? null
+                : [.. response.Feedback.Select(it => new FeedbackResponse(it.Party, it.Reply))],
             FixedFile = response.FixedFile,
             Characters = response.Characters,
             Speakers = response.Speakers.IsEmpty ? null : response.Speakers,

@@ -15,7 +15,7 @@ public enum AmendmentState
     /// <summary>Accepted into the text.</summary>
     Accepted,
 
-    /// <summary>Rejected, with a reason.</summary>
+    /// <summary>Rejected with a reason, or withdrawn.</summary>
     Rejected,
 }
 
@@ -32,7 +32,12 @@ public sealed partial record ProposedAmendment(
     int From,
     int To,
     [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string Text
-);
+)
+{
+    /// <summary>In a request: the text of its first <see cref="AmendmentExplanation"/>; null for none.</summary>
+    [Id(0)]
+    public string? Explanation { get; init; }
+}
 
 /// <summary>The difference between two versions of a section.</summary>
 /// <param name="From">The first version.</param>
@@ -73,6 +78,18 @@ public sealed partial record AmendmentView(
     /// <summary>The amendment that it proposes again; null for a new one.</summary>
     [Id(0)]
     public int? Renews { get; init; }
+
+    /// <summary>Why its author proposed it; null if there is no explanation, or it was erased.</summary>
+    [Id(1)]
+    public string? Explanation { get; init; }
+
+    /// <summary>True if it was accepted with other words than its own.</summary>
+    [Id(2)]
+    public bool IsReworded { get; init; }
+
+    /// <summary>True if it counts as rejected because its author withdrew it.</summary>
+    [Id(3)]
+    public bool IsWithdrawn { get; init; }
 }
 
 /// <summary>An amendment with its changes.</summary>

@@ -298,6 +298,50 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
         CancellationToken cancellation
     );
 
+    /// <summary>The same, and can resolve a conflict with the caller's own wording.</summary>
+    [Alias("settle-amendment")]
+    Task<Outcome<AmendmentShown>> SettleAmendment(
+        Command command,
+        AmendmentAcceptance acceptance,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Gives an open amendment an explanation, or replaces it. For its author's organisation.</summary>
+    [Alias("explain-amendment")]
+    Task<Outcome<AmendmentShown>> ExplainAmendment(
+        Command command,
+        AmendmentExplanation explanation,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Withdraws an open amendment. For its author's organisation. Idempotent.</summary>
+    [Alias("withdraw-amendment")]
+    Task<Outcome<AmendmentShown>> WithdrawAmendment(
+        Command command,
+        AmendmentWithdrawal withdrawal,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Returns the open amendments to the current sections, and the caller's own decided ones.</summary>
+    [Alias("review-amendments")]
+    Task<Outcome<ImmutableArray<ReviewedAmendment>>> ReviewAmendments(Caller by, CancellationToken cancellation);
+
+    /// <summary>Sets or removes the reply date of a text without automatic stops. For the lead. Idempotent.</summary>
+    [Alias("set-reply-date")]
+    Task<Outcome<ResponseView>> SetReplyDate(Command command, ReplyDate replyDate, CancellationToken cancellation);
+
+    /// <summary>Does what <see cref="BeginSigning"/> does, and sets a reply date in the same transaction.</summary>
+    [Alias("begin-signing-with-reply-date")]
+    Task<Outcome<ResponseView>> BeginSigningWithReplyDate(
+        Command command,
+        ReplyDate replyDate,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Ends a party's task to read the draft. For its editors. Idempotent.</summary>
+    [Alias("reply-nothing-to-add")]
+    Task<Outcome<ResponseView>> ReplyNothingToAdd(Command command, NothingToAdd reply, CancellationToken cancellation);
+
     /// <summary>
     /// Proposes an amendment that collides again, as a new one on version <paramref name="basedOn"/> of its section,
     /// and closes the old one. For the organisation that proposed it.

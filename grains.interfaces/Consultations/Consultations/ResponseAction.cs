@@ -65,4 +65,10 @@ public enum ResponseAction
 
     /// <summary>Confirm that the fixed file was sent, which publishes it.</summary>
     ConfirmSending,
+
+    /// <summary>Set, change or remove the reply date.</summary>
+    SetReplyDate,
+
+    /// <summary>Reply that the own organisation has nothing to add to the draft.</summary>
+    ReplyNothingToAdd,
 }

@@ -119,6 +119,10 @@ public sealed partial record NewResponse(
     /// </summary>
     [Id(5)]
     public bool IsLeadsDraft { get; init; }
+
+    /// <summary>The <see cref="ReplyDate"/> for feedback, or with <see cref="Asks"/> for verdicts.</summary>
+    [Id(6)]
+    public DateOnly? ReplyBy { get; init; }
 }
 
 /// <summary>The content of a section.</summary>
@@ -380,6 +384,22 @@ public sealed partial record ResponseView(
     [Id(24)]
     public bool CorrectsWhileAsking { get; init; }
 
+    /// <summary>The lead's <see cref="ReplyDate"/> for what it asks now; null if it has set none.</summary>
+    [Id(25)]
+    public DateOnly? ReplyBy { get; init; }
+
+    /// <summary>The end of that day, or the deadline or the time for written notes if one is earlier.</summary>
+    [Id(26)]
+    public DateTimeOffset AnswersDueAt { get; init; }
+
+    /// <summary>The replies of all parties but the lead; empty unless they are asked to read a draft.</summary>
+    [Id(27)]
+    public ImmutableArray<PartyFeedback> Feedback { get; init; } = [];
+
+    /// <summary>True while other parties' feedback or verdicts are missing, and not yet due.</summary>
+    [Id(28)]
+    public bool AwaitsAnswers { get; init; }
+
     /// <summary>True if <see cref="Actions"/> has the action.</summary>
     public bool Allows(ResponseAction action) => Actions.Contains(action);
 }
@@ -412,6 +432,10 @@ public sealed partial record ResponseStep(
     /// <summary>Why the organisation has the step.</summary>
     [Id(3)]
     public Waiting.TaskOrigin Origin { get; init; }
+
+    /// <inheritdoc cref="Waiting.WaitingTask.TimesMovedEarlier"/>
+    [Id(4)]
+    public int TimesMovedEarlier { get; init; }
 }
 
 /// <summary>What a response requires from an organisation.</summary>

@@ -24,7 +24,7 @@ public enum TextPartKind
     /// <summary>The statements that a party has replaced, or gave before it left.</summary>
     EarlierStatements,
 
-    /// <summary>An amendment, with the reason for its rejection.</summary>
+    /// <summary>An amendment, with its explanations and the reason for its rejection.</summary>
     Amendment,
 
     /// <summary>A comment.</summary>

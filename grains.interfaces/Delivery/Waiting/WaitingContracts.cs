@@ -75,6 +75,10 @@ public sealed partial record WaitingTask(
     [Id(14)]
     public TaskOrigin Origin { get; init; }
 
+    /// <summary>How often the lead of a joint text has moved its reply date earlier. Each time is e-mailed.</summary>
+    [Id(20)]
+    public int TimesMovedEarlier { get; init; }
+
     /// <summary>True if one of its events is of this kind.</summary>
     public bool TellsOf(TaskEventKind kind) => Events.Any(it => it.Kind == kind);
 

@@ -12,6 +12,8 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 
     private JointResponse Response => text.Response;
 
+    private FeedbackDecisions Feedback => new(text, by, now);
+
     private ResponseWorkContext CallerWorkContext => field ??= text.WorkContextFor(by, now);
 
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
@@ -81,6 +83,10 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
             ResponseAction.ChooseSpeakers => Response.ChooseSpeakers(by, []).Refusal is null,
             ResponseAction.Leave => by.Organisation is { } party && Response.CheckCanLeave(by, party) is null,
             ResponseAction.Redact => Response.CheckCanRedact(by) is null,
+            ResponseAction.SetReplyDate => Feedback.CheckCanSetReplyDate() is null,
+            ResponseAction.ReplyNothingToAdd => HasEffect(
+                Feedback.ReplyNothingToAdd(by.Organisation ?? Response.Centres.LastOrDefault())
+            ),
             _ => false,
         };
 

@@ -32,7 +32,7 @@ internal sealed partial record Consultation
 
     /// <summary>When the parties should have answered. Signing goes on after written notes were due.</summary>
     [JsonIgnore]
-    public DateTimeOffset AnswersDueAt => AreNotesDueFirst ? Profile.NotesDue!.Value : DisplayedMilestones.SignOffStop;
+    public DateTimeOffset AnswersDueAt => IsReplyDateFirst ? Response.Round.DueAt()!.Value : UsualAnswersDueAt;
 
     /// <summary>The organisations that have it in their own lists.</summary>
     [JsonIgnore]
@@ -60,9 +60,20 @@ internal sealed partial record Consultation
 
     private bool AreNotesDueFirst => Profile.NotesDue < DisplayedMilestones.SignOffStop;
 
+    private DateTimeOffset UsualAnswersDueAt =>
+        AreNotesDueFirst ? Profile.NotesDue!.Value : DisplayedMilestones.SignOffStop;
+
+    private bool IsReplyDateFirst => Response.Round.DueAt() <= UsualAnswersDueAt;
+
+    /// <summary>An op-ed has reminders only before a reply date.</summary>
     private ImmutableArray<DateTimeOffset> ReminderTimes =>
+        IsOpEd
+            ? Response.Round.ReminderTimes(usual: [], PlanRule.Usual, IsReplyDateFirst)
+            : Response.Round.ReminderTimes(UsualReminderTimes, Rule, IsReplyDateFirst);
+
+    private ImmutableArray<DateTimeOffset> UsualReminderTimes =>
         AreNotesDueFirst
-            ? Planning.ReminderTimes(AnswersDueAt, Rule with { SignOffStopDays = 0 })
+            ? Planning.ReminderTimes(UsualAnswersDueAt, Rule with { SignOffStopDays = 0 })
             : Planning.ReminderTimes(ResponseReadyBy, Rule);
 
     /// <summary>Such notes can be published after the hearing too, because they say what the speakers said.</summary>

@@ -70,13 +70,20 @@ internal sealed partial record Consultation
         ResponseWorkContext work,
         int section,
         ProposedAmendment request,
-        string textHash
+        string textHash,
+        string? explanationHash = null
     )
     {
         OpenAmendment amendment = new(Id: 0, section, request.BasedOn, request.From, request.To, textHash);
+        var number = Response.Amendments + 1;
+        ImmutableArray<ConsultationEvent> explained = explanationHash is null
+            ? []
+            : [new AmendmentExplained(number, explanationHash)];
         return Response
             .ProposeAmendment(work, amendment)
-            .WithFallbackRefusal(ProposedAmendmentFields.All.Check(request));
+            .Then(_ => explained)
+            .WithFallbackRefusal(ProposedAmendmentFields.All.Check(request))
+            .WithFallbackRefusal(AmendmentExplanationFields.Text.Check(request.Explanation ?? ""));
     }
 
     /// <summary>
@@ -99,7 +106,9 @@ internal sealed partial record Consultation
         var mayRepeatUnread = added.Any(part => unread.Any(part.HasRangeOf));
         var refusal = Response.CheckCanDiscuss(work)
             ?? (mayRepeatUnread ? ConsultationRefusals.WrittenMeanwhile : null);
-        return DecideEach(refusal, added, (response, part) => response.ProposeAmendment(work, part.ToOpenAmendment()));
+        return DecideEach(refusal, added, (response, part) =>
+            response.ProposeAmendment(work, part.ToOpenAmendment(Response.Amendments + 1))
+        );
     }
 
     /// <param name="stored">The normalised text.</param>

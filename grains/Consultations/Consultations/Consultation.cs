@@ -80,6 +80,7 @@ internal sealed partial record Consultation
             .Then(events =>
                 response.Asks ? With(events).Response.BeginSigningAtOnce(by, response, now) : Decision.AlreadySo
             )
+            .Then(events => new FeedbackDecisions(With(events), by, now).SetFirstReplyDate(response.ReplyBy))
             .WithFallbackRefusal(SectionTextFields.All.CheckEach(response.Sections, []))
             .WithFallbackRefusal(context.CheckCanPublishInNetwork())
             .RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
@@ -278,12 +279,7 @@ internal sealed partial record Consultation
     /// <summary>The automatic changes to come, each with its time.</summary>
     private IEnumerable<DueStep> ScheduledSteps(DateTimeOffset? now)
     {
-        if (IsOpEd)
-        {
-            yield break;
-        }
-
-        if (!LeftToOperator && (State is ConsultationState.Open or ConsultationState.Discovered))
+        if (!IsOpEd && !LeftToOperator && (State is ConsultationState.Open or ConsultationState.Discovered))
         {
             // One microsecond later, because the deadline itself is still in time.
             yield return new(ResponseReadyBy.AddTicks(TimeSpan.TicksPerMicrosecond), () =>

@@ -42,7 +42,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// </summary>
     public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("section.title", "reason");
 
-    public int SnapshotFormatVersion => 6;
+    public int SnapshotFormatVersion => 7;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
@@ -77,6 +77,11 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 $"proposed amendment {amendment.Id} to section {amendment.Section} of the response to {id}",
             AmendmentAccepted accepted => $"accepted amendment {accepted.Id} to the response to {id}",
             AmendmentRejected rejected => $"rejected amendment {rejected.Id} to the response to {id}",
+            AmendmentExplained explained => $"explained amendment {explained.Id} to the response to {id}",
+            AmendmentWithdrawn withdrawn => $"withdrew amendment {withdrawn.Id} to the response to {id}",
+            ReplyDateSet => $"changed the reply date of the response to {id}",
+            ReadersReminded => $"reminded the parties that had not replied to the draft of the response to {id}",
+            RepliedNothingToAdd replied => $"replied that {replied.Party} has nothing to add to the response to {id}",
             Commented commented => $"commented on section {commented.Section} of the response to {id}",
             ThreadResolved resolved => $"resolved the thread {resolved.Id} on the response to {id}",
             ResponseFrozen { AsPlanned: true } => $"froze the response to {id}, as planned",

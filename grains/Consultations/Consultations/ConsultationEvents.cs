@@ -47,6 +47,11 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(PartyChangesSeen), "consultation.party_changes_seen")]
 [JsonDerivedType(typeof(SpeakersChosen), "consultation.speakers_chosen")]
 [JsonDerivedType(typeof(HeadlineChanged), "consultation.headline_changed")]
+[JsonDerivedType(typeof(AmendmentExplained), "consultation.amendment_explained")]
+[JsonDerivedType(typeof(AmendmentWithdrawn), "consultation.amendment_withdrawn")]
+[JsonDerivedType(typeof(ReplyDateSet), "consultation.reply_date_set")]
+[JsonDerivedType(typeof(ReadersReminded), "consultation.readers_reminded")]
+[JsonDerivedType(typeof(RepliedNothingToAdd), "consultation.nothing_to_add")]
 internal abstract record ConsultationEvent;
 
 /// <summary>
@@ -134,7 +139,26 @@ internal sealed record AmendmentAccepted(int Id) : ConsultationEvent
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DecisionNotice? Notice { get; init; }
+
+    /// <summary>The section's version that has the decider's wording; null if the amendment kept its own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? RewordedIn { get; init; }
 }
+
+/// <param name="Stored">The hash of the stored explanation.</param>
+internal sealed record AmendmentExplained(int Id, string Stored) : ConsultationEvent;
+
+internal sealed record AmendmentWithdrawn(int Id) : ConsultationEvent;
+
+/// <param name="Day">Null if the date was removed.</param>
+/// <param name="IsEarlier">True if the parties had been given more time.</param>
+internal sealed record ReplyDateSet(DateOnly? Day, DateTimeOffset At, bool IsEarlier) : ConsultationEvent;
+
+/// <summary>The parties that have not replied to the draft are reminded of the reply date.</summary>
+/// <param name="For">The planned time of the reminder.</param>
+internal sealed record ReadersReminded(DateTimeOffset For) : ConsultationEvent;
+
+internal sealed record RepliedNothingToAdd(OrganisationId Party) : ConsultationEvent;
 
 /// <summary>The reason is personal text, so the event holds only its hash.</summary>
 internal sealed record AmendmentRejected(int Id, string ReasonHash) : ConsultationEvent
@@ -147,7 +171,12 @@ internal sealed record AmendmentRejected(int Id, string ReasonHash) : Consultati
 /// <param name="Section">The section's number.</param>
 /// <param name="Thread">The first comment of the thread; null if this comment starts one.</param>
 /// <param name="Stored">The hash of the stored text.</param>
-internal sealed record Commented(int Id, int Section, int? Thread, string Stored) : ConsultationEvent;
+internal sealed record Commented(int Id, int Section, int? Thread, string Stored) : ConsultationEvent
+{
+    /// <summary>False before 0.12.0, when all that was open in a discussion shared one e-mail.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasOwnMail { get; init; }
+}
 
 /// <param name="Id">The first comment of the thread.</param>
 internal sealed record ThreadResolved(int Id) : ConsultationEvent

@@ -25,10 +25,23 @@ internal sealed partial class ConsultationGrain
             return wrong;
         }
 
+        var (_, explanation, invalid) = ResponseTexts.NormaliseTextForStorage(amendment.Explanation);
+        if (invalid is not null)
+        {
+            return invalid;
+        }
+
         var outcome = await Record(
             command,
-            it => it.ProposeAmendment(WorkContextFor(it, command), section, amendment, stored!.Hash),
-            ExtrasWithTexts([stored!]),
+            it =>
+                it.ProposeAmendment(
+                    WorkContextFor(it, command),
+                    section,
+                    amendment,
+                    stored!.Hash,
+                    explanation.FirstOrDefault()?.Hash
+                ),
+            ExtrasWithTexts([stored!, .. explanation]),
             cancellation
         );
         return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
@@ -79,38 +92,54 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     ) => AcceptReviewedAmendment(command, id, version, confirmed: [], cancellation);
 
-    public async Task<Outcome<AmendmentShown>> AcceptReviewedAmendment(
+    public Task<Outcome<AmendmentShown>> AcceptReviewedAmendment(
         Command command,
         int id,
         int? version,
         ImmutableArray<FindingId> confirmed,
         CancellationToken cancellation
+    ) => SettleAmendment(command, new AmendmentAcceptance(id, version, Text: null, confirmed), cancellation);
+
+    public async Task<Outcome<AmendmentShown>> SettleAmendment(
+        Command command,
+        AmendmentAcceptance acceptance,
+        CancellationToken cancellation
     )
     {
+        if (AmendmentAcceptanceFields.All.Check(acceptance) is { } tooLong)
+        {
+            return tooLong;
+        }
+
         var outcome = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
-            var accepted = await MergeAndAcceptAmendment(command, id, version, confirmed, cancellation);
+            var accepted = await MergeAndAcceptAmendment(command, acceptance, cancellation);
             return accepted.ToAttemptOutdatedOnConflict(ConsultationRefusals.WrittenMeanwhile);
         });
-        return await AmendmentViewOf(outcome, _ => id, cancellation);
+        return await AmendmentViewOf(outcome, _ => acceptance.Amendment, cancellation);
     }
 
     private async Task<Outcome<Versioned<Consultation>>> MergeAndAcceptAmendment(
         Command command,
-        int id,
-        int? version,
-        ImmutableArray<FindingId> confirmed,
+        AmendmentAcceptance acceptance,
         CancellationToken cancellation
     )
     {
+        var id = acceptance.Amendment;
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
         var before = Committed;
         var mayDecide = before.Response.CheckCanDecideAmendment(WorkContextFor(before, command), id) is null;
         var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
         var carried = open is null
             ? null
-            : await discussion.RebaseAmendment(Id, open, before.Response.Sections[open.Section - 1], cancellation);
-        if (carried?.CheckCanAccept(open!.Section, version) is { } refusal)
+            : await discussion.RebaseAmendment(
+                Id,
+                open,
+                before.Response.Sections[open.Section - 1],
+                acceptance,
+                cancellation
+            );
+        if (carried?.CheckCanAccept(open!.Section, acceptance.BasedOn) is { } refusal)
         {
             return refusal;
         }
@@ -129,7 +158,8 @@ internal sealed partial class ConsultationGrain
                     id,
                     carried?.MergedSectionVersion ?? 0,
                     written,
-                    confirmed
+                    acceptance.Confirmed,
+                    isReworded: carried is { IsReworded: true }
                 ),
             carried?.MergedText is { } text ? ExtrasWithTexts([text]) : AppendExtras.None,
             cancellation
@@ -226,6 +256,11 @@ internal sealed partial class ConsultationGrain
             ? hidden
             : await discussion.ListAmendments(Id, state, after, limit, cancellation);
 
+    public async Task<Outcome<ImmutableArray<ReviewedAmendment>>> ReviewAmendments(
+        Caller by,
+        CancellationToken cancellation
+    ) => CheckCanReadResponse(by) is { } hidden ? hidden : await reviews.ReadFor(Id, by, cancellation);
+
     public Task<Outcome<CommentView>> Comment(
         Command command,
         int section,
@@ -316,19 +351,11 @@ internal sealed partial class ConsultationGrain
 
         var commit = Journal.LastCommit;
         var consultation = commit.State;
-        var unanswered = await discussion.FindDiscussionsAwaitingAnswer(
-            Id,
-            consultation.Response,
-            organisation,
-            cancellation
-        );
-        var current = unanswered.RemoveAll(it => !consultation.Response.IsCurrentSection(it.Section));
-        ImmutableArray<int> sections = [.. current.Select(it => it.Section).Distinct().Order()];
-        var authors = current.Select(it => it.Author).Distinct();
-        var steps = ResponseTasks
-            .ForParty(consultation, organisation, !sections.IsEmpty, Clock.Now())
-            .Select(it => ResponseTasks.WithDiscussionAuthors(it, authors))
-            .ToImmutableArray();
+        var contributions = await Contributions.Read(readModel, Id, consultation.Response, cancellation);
+        var unanswered = contributions.WaitingFor(organisation);
+        ImmutableArray<int> sections = [.. unanswered.Select(it => it.Section).Distinct().Order()];
+        PartyDiscussion own = new(unanswered, HasReplied: contributions.ReplyOf(organisation) != FeedbackReply.Pending);
+        var steps = ResponseTasks.ForParty(consultation, organisation, own, Clock.Now());
         if (organisation == consultation.Response.Lead && !steps.IsEmpty)
         {
             var since = await EventsSinceLeadActed.Read(

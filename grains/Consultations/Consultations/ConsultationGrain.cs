@@ -16,6 +16,7 @@ internal sealed partial class ConsultationGrain(
     ResponseTexts texts,
     ResponseViews views,
     ResponseDiscussion discussion,
+    AmendmentReviews reviews,
     ResponseFindings findings,
     ResponseFiles files,
     JointTextParts textParts,
@@ -162,9 +163,18 @@ internal sealed partial class ConsultationGrain(
         );
 
     public Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation) =>
+        BeginSigningWithReplyDate(command, new ReplyDate(Day: null), cancellation);
+
+    public Task<Outcome<ResponseView>> BeginSigningWithReplyDate(
+        Command command,
+        ReplyDate replyDate,
+        CancellationToken cancellation
+    ) =>
         RecordAndViewResponse(
             command,
-            it => it.BeginSigning(WorkContextFor(it, command)),
+            it =>
+                it.BeginSigning(WorkContextFor(it, command))
+                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, replyDate.Day)),
             AppendExtras.None,
             cancellation
         );
@@ -177,7 +187,9 @@ internal sealed partial class ConsultationGrain(
     {
         var outcome = await RecordAndViewResponse(
             command,
-            it => it.Response.ConfirmFindingsAndAdvance(WorkContextFor(it, command), review),
+            it =>
+                it.Response.ConfirmFindingsAndAdvance(WorkContextFor(it, command), review)
+                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, review.ReplyBy)),
             AppendExtras.None,
             cancellation
         );

@@ -93,11 +93,11 @@ internal static class ConsultationRefusals
     public static Refusal NoAmendment { get; } = new(
         RefusalKind.NotFound, "amendment.not_found", "The response has no amendment with this number. `…/response/amendments` lists its amendments.");
     public static Refusal AmendmentDecided { get; } = new(
-        RefusalKind.Conflict, "amendment.decided", "The amendment was accepted or rejected before, and the decision is final. Propose another one.");
+        RefusalKind.Conflict, "amendment.decided", "The amendment was accepted, rejected or withdrawn before, and that is final. Propose another one.");
     public static Refusal AmendmentConflict { get; } = new(
         RefusalKind.Conflict, "amendment.collides",
         "Words that the amendment changes were changed by somebody else. "
-        + "`GET …/amendments/{a}` returns the current text in `collision`. Reject the amendment, or have its author propose it again with `POST …/renew`.");
+        + "`GET …/amendments/{a}` returns the current text in `collision`. Accept it with your own `text` and `basedOn`, reject it, or have its author propose it again with `POST …/renew`.");
     public static Refusal NoComment { get; } = new(RefusalKind.Invalid, "comment.no_text", "Send the comment in `text`.");
     public static Refusal NoThread { get; } = new(
         RefusalKind.NotFound, "comment.not_found", "The response has no comment with this number. `…/sections/{n}/comments` lists the comments.");
@@ -229,11 +229,32 @@ internal static class ConsultationRefusals
 
     public static Refusal NotTheAuthor { get; } = new(
         RefusalKind.Forbidden, "amendment.not_author",
-        "Only the organisation that proposed an amendment can propose it again.");
+        "Only the organisation that proposed an amendment can explain it, withdraw it or propose it again.");
 
     public static Refusal NothingToRenew { get; } = new(
         RefusalKind.Conflict, "amendment.nothing_to_renew",
-        "The amendment does not collide with this version, or was accepted, erased or proposed again already.");
+        "The amendment does not collide with this version, or was accepted, withdrawn, erased or proposed again already.");
+
+    public static Refusal WordingWithoutVersion { get; } = new(
+        RefusalKind.Invalid, "amendment.no_version", "With `text`, send the section's version that you edited in `basedOn`.");
+
+    public static Refusal WordingUnchanged { get; } = new(
+        RefusalKind.Invalid, "amendment.text_unchanged",
+        "`text` is the current text, so it accepts nothing. Edit it, or reject the amendment.");
+
+    public static Refusal FollowsPlan { get; } = new(
+        RefusalKind.Conflict, "response.follows_plan",
+        "A response with automatic stops has no `replyBy`. Change the consultation's `plan` instead.");
+
+    public static Refusal ReplyDateInvalid { get; } = new(
+        RefusalKind.Invalid, "response.reply_date_invalid", "`replyBy` must be today or a later day, within 100 years.");
+
+    public static Refusal NotYourReply { get; } = new(
+        RefusalKind.Forbidden, "response.not_your_reply", "Only a party's own editors can reply for it.");
+
+    public static Refusal NoFeedbackAsked { get; } = new(
+        RefusalKind.Conflict, "response.no_feedback_asked",
+        "This party is not asked to read a draft. While the response is `signing` or `ready`, give a verdict instead.");
 
     public static Refusal NotCentres(string ids) => new(
         RefusalKind.Invalid, "consultation.not_a_centre",

@@ -32,6 +32,7 @@ internal static class DiscussionRows
                     $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {rejected.ReasonHash} WHERE consultation = {happened.Id} AND id = {rejected.Id}"
                 ),
             ],
+            AmendmentWithdrawn withdrawn => [RejectIfOpenStatement(happened.Id, withdrawn.Id)],
             ResponseRedacted { Part: ResponsePart.Amendment } redacted =>
             [
                 RejectIfOpenStatement(happened.Id, redacted.Number),

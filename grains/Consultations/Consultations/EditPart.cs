@@ -14,6 +14,6 @@ internal sealed record EditPart(int Section, ProposedAmendment Amendment, Stored
         (other.Section, other.BasedOn, other.From, other.To)
         == (Section, Amendment.BasedOn, Amendment.From, Amendment.To);
 
-    public OpenAmendment ToOpenAmendment() =>
-        new(Id: 0, Section, Amendment.BasedOn, Amendment.From, Amendment.To, Text.Hash);
+    public OpenAmendment ToOpenAmendment(int firstOfEdit) =>
+        new(Id: 0, Section, Amendment.BasedOn, Amendment.From, Amendment.To, Text.Hash) { FirstOfEdit = firstOfEdit };
 }

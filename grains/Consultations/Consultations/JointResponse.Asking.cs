@@ -52,6 +52,11 @@ internal sealed partial record JointResponse
     [JsonIgnore]
     public bool HasText => CurrentSections.Any(it => it.Bytes > 0);
 
+    /// <summary>True while the parties are asked to read a draft.</summary>
+    [JsonIgnore]
+    public bool AsksForFeedback =>
+        State is ResponseState.Drafting or ResponseState.Frozen && HasText && !WaitsForReview;
+
     /// <summary>
     /// Follows the start of the text. A refusal refuses that too, so no party sees an unreviewed draft, unless the
     /// text <see cref="WaitsForReview"/>.

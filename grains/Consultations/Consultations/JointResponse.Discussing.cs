@@ -15,6 +15,10 @@ internal sealed record OpenAmendment(int Id, int Section, int BasedOn, int From,
     /// <summary>The amendment that it proposes again, and closes.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Renews { get; init; }
+
+    /// <summary>The first amendment of its edit, with which it shares an e-mail; null before 0.12.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? FirstOfEdit { get; init; }
 }
 
 /// <summary>
@@ -44,7 +48,13 @@ internal sealed partial record JointResponse
             _ when !IsCurrentSection(amendment.Section) => ConsultationRefusals.NoSection,
             _ when amendment.BasedOn < 1 || amendment.BasedOn > Sections[amendment.Section - 1].Version =>
                 ConsultationRefusals.NoSectionVersion,
-            _ => new AmendmentProposed(amendment with { Id = Amendments + 1 }),
+            _ => new AmendmentProposed(
+                amendment with
+                {
+                    Id = Amendments + 1,
+                    FirstOfEdit = amendment.FirstOfEdit ?? Amendments + 1,
+                }
+            ),
         };
 
     /// <summary>
@@ -76,12 +86,14 @@ internal sealed partial record JointResponse
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
     /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
+    /// <param name="isReworded">True if the section has the caller's words instead of the amendment's.</param>
     public Decision<ConsultationEvent> AcceptAmendment(
         ResponseWorkContext work,
         int id,
         int carriedTo,
         Section? written,
-        IEnumerable<FindingId>? confirmed = null
+        IEnumerable<FindingId>? confirmed = null,
+        bool isReworded = false
     )
     {
         if (CheckCanDecideAmendment(work, id) is { } refusal)
@@ -90,7 +102,11 @@ internal sealed partial record JointResponse
         }
 
         var section = Sections[OpenAmendments.First(it => it.Id == id).Section - 1];
-        AmendmentAccepted accepted = new(id) { Notice = DecisionNoticeFor(work) };
+        AmendmentAccepted accepted = new(id)
+        {
+            Notice = DecisionNoticeFor(work),
+            RewordedIn = isReworded ? section.Version + 1 : null,
+        };
         if (section.Version != carriedTo)
         {
             return ConsultationRefusals.WrittenMeanwhile;
@@ -146,7 +162,7 @@ internal sealed partial record JointResponse
             _ when !IsCurrentSection(section) => ConsultationRefusals.NoSection,
             _ when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoComment,
             _ when thread > Comments => ConsultationRefusals.NoThread,
-            _ => new Commented(Comments + 1, section, thread, stored),
+            _ => new Commented(Comments + 1, section, thread, stored) { HasOwnMail = true },
         };
 
     public Decision<ConsultationEvent> ResolveThread(ResponseWorkContext work, int comment) =>

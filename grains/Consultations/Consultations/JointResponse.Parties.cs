@@ -184,6 +184,7 @@ internal sealed partial record JointResponse
             State = ResponseState.Drafting,
             ReasonHash = reopened.ReasonHash,
             DraftingSince = reopened.At,
+            Round = ReplyRound.New,
             LeftToOperator = reopened.LeftToOperator,
             SignOff = SignOffOutcome.None,
             Verdicts = Verdicts.RemoveAll(DependsOnErasedText),

@@ -124,6 +124,11 @@ internal sealed partial record JointResponse
             yield return new(plan.DraftFreeze, () => [new ResponseFrozen(true)]);
         }
 
+        if (AsksForFeedback && Round.NextReminder(reminders, now) is { } toRead)
+        {
+            yield return toRead;
+        }
+
         var pending =
             State == ResponseState.Signing
                 ? reminders.Where(it => it > SigningSince && (RemindedFor is null || it > RemindedFor)).ToArray()

@@ -42,6 +42,9 @@ internal sealed partial record JointResponse
     /// <summary>The number of comments so far.</summary>
     public int Comments { get; init; }
 
+    public DiscussionFacts Discussion { get; init; } = DiscussionFacts.None;
+    public ReplyRound Round { get; init; } = ReplyRound.New;
+
     public SignOffOutcome SignOff { get; init; }
     public string? ReasonHash { get; init; }
 
@@ -291,15 +294,30 @@ internal sealed partial record JointResponse
             AmendmentAccepted accepted => WithAuthorsNotified(PartyChangeKind.AmendmentAccepted, accepted.Notice) with
             {
                 OpenAmendments = [.. OpenAmendments.Where(open => open.Id != accepted.Id)],
+                Discussion = Discussion.With(accepted),
             },
             AmendmentRejected rejected => WithAuthorsNotified(PartyChangeKind.AmendmentRejected, rejected.Notice) with
             {
                 OpenAmendments = [.. OpenAmendments.Where(open => open.Id != rejected.Id)],
             },
-            Commented commented => this with { Comments = commented.Id },
+            AmendmentExplained => this with { Discussion = Discussion.With(change) },
+            AmendmentWithdrawn withdrawn => this with
+            {
+                OpenAmendments = OpenAmendments.RemoveAll(open => open.Id == withdrawn.Id),
+                Discussion = Discussion.With(withdrawn),
+            },
+            Commented commented => this with { Comments = commented.Id, Discussion = Discussion.With(commented) },
+            ReplyDateSet or ReadersReminded or RepliedNothingToAdd => this with { Round = Round.With(change) },
             ThreadResolved resolved => WithAuthorsNotified(PartyChangeKind.ThreadResolved, resolved.Notice),
             ResponseFrozen => this with { State = ResponseState.Frozen },
-            SigningBegun begun => this with { State = ResponseState.Signing, SigningSince = begun.At },
+            SigningBegun begun => this with
+            {
+                State = ResponseState.Signing,
+                SigningSince = begun.At,
+
+                // A draft that waits for its review asks for no feedback, so its date is for the verdicts.
+                Round = WaitsForReview ? Round with { TimesMovedEarlier = 0 } : ReplyRound.New,
+            },
             ResponseReopened reopened => WithoutAbandonmentNotices().With(reopened),
             ResponseAbandoned { TellsParties: true } abandoned => With(abandoned with { TellsParties = false })
                 .WithPartiesNotifiedOfEnd(PartyChangeKind.GivenUp, actor: abandoned.ReasonHash is null ? null : Lead),
@@ -362,7 +380,7 @@ internal sealed partial record JointResponse
             : Verdicts.Add(verdict);
 
     /// <summary>Why the caller may not work on the response. To outsiders it does not exist.</summary>
-    private Refusal? CheckIsPartyEditor(Caller by) =>
+    public Refusal? CheckIsPartyEditor(Caller by) =>
         CheckCanRead(by) ?? (Centres.Any(by.MayEditFor) ? null : CommonRefusals.NotAnEditor);
 
     public Refusal? CheckIsLead(Caller by) =>

@@ -38,7 +38,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         CancellationToken cancellation
     )
     {
-        var parts = await ReadParts(by, cancellation);
+        var parts = await ReadParts(by, needsAllTexts: words.Length > 0, cancellation);
         var found = parts.Where(it => ContainsAllWords(it.Texts, words)).Select(it => it.Part);
         return [.. found.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
     }
@@ -50,7 +50,11 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
 
     /// <inheritdoc cref="IConsultationGrain.SearchableParts"/>
-    public async Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation)
+    public Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation) =>
+        ReadParts(by, needsAllTexts: true, cancellation);
+
+    /// <param name="needsAllTexts">False to leave out the bodies of sections whose titles show them to exist.</param>
+    private async Task<List<SearchablePart>> ReadParts(Caller by, bool needsAllTexts, CancellationToken cancellation)
     {
         var state = journal.LastCommit.State;
         List<SearchablePart> read = [DescriptionPart(state.Profile)];
@@ -61,7 +65,8 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
 
         var inventory = await ReadTextInventory(cancellation);
         var parts = inventory.SearchablePartsFor(by);
-        var bodies = await ReadBodies(parts.SelectMany(it => it), cancellation);
+        var needed = parts.Where(part => needsAllTexts || part.All(it => string.IsNullOrWhiteSpace(it.SectionTitle)));
+        var bodies = await ReadBodies(needed.SelectMany(it => it), cancellation);
         foreach (var part in parts)
         {
             string[] written = [.. part.Select(it => SearchableTextOf(it, bodies))];

@@ -47,6 +47,7 @@ internal sealed record RecordedText(TextRole Role, string Hash)
             [
                 new(TextRole.Amendment, amendment.Stored) { PartNumber = amendment.Id, ProposingAmendment = amendment },
             ],
+            AmendmentExplained explained => [new(TextRole.Amendment, explained.Stored) { PartNumber = explained.Id }],
             AmendmentRejected rejected => [new(TextRole.Amendment, rejected.ReasonHash) { PartNumber = rejected.Id }],
             VerdictGiven { Verdict: { TextHash: { } hash } verdict } =>
             [

@@ -1,4 +1,5 @@
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Shared.Texts.Merging;
 
 namespace NetworkBackend.Consultations;
 
@@ -18,6 +19,9 @@ internal sealed record RebasedAmendment(
     Refusal? Refusal
 )
 {
+    /// <summary>True if the text has the decider's words instead of the amendment's.</summary>
+    public bool IsReworded { get; init; }
+
     /// <summary>Why the merged text cannot be accepted; null if it can.</summary>
     /// <param name="previewed">The section's version that the caller saw; null for any.</param>
     public Refusal? CheckCanAccept(int section, int? previewed) =>
@@ -33,7 +37,11 @@ internal sealed record RebasedAmendment(
 }
 
 /// <summary>Reads and merges amendments and comments. One instance per activation.</summary>
-internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts texts) : IScoped
+internal sealed class ResponseDiscussion(
+    IReadModel readModel,
+    ResponseTexts texts,
+    IJournal<Consultation, ConsultationEvent> journal
+) : IScoped
 {
     /// <summary>
     /// Validates an amendment against the version that it is based on, and returns its text to store.
@@ -86,11 +94,12 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             .ToImmutableArray();
     }
 
-    /// <summary>Merges an open amendment with all edits made since.</summary>
+    /// <summary>Merges an open amendment with all edits made since, unless the request has its own text.</summary>
     public async Task<RebasedAmendment> RebaseAmendment(
         ConsultationId id,
         OpenAmendment amendment,
         Section latest,
+        AmendmentAcceptance request,
         CancellationToken cancellation
     )
     {
@@ -101,20 +110,27 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             Collision: null,
             Refusal: null
         );
+        if (request is { Text: not null, BasedOn: null })
+        {
+            return unchanged with { Refusal = ConsultationRefusals.WordingWithoutVersion };
+        }
+
         var current = await texts.ReadText(latest.Stored, cancellation);
         var merged = await MergeAmendment(id, amendment, current, cancellation);
-        if (merged is not { Conflict: null })
+        if (request.Text is null && merged is not { Conflict: null })
         {
             return unchanged with { Collision = CollisionOf(merged) };
         }
 
         var (section, stored, refusal) = ResponseTexts.PrepareSection(
             latest.Number,
-            new(latest.Title, merged.Text, null)
+            new(latest.Title, request.Text ?? merged!.Text, null)
         );
+        var isReworded = request.Text is not null && stored?.Body != merged?.Text;
         if (stored?.Body == current)
         {
-            return unchanged;
+            var acceptsNothing = isReworded || merged?.Conflict is not null;
+            return unchanged with { Refusal = acceptsNothing ? ConsultationRefusals.WordingUnchanged : null };
         }
 
         return unchanged with
@@ -122,6 +138,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             MergedSection = section,
             MergedText = stored,
             Refusal = refusal,
+            IsReworded = isReworded,
         };
     }
 
@@ -138,7 +155,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     {
         var text = await texts.ReadText(version.Stored, cancellation);
         var merged = await MergeIfPending(id, response, amendment, text, cancellation);
-        return merged?.Conflict is null ? null : Amendment.SpanningReplacement(text, merged.Text);
+        return merged?.Conflict is null ? null : Difference.SpanningReplacement(text, merged.Text);
     }
 
     public async Task<AmendmentView?> FindAmendment(ConsultationId id, int amendment, CancellationToken cancellation) =>
@@ -189,6 +206,19 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
+        var amendments = await ReadAmendments(id, state, after, limit, cancellation);
+        return [.. amendments.Select(it => it.View)];
+    }
+
+    /// <summary>An erased amendment has no text, and so looks like a deletion. This tells them apart.</summary>
+    public async Task<ImmutableArray<(AmendmentView View, bool IsErased)>> ReadAmendments(
+        ConsultationId id,
+        AmendmentState? state,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
         Conditions where = new(
             ("a.consultation =", id.Value),
             ("a.id >", (long)after),
@@ -212,26 +242,32 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             cancellation
         );
         var hashes = rows.Select(it => it.Amendment.Stored).Union(rows.Select(it => it.Reason).OfType<string>());
-        var read = await texts.ReadTexts([.. hashes], cancellation);
-        var amendments = ImmutableArray.CreateBuilder<AmendmentView>();
+        var facts = journal.LastCommit.State.Response.Discussion;
+        var explanations = rows.Select(it => facts.Explanations.GetValueOrDefault(it.Amendment.Id)).OfType<string>();
+        var read = await texts.ReadTexts([.. hashes.Union(explanations)], cancellation);
+        var erased = journal.LastCommit.State.Response.Redacted;
+        var amendments = ImmutableArray.CreateBuilder<(AmendmentView, bool)>();
         foreach (var row in rows)
         {
             var text = read[row.Amendment.Stored];
-            amendments.Add(
-                new AmendmentView(
-                    row.Amendment.Id,
-                    row.Amendment.Section,
-                    new ProposedAmendment(row.Amendment.BasedOn, row.Amendment.From, row.Amendment.To, text),
-                    row.State,
-                    row.By.At,
-                    row.By.Person,
-                    row.By.Organisation,
-                    row.Reason is null ? null : read[row.Reason]
-                )
-                {
-                    Renews = row.Amendment.Renews,
-                }
-            );
+            var explanation = facts.Explanations.TryGetValue(row.Amendment.Id, out var hash) ? read[hash].Trim() : "";
+            AmendmentView view = new(
+                row.Amendment.Id,
+                row.Amendment.Section,
+                new ProposedAmendment(row.Amendment.BasedOn, row.Amendment.From, row.Amendment.To, text),
+                row.State,
+                row.By.At,
+                row.By.Person,
+                row.By.Organisation,
+                row.Reason is null ? null : read[row.Reason]
+            )
+            {
+                Renews = row.Amendment.Renews,
+                Explanation = explanation.Length == 0 ? null : explanation,
+                IsReworded = facts.RewordedIn.ContainsKey(row.Amendment.Id),
+                IsWithdrawn = facts.Withdrawn.Contains(row.Amendment.Id),
+            };
+            amendments.Add((view, erased.Contains(row.Amendment.Stored)));
         }
 
         return amendments.ToImmutable();
@@ -276,76 +312,6 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         ];
     }
 
-    /// <summary>
-    /// The section and latest author of each thread or amendment that waits for an organisation's answer. New threads
-    /// first wait for those who answer for the section. Everybody who wrote in a thread is notified again when somebody
-    /// else replies. An amendment that collides also waits for its own author, and is returned without one.
-    /// </summary>
-    public async Task<ImmutableArray<(int Section, OrganisationId? Author)>> FindDiscussionsAwaitingAnswer(
-        ConsultationId id,
-        JointResponse response,
-        OrganisationId organisation,
-        CancellationToken cancellation
-    )
-    {
-        if (response is { Comments: 0, OpenAmendments: [] })
-        {
-            return [];
-        }
-
-        var suggested = await readModel.Query(
-            $"""
-            SELECT a.id AS id, a.section AS section, j.organisation AS organisation FROM response_amendment a JOIN journal j ON j.position = a.seq
-            WHERE a.consultation = {id.Value} AND a.state = {"open"}
-            """,
-            row =>
-                (
-                    Id: (int)row.Long("id"),
-                    Section: (int)row.Long("section"),
-                    By: row.IdOrNull<OrganisationId>("organisation")
-                ),
-            cancellation
-        );
-        var contributions = await readModel.Query(
-            $"""
-            SELECT c.section AS section, c.id AS id, c.thread AS thread, c.resolved AS resolved, j.organisation AS organisation
-            FROM response_comment c JOIN journal j ON j.position = c.seq WHERE c.consultation = {id.Value} ORDER BY c.id
-            """,
-            row =>
-                (
-                    Section: (int)row.Long("section"),
-                    Thread: row.LongOrNull("thread") ?? row.Long("id"),
-                    IsSettled: row.TimeOrNull("resolved") is not null,
-                    By: row.IdOrNull<OrganisationId>("organisation")
-                ),
-            cancellation
-        );
-        var asking =
-            from thread in contributions.GroupBy(it => it.Thread)
-            let first = thread.First()
-            where !first.IsSettled && thread.Last().By != organisation
-            where
-                thread.Any(it => it.By == organisation)
-                || (
-                    thread.All(it => it.By == first.By) && response.IsResponsibleForSection(organisation, first.Section)
-                )
-            select (first.Section, thread.Last().By);
-        var toDecide = suggested.Where(it =>
-            it.By != organisation && response.IsResponsibleForSection(organisation, it.Section)
-        );
-        var own = response.OpenAmendments.IntersectBy(
-            suggested.Where(it => it.By == organisation).Select(it => it.Id),
-            it => it.Id
-        );
-        var toRenew = await SectionsWithCollisions(id, response, own, cancellation);
-        return
-        [
-            .. toRenew.Select(it => (it, (OrganisationId?)null)),
-            .. toDecide.Select(it => (it.Section, it.By)),
-            .. asking,
-        ];
-    }
-
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>
     public async Task<int?> SectionOfComment(ConsultationId id, int comment, CancellationToken cancellation)
     {
@@ -386,30 +352,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             cancellation
         );
 
-    private async Task<HashSet<int>> SectionsWithCollisions(
-        ConsultationId id,
-        JointResponse response,
-        IEnumerable<OpenAmendment> amendments,
-        CancellationToken cancellation
-    )
-    {
-        HashSet<int> sections = [];
-        foreach (var amendment in amendments.Where(it => it.BasedOn < response.Sections[it.Section - 1].Version))
-        {
-            var current = await texts.ReadText(response.Sections[amendment.Section - 1].Stored, cancellation);
-            if (
-                !sections.Contains(amendment.Section)
-                && await MergeAmendment(id, amendment, current, cancellation) is { Conflict: not null }
-            )
-            {
-                sections.Add(amendment.Section);
-            }
-        }
-
-        return sections;
-    }
-
-    private static AmendmentCollision? CollisionOf(MergedAmendment? merged) =>
+    private static AmendmentCollision? CollisionOf(MergedSectionText? merged) =>
         merged switch
         {
             null => new("", "", 0, 0), // the text that it replaces was redacted
@@ -422,8 +365,8 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             _ => null,
         };
 
-    /// <summary>Null also for an amendment that was accepted, erased or proposed again.</summary>
-    private async Task<MergedAmendment?> MergeIfPending(
+    /// <summary>Null also for an amendment that was accepted, withdrawn, erased or proposed again.</summary>
+    private async Task<MergedSectionText?> MergeIfPending(
         ConsultationId id,
         JointResponse response,
         AmendmentView amendment,
@@ -431,7 +374,11 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
-        if (amendment.State == AmendmentState.Accepted || response.Renewed.Contains(amendment.Id))
+        if (
+            amendment.State == AmendmentState.Accepted
+            || amendment.IsWithdrawn
+            || response.Renewed.Contains(amendment.Id)
+        )
         {
             return null;
         }
@@ -447,7 +394,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     }
 
     /// <summary>Null if the version that the amendment is based on was erased.</summary>
-    private async Task<MergedAmendment?> MergeAmendment(
+    private async Task<MergedSectionText?> MergeAmendment(
         ConsultationId id,
         OpenAmendment amendment,
         string current,
@@ -471,7 +418,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         }
 
         Replacement range = new(amendment.From, amendment.To, await texts.ReadText(amendment.Stored, cancellation));
-        var proposed = Replacements.Apply(basedOn, range);
-        return Amendment.MergeThreeWay(basedOn, NormalisedText.Normalise(proposed).Text?.Text ?? proposed, current);
+        AmendmentMerger merger = new(BlockText.Of(current));
+        var merged = merger.Merge(new AmendedExcerpt(BlockText.Of(basedOn), range));
+        return new(merger.Current.With(merged.Passages), merged.Conflict);
     }
+
+    private sealed record MergedSectionText(string Text, AmendmentConflict? Conflict);
 }

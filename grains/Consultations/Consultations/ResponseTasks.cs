@@ -2,21 +2,31 @@ using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
 
+/// <summary>A party's share in the discussion of a joint text.</summary>
+/// <param name="Unanswered">The comments and edits that wait for its answer, oldest first.</param>
+/// <param name="HasReplied">True if it has replied to the current draft.</param>
+internal sealed record PartyDiscussion(ImmutableArray<WaitingContribution> Unanswered, bool HasReplied)
+{
+    public static PartyDiscussion None { get; } = new(Unanswered: [], HasReplied: false);
+}
+
 /// <summary>The tasks that a joint text gives a party, before and after its deadline.</summary>
 internal static class ResponseTasks
 {
     /// <param name="text">The joint text.</param>
     /// <param name="party">One of its parties.</param>
-    /// <param name="isAsked">True if comments or amendments wait for the party's answer.</param>
     public static ImmutableArray<ResponseStep> ForParty(
         Consultation text,
         OrganisationId party,
-        bool isAsked,
+        PartyDiscussion discussion,
         DateTimeOffset now
     )
     {
+        var isAsked = !discussion.Unanswered.IsEmpty;
         var steps = text
             .Response.PendingStepsFor(party, text.DisplayedMilestones, text.ResponseReadyBy, isAsked)
+            .Where(it => it.Type != WaitingTypes.Joined || IsStillNewTo(text.Response, party, discussion))
+            .Select(it => it.Type == WaitingTypes.Discussion ? WithContributions(it, discussion.Unanswered) : it)
             .ToImmutableArray();
         var notices = steps.Where(StaysUntilRead);
         if (text.Response.State == ResponseState.Abandoned)
@@ -24,21 +34,49 @@ internal static class ResponseTasks
             return [.. notices];
         }
 
-        return [.. WorkTasks(text, party, steps.RemoveAll(StaysUntilRead), now), .. notices];
+        var work = WorkTasks(text, party, steps.RemoveAll(StaysUntilRead), now)
+            .Where(it => it.Type != WaitingTypes.Reading || !discussion.HasReplied)
+            .Select(it => party == text.Response.Lead ? it : WithReplyDate(it, text));
+        return [.. work, .. notices];
     }
 
     /// <summary>True for the notice of an answer, or that a text, an amendment or a thread is over.</summary>
     public static bool OutlastsDeadline(ResponseStep step) =>
         step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided or WaitingTypes.ResponseAnswered;
 
-    /// <summary>Names the parties whose comments or amendments a discussion waits with.</summary>
-    public static ResponseStep WithDiscussionAuthors(ResponseStep step, IEnumerable<OrganisationId?> authors) =>
-        step.Type == WaitingTypes.Discussion
-            ? step with
-            {
-                Events = [.. authors.Select(it => new TaskEvent(TaskEventKind.Other, it))],
-            }
-            : step;
+    /// <summary>Each contribution makes the discussion a new task, also for staff who have seen it before.</summary>
+    private static ResponseStep WithContributions(ResponseStep step, ImmutableArray<WaitingContribution> unanswered) =>
+        step with
+        {
+            Events = [.. unanswered.Select(it => new TaskEvent(TaskEventKind.Other, it.Author, it.Number)).Distinct()],
+            Change = unanswered.Max(it => it.Number),
+        };
+
+    /// <summary>A party that is asked to sign, or has answered, need not be told that it takes part.</summary>
+    private static bool IsStillNewTo(JointResponse response, OrganisationId party, PartyDiscussion discussion) =>
+        !response.AcceptsVerdicts && !discussion.HasReplied && !response.AnswerCounts.ContainsKey(party.Value);
+
+    /// <summary>An earlier date, or a reminder to read, makes the lead's request a new task.</summary>
+    private static ResponseStep WithReplyDate(ResponseStep step, Consultation text)
+    {
+        if (
+            step.Type
+            is not (WaitingTypes.Reading or WaitingTypes.Section or WaitingTypes.Joined or WaitingTypes.Signature)
+        )
+        {
+            return step;
+        }
+
+        var round = text.Response.Round;
+        var repeats = round.TimesMovedEarlier + round.Reminders;
+        return step with
+        {
+            Until = round.DueAt() < step.Until ? round.DueAt()!.Value : step.Until,
+            Change = repeats == 0 ? step.Change : (step.Change ?? 0) + repeats,
+            TimesMovedEarlier = round.TimesMovedEarlier,
+            Origin = round.RemindedFor > round.ReplyDateSetAt ? TaskOrigin.Reminder : step.Origin,
+        };
+    }
 
     /// <summary>The lead hears that a party has left, as it hears of any other no.</summary>
     private static bool StaysUntilRead(ResponseStep step) =>
@@ -73,13 +111,17 @@ internal static class ResponseTasks
         }
 
         // An unread notice must not keep a draft from being announced, or a lead from being reminded.
-        var isIdle = steps.All(it => TaskKinds.For(it.Type).Group == TaskGroup.Notice);
+        var isIdle = steps.All(it => TaskKinds.For(it.Type).Group == TaskGroup.Notice || IsNewsToLead(it));
         if (isIdle && PlaceholderTaskWhileIdle(text, party, now) is { } step)
         {
             steps = steps.Add(step);
         }
 
         return [.. steps.Select(it => AdjustToCurrentRound(it, text, party, now))];
+
+        bool IsNewsToLead(ResponseStep other) =>
+            party == text.Response.Lead
+            && other.Type is WaitingTypes.Discussion or WaitingTypes.Replaced or WaitingTypes.Joined;
     }
 
     private static ImmutableArray<ResponseStep> TasksAfterDeadline(
@@ -104,7 +146,12 @@ internal static class ResponseTasks
 
         if (response.IsUnderWay)
         {
-            return [new(WaitingTypes.Finishing, text.ResponseReadyBy) { Change = response.Reminders + 1 }];
+            var discussions = steps.Where(it => it is { Type: WaitingTypes.Discussion, Change: not null });
+            return
+            [
+                new(WaitingTypes.Finishing, text.ResponseReadyBy) { Change = response.Reminders + 1 },
+                .. discussions,
+            ];
         }
 
         return steps.RemoveAll(it => it.Type != WaitingTypes.Sending);
@@ -117,9 +164,8 @@ internal static class ResponseTasks
         var isDraft = response is { State: ResponseState.Drafting or ResponseState.Frozen, HasText: true };
         if (party != response.Lead)
         {
-            var isShared = isDraft && !response.WaitsForReview;
             var isWanted =
-                isShared
+                response.AsksForFeedback
                 && now <= text.EnforcedTimeLimits.CommentStop
                 && response.PartiesWithPendingVerdict.Contains(party);
             return isWanted ? new(WaitingTypes.Reading, text.DisplayedMilestones.CommentStop, By: response.Lead) : null;

@@ -4,7 +4,7 @@ using NetworkBackend.Shared.Exports;
 namespace NetworkBackend.Consultations;
 
 /// <summary>The views of a consultation and its response, depending on the caller's permissions.</summary>
-internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : IScoped
+internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, TimeProvider clock) : IScoped
 {
     /// <summary>Shown instead of the version to callers whom the response does not concern.</summary>
     private const int HiddenVersion = 0;
@@ -54,6 +54,10 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             verdicts.Add(await BuildVerdictView(response, centre, by, cancellation));
         }
 
+        var feedback = await ReadFeedback(id, response, cancellation);
+        var lacksVerdicts =
+            response.AcceptsVerdicts && response.PartiesWithPendingVerdict.Any(it => it != response.Lead);
+        var lacksAnswers = lacksVerdicts || feedback.Any(it => it.Reply == FeedbackReply.Pending);
         return new(
             Consultation: id,
             Version: current.Version,
@@ -95,6 +99,10 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             FixedFile = response.FixedFile?.Hash,
             Actions = allowed.ForResponse(),
             WritableSections = [.. allowed.WritableSectionNumbers()],
+            ReplyBy = response.Round.ReplyBy,
+            AnswersDueAt = current.State.AnswersDueAt,
+            Feedback = feedback,
+            AwaitsAnswers = lacksAnswers && clock.GetUtcNow() <= current.State.AnswersDueAt,
             CallerLeads = allowed.IsCallerLead,
             OwnSections = [.. allowed.SectionNumbersAsContributor()],
         };
@@ -184,6 +192,24 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         {
             IsForEarlierHeadline = given.IsForEarlierHeadline,
         };
+    }
+
+    private async Task<ImmutableArray<PartyFeedback>> ReadFeedback(
+        ConsultationId id,
+        JointResponse response,
+        CancellationToken cancellation
+    )
+    {
+        if (!response.AsksForFeedback)
+        {
+            return [];
+        }
+
+        var contributions = await Contributions.Read(readModel, id, response, cancellation);
+        return
+        [
+            .. response.Centres.Remove(response.Lead).Select(it => new PartyFeedback(it, contributions.ReplyOf(it))),
+        ];
     }
 
     private static FinishPreview BuildFinishPreview(JointResponse response) =>

@@ -32,6 +32,21 @@ internal static class SectionHistory
             .SingleOrDefault()
             ?.Section;
 
+    /// <summary>Every version of every section, by number and version. They have no titles.</summary>
+    public static async Task<Dictionary<(int Number, int Version), Section>> ReadAllVersions(
+        IReadModel readModel,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
+    {
+        var versions = await readModel.Query(
+            $"SELECT section FROM response_section WHERE consultation = {id.Value}",
+            row => JournalJson.Read<Section>(row.Text("section")),
+            cancellation
+        );
+        return versions.ToDictionary(it => (it.Number, it.Version));
+    }
+
     /// <summary>The versions after a given one, with their authors.</summary>
     public static Task<ImmutableArray<SectionVersion>> ListVersions(
         IReadModel readModel,

@@ -126,6 +126,8 @@ internal sealed class MailText(
                 $"{_phrases.HearingIsAt} {MailDates.FormatTime(time, _say)}",
             _ when TaskOrder.IsNotice(task) => null,
             _ when task.IsDueAtOnce(now) => $"{_say["Frist", "Due"]}: {_phrases.DueAtOnce}",
+            { } deadline when task.TimesMovedEarlier > 0 =>
+                $"{_say["Ny frist", "New due date"]}: {MailDates.FormatDeadline(deadline, _say)}",
             { } deadline => $"{_say["Frist", "Due"]}: {MailDates.FormatDeadline(deadline, _say)}",
         };
 

@@ -75,8 +75,25 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
 
     private IEnumerable<string> KeysOf(WaitingTask task) =>
         task.Events.IsEmpty
-            ? [KeyOf(task)]
+            ? [KeyOf(task), .. RepeatKeysOf(task)]
             : task.Events.Where(it => ShouldBeMailed(task, it)).Select(it => KeyOf(task, it));
+
+    /// <summary>A request comes again with an earlier reply date. Only staff are also reminded to read.</summary>
+    private IEnumerable<string> RepeatKeysOf(WaitingTask task)
+    {
+        if (task.TimesMovedEarlier > 0)
+        {
+            yield return $"earlier {task.Consultation} {task.TimesMovedEarlier}";
+        }
+
+        if (
+            !IsPublicAddress
+            && task is { Type: WaitingTypes.Joined or WaitingTypes.Reading, Origin: TaskOrigin.Reminder }
+        )
+        {
+            yield return task.Name;
+        }
+    }
 
     private string KeyOf(WaitingTask task) =>
         task.Type switch

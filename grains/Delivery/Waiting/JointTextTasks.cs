@@ -37,9 +37,14 @@ internal sealed class JointTextTasks(
 
         // While the parties sign, the plan has its own reminders.
         Task<WaitingTask> WithReminder(WaitingTask task) =>
-            TaskOrder.IsNotice(task) || task.Type is WaitingTypes.Signature or WaitingTypes.Finishing
-                ? Task.FromResult(task)
-                : reminders.AsReminderIfDue(task, centre, cancellation);
+            task switch
+            {
+                { Type: WaitingTypes.Finishing, Origin: not TaskOrigin.Reminder }
+                or { Type: WaitingTypes.Signing or WaitingTypes.Submission, Origin: TaskOrigin.Elsewhere } =>
+                    reminders.AsLastReminderIfDue(task, cancellation),
+                _ when TaskOrder.IsNotice(task) || task.Type == WaitingTypes.Signature => Task.FromResult(task),
+                _ => reminders.AsReminderIfDue(task, centre, cancellation),
+            };
     }
 
     private static WaitingTask TaskOf(ResponseStep step, ConsultationId id, ConsultationProfile profile)
@@ -54,6 +59,7 @@ internal sealed class JointTextTasks(
             IsAskedAgain = step.IsAskedAgain,
             Events = step.Events,
             Origin = step.Origin,
+            TimesMovedEarlier = step.TimesMovedEarlier,
         };
     }
 

@@ -3,11 +3,42 @@ namespace NetworkBackend.Waiting;
 /// <summary>Turns an organisation's own step into a reminder when it has been left undone.</summary>
 internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock) : ISingleton
 {
+    /// <summary>No change has this number, so the reminder is a new task.</summary>
+    private const int LastReminderNumber = -1;
+
     /// <summary>A task with a deadline causes no reminder earlier than this before it.</summary>
     private static readonly TimeSpan longestWarning = TimeSpan.FromDays(7);
 
     private static readonly TimeSpan idleTimeWithDeadline = TimeSpan.FromDays(1);
     private static readonly TimeSpan idleTimeWithoutDeadline = TimeSpan.FromDays(3);
+
+    /// <summary>It falls between the reminders to sign, so that it never doubles one.</summary>
+    private static readonly TimeSpan lastWarning = TimeSpan.FromHours(36);
+
+    /// <summary>Reminds a lead of a joint text that no other rule reminds of, such as one that all have signed.</summary>
+    public async Task<WaitingTask> AsLastReminderIfDue(WaitingTask task, CancellationToken cancellation)
+    {
+        var remindAt = task.Deadline - lastWarning;
+        if (remindAt is null || remindAt > clock.GetUtcNow())
+        {
+            return task;
+        }
+
+        // After a recent answer, reminder or step of its own, the lead knows of the text.
+        var stream = $"consultation/h:{task.Consultation}";
+        var latest = await readModel.Query(
+            $"""
+            SELECT at FROM journal WHERE stream = {stream}
+              AND type IN ('consultation.verdict_given', 'consultation.section_written', 'consultation.signing_begun',
+                'consultation.centres_reminded', 'consultation.lead_changed', 'consultation.changed')
+            ORDER BY version DESC LIMIT 1
+            """,
+            row => row.Time("at"),
+            cancellation
+        );
+        var isForgotten = latest.All(it => it + idleTimeWithDeadline < remindAt);
+        return isForgotten ? task with { Origin = TaskOrigin.Reminder, Change = LastReminderNumber } : task;
+    }
 
     /// <summary>A reminder is a new task, so it is also e-mailed to staff who have seen the step at the desk.</summary>
     /// <param name="task">A task about an update or a consultation.</param>

@@ -60,6 +60,13 @@ internal static class Difference
         return JoinAdjacentChanges(before, after, ChangedRanges(script, old, young));
     }
 
+    /// <summary>The range from the first change to the last, as an amendment is stored; null for equal texts.</summary>
+    public static Replacement? SpanningReplacement(string before, string after)
+    {
+        var changes = ReplacementsBetween(before, after);
+        return changes.IsEmpty ? null : Replacements.Combine(before, changes);
+    }
+
     /// <summary>The changed ranges of both texts.</summary>
     private static IEnumerable<(int From, int To, int Start, int End)> ChangedRanges(
         EditScript script,

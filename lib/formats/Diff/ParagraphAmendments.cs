@@ -1,3 +1,5 @@
+using NetworkBackend.Shared.Texts.Merging;
+
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>Splits an edit of a text into amendments that can be accepted one by one, in any order.</summary>
@@ -10,57 +12,24 @@ internal static class ParagraphAmendments
     /// <summary>Each open amendment is read and merged whenever a party opens the text's page.</summary>
     private const int MostChanges = 200;
 
-    /// <summary>Each amendment is tried on the whole text. This allows for every paragraph of fifteen pages.</summary>
-    private const int MostComparedCharacters = 4_000_000;
-
     /// <summary>The amendments in the text's order; none if only the empty lines between paragraphs differ.</summary>
-    /// <remarks>An edit beyond the limits above stays one amendment.</remarks>
+    /// <remarks>An edit beyond the limit above stays one amendment.</remarks>
     /// <param name="before">A stored text, which is normalised.</param>
     public static ImmutableArray<Replacement> SplitEditIntoAmendments(string before, NormalisedText after)
     {
         var changes = ParagraphDifference.ChangesBetween(before, after.Text);
-        var whole = Apply(before, changes);
-        if (changes.Count > MostChanges || changes.Count * before.Length > MostComparedCharacters)
-        {
-            return ToReplacements(before, [whole]);
-        }
-
-        var proposals = GroupDependentChanges(changes).Select(it => Apply(before, it)).ToList();
-        var areIndependent =
-            MergesToExpectedText(whole, before, proposals)
-            && MergesToExpectedText(whole, before, Enumerable.Reverse(proposals));
-        return ToReplacements(before, areIndependent ? proposals : [whole]);
+        var text = BlockText.Of(ParagraphDifference.WithFinalEmptyLine(before));
+        var groups = changes.Count > MostChanges ? [changes] : GroupDependentChanges(text, changes);
+        return [.. groups.Select(it => ToAmendment(text, it)).OfType<Replacement>()];
     }
 
-    private static ImmutableArray<Replacement> ToReplacements(string before, List<string> proposals) =>
-        [.. proposals.Select(it => Amendment.SpanningReplacement(before, it)).OfType<Replacement>()];
-
-    private static string Apply(string text, IEnumerable<ParagraphChange> changes)
+    private static Replacement? ToAmendment(BlockText text, List<ParagraphChange> changes)
     {
-        var padded = ParagraphDifference.WithFinalEmptyLine(text);
-        return Normalise(Replacements.Apply(padded, [.. changes.Select(it => it.Replacement)]));
+        var excerpt = SurroundingText.Of(text, changes);
+        return Difference.SpanningReplacement(excerpt.With([]), excerpt.With(changes))?.ShiftedBy(excerpt.From);
     }
 
-    private static string Normalise(string text) => NormalisedText.Normalise(text).Text!.Text;
-
-    private static bool MergesToExpectedText(string expected, string before, IEnumerable<string> proposals)
-    {
-        var current = before;
-        foreach (var proposal in proposals)
-        {
-            var merged = Amendment.MergeThreeWay(before, proposal, current);
-            if (merged.Conflict is not null)
-            {
-                return false;
-            }
-
-            current = Normalise(merged.Text);
-        }
-
-        return current == expected;
-    }
-
-    private static IEnumerable<IEnumerable<ParagraphChange>> GroupDependentChanges(List<ParagraphChange> changes)
+    private static List<List<ParagraphChange>> GroupDependentChanges(BlockText text, List<ParagraphChange> changes)
     {
         var groups = Enumerable.Range(0, changes.Count).ToArray();
         for (var later = 1; later < changes.Count; later++)
@@ -74,6 +43,54 @@ internal static class ParagraphAmendments
             }
         }
 
-        return changes.Index().GroupBy(it => groups[it.Index], it => it.Item);
+        // A change is placed by its own paragraph or the next one, so only a neighbour can be in its way.
+        for (var later = 1; later < changes.Count; later++)
+        {
+            var one = groups[later - 1];
+            var other = groups[later];
+            var areNeighbours = changes[later - 1].Replacement.To == changes[later].Replacement.From;
+            if (one != other && areNeighbours && !MergeInEitherOrder(text, ChangesIn(one), ChangesIn(other)))
+            {
+                groups.AsSpan().Replace(other, one);
+            }
+        }
+
+        return [.. groups.Distinct().Select(ChangesIn)];
+
+        List<ParagraphChange> ChangesIn(int group) => [.. changes.Where((_, index) => groups[index] == group)];
+    }
+
+    private static bool MergeInEitherOrder(BlockText text, List<ParagraphChange> one, List<ParagraphChange> other)
+    {
+        var both = one.Concat(other).OrderBy(it => (it.Replacement.From, it.Replacement.To)).ToList();
+        var excerpt = SurroundingText.Of(text, both);
+        var basedOn = BlockText.Of(excerpt.With([]));
+        return GivesBoth(one, other) && GivesBoth(other, one);
+
+        bool GivesBoth(List<ParagraphChange> first, List<ParagraphChange> second)
+        {
+            var current = BlockText.Of(excerpt.With(first));
+            AmendedExcerpt amendment = new(basedOn, new Replacement(0, basedOn.Text.Length, excerpt.With(second)));
+            var merged = new AmendmentMerger(current).Merge(amendment);
+            return merged.Conflict is null && current.With(merged.Passages) == excerpt.With(both);
+        }
+    }
+
+    /// <summary>The range of a text that has some changes and the paragraphs around them.</summary>
+    private sealed record SurroundingText(string Text, int From, int To)
+    {
+        public static SurroundingText Of(BlockText text, List<ParagraphChange> changes)
+        {
+            var blocks = text.ParagraphsAround(changes[0].Replacement.From, changes[^1].Replacement.To);
+            var from = blocks.Start == 0 ? 0 : text.OffsetOf(blocks);
+            var to = text.Blocks.ElementAtOrDefault(blocks.End)?.From ?? text.Text.Length;
+            return new(text.Text, from, to);
+        }
+
+        public string With(List<ParagraphChange> changes)
+        {
+            var changed = Replacements.Apply(Text, From, To, changes.Select(it => it.Replacement));
+            return NormalisedText.Normalise(changed).Text!.Text;
+        }
     }
 }

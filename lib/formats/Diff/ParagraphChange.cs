@@ -14,8 +14,8 @@ internal sealed class ParagraphChange
     public ParagraphChange(int from, string before, string after)
     {
         Replacement = new(from, from + before.Length, after);
-        var oldSentences = SentencesOf(before);
-        var newSentences = SentencesOf(after);
+        var oldSentences = SentenceSplitter.SentencesOf(before);
+        var newSentences = SentenceSplitter.SentencesOf(after);
         _removed = [.. oldSentences.Except(newSentences)];
         _written = [.. newSentences.Except(oldSentences)];
 
@@ -35,7 +35,4 @@ internal sealed class ParagraphChange
 
     private bool MovesSentenceTo(ParagraphChange other) =>
         _removed.Overlaps(other._written) || _lost.Exists(it => other._gained.Exists(it.Resembles));
-
-    private static List<string> SentencesOf(string text) =>
-        [.. SentenceSplitter.Split(text).Where(it => !it.IsLineBreak).Select(it => it.Text)];
 }

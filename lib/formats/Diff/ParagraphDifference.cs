@@ -1,9 +1,9 @@
-using System.Text.RegularExpressions;
+using NetworkBackend.Shared.Texts.Merging;
 
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>Compares two normalised texts by paragraphs. A list and its introduction count as one paragraph.</summary>
-internal static partial class ParagraphDifference
+internal static class ParagraphDifference
 {
     /// <summary>In a changed passage with more pairs of paragraphs than this, none are paired by their words.</summary>
     private const int MostPairs = 40_000;
@@ -32,21 +32,10 @@ internal static partial class ParagraphDifference
     /// <summary>The paragraphs, each with the empty lines after it.</summary>
     private static List<string> SplitIntoParagraphs(string normalised)
     {
-        var text = WithFinalEmptyLine(normalised);
-        var lists = IntroducedList.FindAllIn(text).Select(it => it.Passage).ToList();
-        List<string> paragraphs = [];
-        var start = 0;
-        foreach (var gap in EmptyLinesPattern().Matches(text).AsEnumerable())
-        {
-            if (!lists.Exists(it => it.From < gap.Index && gap.Index < it.To))
-            {
-                var end = gap.Index + gap.Length;
-                paragraphs.Add(text[start..end]);
-                start = end;
-            }
-        }
-
-        return paragraphs;
+        var text = BlockText.Of(WithFinalEmptyLine(normalised));
+        var paragraphs = text.All.Positions.Select(text.ParagraphAt).Distinct();
+        List<int> starts = [.. paragraphs.Select(it => it.Start == 0 ? 0 : text.OffsetOf(it)), text.Text.Length];
+        return [.. starts.Zip(starts.Skip(1), (start, end) => text.Text[start..end])];
     }
 
     private static List<(int Old, int New)> UnchangedPairs(List<string> old, List<string> written)
@@ -137,7 +126,4 @@ internal static partial class ParagraphDifference
 
         return [.. pairs.Order()];
     }
-
-    [GeneratedRegex(@"\n{2,}")]
-    private static partial Regex EmptyLinesPattern();
 }

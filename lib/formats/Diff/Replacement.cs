@@ -40,5 +40,21 @@ internal readonly record struct Replacement(int From, int To, string Text)
         (From < other.To && other.From < To)
         || (From == To && this.HasSameRange(other) && Text.Length > 0 && other.Text.Length > 0);
 
+    /// <summary>The shortest replacement with the same effect on a text. It can begin within a character.</summary>
+    public Replacement WithoutUnchangedEnds(string text)
+    {
+        var replaced = text.AsSpan(From..To);
+        var start = replaced.CommonPrefixLength(Text);
+        var end = 0;
+        while (start + end < Math.Min(replaced.Length, Text.Length) && replaced[^(end + 1)] == Text[^(end + 1)])
+        {
+            end++;
+        }
+
+        return new(From + start, To - end, Text[start..^end]);
+    }
+
+    public Replacement ShiftedBy(int offset) => new(From + offset, To + offset, Text);
+
     private bool HasSameRange(Replacement other) => From == other.From && To == other.To;
 }

@@ -24,4 +24,12 @@ internal static class Replacements
 
         return result.Append(text, from, to - from).ToString();
     }
+
+    /// <summary>One replacement with the effect of several, of which there must be at least one.</summary>
+    public static Replacement Combine(string text, ImmutableArray<Replacement> replacements)
+    {
+        var from = replacements[0].From;
+        var to = replacements[^1].To;
+        return new(from, to, Apply(text, from, to, replacements));
+    }
 }

@@ -46,10 +46,8 @@ internal sealed partial class SentenceDifference
 
     private static int SlotIndexOfSegment(int segment) => (2 * segment) + 1;
 
-    private static (int Old, int New)[] UnchangedPairs(
-        List<SentenceOrLineBreak> before,
-        List<SentenceOrLineBreak> after
-    )
+    /// <summary>The positions of the sentences that both texts have, in order.</summary>
+    public static (int Old, int New)[] UnchangedPairs(List<SentenceOrLineBreak> before, List<SentenceOrLineBreak> after)
     {
         var numbers = before
             .Concat(after)

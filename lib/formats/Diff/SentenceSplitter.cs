@@ -27,6 +27,10 @@ internal static partial class SentenceSplitter
     private const string Openers = "*_«\"“‘'([";
     private const string Closers = "*_»\"”’')]";
 
+    /// <summary>The forms in which a footnote's mark is typed or pasted: [1], [^1], a link, or raised digits.</summary>
+    private const string FootnoteMark =
+        @"(?:(?:\\?\[){1,2}\^?(?:\d{1,3}|[ivx]{1,5})(?:\\?\]){1,2}(?:\([^()]{1,200}\))?|<sup>[^<]{1,40}</sup>|[⁰¹²³⁴-⁹])";
+
     /// <summary>Those that their form does not give away, in Norwegian and English.</summary>
     private static readonly FrozenSet<string> abbreviations = """
         adm adr ang ansv apr approx art ass aug avd avsn bla ca cand co dep dept des dir disp div dok eg eks ekskl el
@@ -53,7 +57,7 @@ internal static partial class SentenceSplitter
             var rest = text.AsSpan(wordStart..);
             var isNewLine = gap.ValueSpan.Contains('\n');
             var endsBlock = isNewLine && (endsWithLine || EndsBlock(text, gap));
-            if (!endsBlock && !(EndsSentence(word) && BeginsSentence(rest)))
+            if (!endsBlock && !(BeginsSentence(rest) && EndsSentence(word)))
             {
                 continue;
             }
@@ -71,6 +75,9 @@ internal static partial class SentenceSplitter
         segments.Add(new(start, text[start..], space));
         return segments.FindAll(it => it.Text.Length > 0);
     }
+
+    public static List<string> SentencesOf(string text) =>
+        [.. Split(text).Where(it => !it.IsLineBreak).Select(it => it.Text)];
 
     /// <summary>A single line break within a paragraph is only a space in Markdown.</summary>
     private static bool EndsBlock(string text, Match gap)
@@ -90,6 +97,8 @@ internal static partial class SentenceSplitter
     private static bool EndsSentence(ReadOnlySpan<char> word) =>
         word.TrimEnd(Closers) switch
         {
+            _ when FootnoteAtEndPattern().IsMatch(word) => true,
+
             // A question in quotes or brackets can stand within a sentence.
             [.., '!' or '?'] => word.TrimEnd("*_") is [.., '!' or '?'],
             [.. var stem, '.'] => !MayBeAbbreviated(stem),
@@ -115,6 +124,10 @@ internal static partial class SentenceSplitter
         @"\A(?:[-*+] |#{1,6} |\||\d{1,3}\) |\d{1,3}\. (?!jan|feb|mars|apr|mai|jun|jul|aug|sep|okt|nov|des))"
     )]
     private static partial Regex BlockStartPattern();
+
+    /// <summary>A mark directly before or after the full stop shows that the word is no abbreviation.</summary>
+    [GeneratedRegex($@"(?:[.!?][*_»""”’')]{{0,4}}(?:{FootnoteMark},?){{0,5}}{FootnoteMark}|{FootnoteMark}\.)[*_]*\z")]
+    private static partial Regex FootnoteAtEndPattern();
 
     [GeneratedRegex(@"\A(?:19|20)\d\d\z")]
     private static partial Regex YearPattern();

@@ -48,7 +48,7 @@ internal static class UniquePassages
         before.AsSpan(from, Passage).SequenceEqual(after.AsSpan(place, Passage));
 
     /// <summary>The longest subsequence whose second positions are ascending too.</summary>
-    private static List<(int Before, int After)> LongestIncreasingSubsequence(List<(int Before, int After)> pairs)
+    public static List<(int Before, int After)> LongestIncreasingSubsequence(List<(int Before, int After)> pairs)
     {
         List<int> ends = []; // for each length, the ascending subsequence with the lowest end
         var previous = new int[pairs.Count];

@@ -49,7 +49,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
             "closeConsultation", "declineConsultation", "getConsultation", "openConsultation", "reconsiderConsultation"),
         .. ForEach("text.too_long",
             "addParty", "beginSigning", "chooseSpeakers", "deleteSection", "endSigning", "freezeResponse", "getResponse", "handOverResponse",
-            "moveSection"),
+            "moveSection", "replyNothingToAdd", "setReplyDate"),
     ];
 
     // csharpier-ignore

@@ -59,6 +59,7 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
         await lead.Tap(lead.Page.GetByLabel("Spør alle de andre sentrene i Landsnettverket (60)"));
         await lead.Press("Ta med");
         await lead.Answer("Ja");
+        await lead.Unfold("Lag det ferdige svaret");
         await lead.Examine();
 
         var expected = paragraphs.Select(WithAcceptedChanges).ToArray();

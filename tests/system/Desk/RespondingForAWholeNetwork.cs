@@ -30,6 +30,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await TakeOneOff(onDetour);
         await Sign(text, centres[1..5]);
         await lead.OpenTask();
+        await lead.Unfold("Lag det ferdige svaret");
         await lead.Press("Lag det ferdige svaret");
         await lead.Examine();
         Assert.Matches(
@@ -85,6 +86,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await lead.Press("Gi svar");
         await Sign(text, centres[1..60]);
         await lead.OpenTask();
+        await lead.Unfold("Lag det ferdige svaret");
         await lead.Press("Lag det ferdige svaret");
         Assert.Matches("Signert av: 60 organisasjoner.*fire uker", await WordFile(lead));
     }

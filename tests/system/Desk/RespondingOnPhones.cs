@@ -154,6 +154,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     private static async Task Finish(Phone lead)
     {
         await lead.OpenTask();
+        await lead.Unfold("Lag det ferdige svaret");
         await lead.Shows("Disse kommer ikke med: Tunet.");
         await lead.Press("Lag det ferdige svaret");
         await lead.Examine();
@@ -251,6 +252,16 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         public Task Follow(string link) => Tap(Page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }));
 
         public Task Press(string button) => Tap(Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }));
+
+        /// <summary>Opens the fold that has a button, unless it is open.</summary>
+        public async Task Unfold(string button)
+        {
+            var summary = Page.Locator($"details:not([open]):has(button:text-is('{button}')) > summary");
+            if (await summary.CountAsync() > 0)
+            {
+                await Tap(summary);
+            }
+        }
 
         /// <summary>Fails unless the text has exactly one task.</summary>
         public async Task OpenTask()

@@ -64,6 +64,7 @@ public partial class WorkingInABrowser
     {
         var lead = parties[0];
         await lead.Open($"/svar/{text}");
+        await lead.Page.ClickAsync("details:has([value=signering]) > summary");
         await Press(lead.Page, "Be om svar");
         foreach (var party in parties.Reverse())
         {

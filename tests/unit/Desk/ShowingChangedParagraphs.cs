@@ -1,6 +1,5 @@
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Web.Desk.Responses.Discussions;
-using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Comparisons;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -32,17 +31,68 @@ public class ShowingChangedParagraphs
     }
 
     [Theory]
-    [InlineData("En.\n\nTo.\n\nTre {0}.\n\nFire.\n", "Tre ny.\n")]
-    [InlineData("En.\n\n## To {0}\n\n## Tre\n", "## To ny\n")]
-    [InlineData("En.\n\nVi vil:\n\n1. to\n\n2. {0}\n\n3. fire\n\nFem.\n", "Vi vil:\n\n1. to\n\n2. ny\n\n3. fire\n")]
-    [InlineData("Én {0}.\n\nTo.\n\nTre {0}.\n\nFire.\n", "Én ny.\n\nTo.\n\nTre ny.\n")]
-    public void markdown_is_cut_to_the_changed_paragraphs_and_a_list_stays_whole(string text, string rendered)
+    [InlineData("En.\n\nTo.\n\nTre gamle.\n\nFire.\n", "En.\n\nTo.\n\nTre nye.\n\nFire.\n", "Tre -gamle-+nye+.")]
+    [InlineData("En.\n\n## 7. Tid\n", "En.\n\nNytt.\n\n## 7. Tid\n", "+Nytt.+")]
+    [InlineData("En.\n\nTo.\n\n## 7. Tid\n", "En.\n\n## 7. Tid\n", "-To.-")]
+    [InlineData("1. bo\n2. mat\n3. ro\n", "1. bo\n2. tid\n3. mat\n4. ro\n", "+2. tid+")]
+    [InlineData("- bo\n\nTakk.\n", "- bo\n- ro\n\nTakk.\n", "+• ro+")]
+    [InlineData("3. etasje\n", "4. etasje\n", "-3-+4+. etasje")]
+    [InlineData("Gi **fire** uker.", "Gi **seks** uker.", "Gi -fire-+seks+ uker.")]
+    [InlineData("En. To.", "En.\n\nTo.", "En.- -+ ¶\n+To.")]
+    [InlineData(
+        "Ja. Mange venter lenge, og de synes det er tungt i dag. Nei.",
+        "Ja. Køen vokser, og folk blir dårligere i den. Nei.",
+        "Ja. -Mange venter lenge, og de synes det er tungt i dag.-+Køen vokser, og folk blir dårligere i den.+ Nei."
+    )]
+    public void only_the_changed_block_is_shown_without_markdown_or_other_numbers(
+        string before,
+        string after,
+        string shown
+    )
     {
-        var runs = ChangedParagraphs.TrimToMarkdownBlocks(Difference.RunsBetween(With("gammel"), With("ny")));
+        var block = Assert.Single(Compare(before, after));
 
-        Assert.Equal(rendered, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
+        Assert.Equal(shown, string.Concat(block.Runs.Select(Mark)));
+        Assert.Empty(block.FormatChanges);
 
-        string With(string word) => text.Replace("{0}", word, StringComparison.Ordinal);
+        static string Mark(DifferenceRun run) =>
+            run.Kind switch
+            {
+                RunKind.Added => $"+{run.Text}+",
+                RunKind.Removed => $"-{run.Text}-",
+                _ => run.Text,
+            };
+    }
+
+    [Theory]
+    [InlineData("[her](https://a.no/1)", "[her](https://a.no/2)", "a https://a.no/1", "a https://a.no/2")]
+    [InlineData("[her](https://a.no/1)", "[der](https://a.no/2)", "a https://a.no/1", "a https://a.no/2")]
+    [InlineData("[her](mailto:a@a.no)", "her", "a mailto:a@a.no", "")]
+    [InlineData("her", "[her](https://a.no/?a=1&b=2)", "", "a https://a.no/?a=1&b=2")]
+    [InlineData("her", "**her**", "", "strong")]
+    [InlineData("*her*", "her", "em", "")]
+    [InlineData("her", "~~her~~", "", "del")]
+    public void a_changed_link_or_format_is_named_beside_a_changed_word(
+        string before,
+        string after,
+        string old,
+        string current
+    )
+    {
+        var block = Assert.Single(Compare($"Les om 300 besøk {before} nå.", $"Les om 350 besøk {after} nå."));
+
+        var change = Assert.Single(block.FormatChanges);
+        Assert.Equal((old, current), (Describe(change.Old), Describe(change.New)));
+
+        static string Describe(FormattedWords? format) => $"{format?.Element} {format?.Address}".Trim();
+    }
+
+    [Fact]
+    public void a_moved_paragraph_is_shown_once_with_its_new_place()
+    {
+        var block = Assert.Single(Compare("En.\n\nTo.\n\nTre.\n", "To.\n\nTre.\n\nEn.\n"));
+
+        Assert.Equal(("En.", "Tre."), (block.Runs.Single().Text, block.MovedAfter));
     }
 
     [Fact]
@@ -53,8 +103,11 @@ public class ShowingChangedParagraphs
         Assert.Equal("Hamar | 502520 | fast", string.Concat(runs.Select(it => it.Text)).Trim());
 
         static string Table(int amount) =>
-            ReadableChanges.ToPlainText(
-                $"| Sted | Kr | Slag |\n|---|--:|---|\n| Hamar | {amount} | fast |\n| Bodø | 9 | ny |"
-            );
+            ReadableText
+                .Of($"| Sted | Kr | Slag |\n|---|--:|---|\n| Hamar | {amount} | fast |\n| Bodø | 9 | ny |")
+                .Words;
     }
+
+    private static List<ComparedBlock> Compare(string before, string after) =>
+        TextComparison.Compare(new(From: 0, before, after), includesUnchanged: false);
 }

@@ -30,7 +30,7 @@ public static partial class EditedTexts
     private const int MostParts = 10_000;
 
     /// <summary>A form has at most one editor for each language.</summary>
-    private const int MostEditors = 8;
+    internal const int MostEditors = 8;
 
     /// <summary>True for the names that editors have. No other field is converted.</summary>
     public static bool IsEditorField(string name) =>

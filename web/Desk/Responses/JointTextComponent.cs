@@ -31,6 +31,14 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
     protected bool HasSuggestionsToDecide =>
         Response.CallerLeads && Response.Allows(ResponseAction.DecideAmendment) && Model.OpenAmendments.Any();
 
+    protected bool HasReplyDate => IsUnderWay && Response.ReplyBy is not null;
+
+    protected IEnumerable<ReviewedAmendment> OwnSuggestions =>
+        Model.Amendments.Where(it => it.Amendment.Organisation == At.Organisation);
+
+    /// <summary>Null unless the organisation is asked to read a draft.</summary>
+    protected FeedbackReply? OwnReply => Response.Feedback.FirstOrDefault(it => it.Party == At.Organisation)?.Reply;
+
     /// <summary>True for an answer to the text as it reads now.</summary>
     protected static bool IsVerdictOnCurrentText(VerdictView verdict) =>
         verdict is { HasAnswered: true, LapsedSections: [] };

@@ -1,7 +1,7 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Responses.Parties;
-using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -29,10 +29,9 @@ internal static class JointTextHelp
                     "Når to endrar den same setninga",
                     "If two people edit the same sentence"],
                 words[
-                    $"Åpne teksten, se hvordan forslaget deres blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
-                    $"Opne teksten, sjå korleis forslaget dykkar blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
-                    "Open the text, check how your suggestion fits the new wording, and press "
-                    + $"**{words.RenewSuggestion}**."]),
+                    $"Senteret som leder, ser teksten og forslaget sammen, skriver ordlyden og trykker på **{words.AcceptWithThisWording}**. De som foreslo, ser resultatet under **{words.YourSuggestions}**.",
+                    $"Senteret som leier, ser teksten og forslaget saman, skriv ordlyden og trykkjer på **{words.AcceptWithThisWording}**. Dei som føreslo, ser resultatet under **{words.YourSuggestions}**.",
+                    $"The lead sees the text beside the suggestion, edits the wording and presses **{words.AcceptWithThisWording}**. The authors see the result under **{words.YourSuggestions}**."]),
             new(words[
                     "Skrive en kronikk sammen",
                     "Skrive ein kronikk saman",

@@ -2,7 +2,6 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Consultations;
-using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -73,12 +72,14 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var sections = await Task.WhenAll(
             response.Sections.Select(it => LoadSection(request, text, it.Number, cancellation))
         );
+        var amendments = await text.ReviewAmendments(request.By, cancellation);
+        var changes = await text.DifferenceSinceVerdict(request.By, request.Organisation, cancellation);
         var submission = (await text.Submission(request.By, cancellation)).Value;
         return new(consultation, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
-            Amendments = await LoadAmendments(request, text, response, cancellation),
-            ChangesSinceVerdict = await LoadChangesSinceVerdict(request, text, cancellation),
+            Amendments = amendments.OrEmpty(),
+            ChangesSinceVerdict = changes.OrEmpty(),
             UnconfirmedFindings = (
                 await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)
             ).OrEmpty(),
@@ -106,88 +107,6 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
                 (await text.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty()
         );
         return section is null ? null : new(section.Section, section.Text, comments);
-    }
-
-    private async Task<ImmutableArray<PlacedAmendment>> LoadAmendments(
-        DeskRequest request,
-        IConsultationGrain text,
-        ResponseView response,
-        CancellationToken cancellation
-    )
-    {
-        var all = await PaginatedLists.ReadAll<AmendmentView>(
-            async (last, limit) =>
-                (await text.Amendments(request.By, state: null, last?.Id ?? 0, limit, cancellation)).OrEmpty()
-        );
-        var wanted = all.Where(IsShown).Where(it => response.Sections.Any(section => section.Number == it.Section));
-        List<PlacedAmendment?> shown = [];
-        foreach (var some in wanted.Chunk(AtOnce))
-        {
-            shown.AddRange(await Task.WhenAll(some.Select(it => LoadAmendment(request, text, it.Id, cancellation))));
-        }
-
-        return [.. shown.OfType<PlacedAmendment>()];
-
-        bool IsShown(AmendmentView amendment) =>
-            amendment.State switch
-            {
-                AmendmentState.Rejected => amendment.Reason is { Length: > 0 }
-                    && amendment.Organisation == request.Organisation,
-                var state => state == AmendmentState.Open,
-            };
-    }
-
-    private async Task<PlacedAmendment?> LoadAmendment(
-        DeskRequest request,
-        IConsultationGrain text,
-        int id,
-        CancellationToken cancellation
-    )
-    {
-        if ((await text.Amendment(request.By, id, cancellation)).Value is not { } shown)
-        {
-            return null;
-        }
-
-        var changes = await ToReadableDifference(
-            shown.IfAccepted.IsEmpty ? shown.Runs : shown.IfAccepted,
-            cancellation
-        );
-        var readable = shown with
-        {
-            Runs = ChangedParagraphs.TrimToSentences(changes),
-            IfRenewed = ChangedParagraphs.TrimToSentences(await ToReadableDifference(shown.IfRenewed, cancellation)),
-        };
-        return new(readable, PlacedAmendment.FindOffset(shown));
-    }
-
-    private async Task<ImmutableArray<SectionDifference>> LoadChangesSinceVerdict(
-        DeskRequest request,
-        IConsultationGrain text,
-        CancellationToken cancellation
-    )
-    {
-        var changed = (await text.DifferenceSinceVerdict(request.By, request.Organisation, cancellation)).OrEmpty();
-        return
-        [
-            .. await Task.WhenAll(
-                changed.Select(async it => it with { Runs = await ToReadableDifference(it.Runs, cancellation) })
-            ),
-        ];
-    }
-
-    private async Task<ImmutableArray<DifferenceRun>> ToReadableDifference(
-        ImmutableArray<DifferenceRun> runs,
-        CancellationToken cancellation
-    )
-    {
-        if (runs.IsEmpty)
-        {
-            return [];
-        }
-
-        var nearChanges = ChangedParagraphs.TrimToMarkdownBlocks(runs);
-        return ChangedParagraphs.Extract(await grains.VersionQueries.ToReadableChanges(nearChanges, cancellation));
     }
 
     private async Task<ResponseContact> SuggestContact(DeskRequest request, CancellationToken cancellation)

@@ -1,6 +1,7 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Texts.Merging;
+using NetworkBackend.Web.Desk.Comparisons;
 using NetworkBackend.Web.Desk.Networks;
-using NetworkBackend.Web.Desk.Responses.Discussions;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
@@ -11,10 +12,10 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
 {
     public ImmutableArray<DiscussedSection> Sections { get; init; } = [];
 
-    /// <summary>Open amendments, and the organisation's own rejected ones.</summary>
-    public ImmutableArray<PlacedAmendment> Amendments { get; init; } = [];
+    /// <summary>Open amendments, and the organisation's own decided ones.</summary>
+    public ImmutableArray<ReviewedAmendment> Amendments { get; init; } = [];
 
-    /// <summary>The paragraphs that have changed since the organisation answered.</summary>
+    /// <summary>The sections that have changed since the organisation answered.</summary>
     public ImmutableArray<SectionDifference> ChangesSinceVerdict { get; init; } = [];
 
     /// <summary>Unconfirmed findings of possible personal data.</summary>
@@ -52,11 +53,15 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
         Consultation.Profile.Questions.Except(Sections.Select(it => it.Section.Title));
 
     public IEnumerable<AmendmentView> OpenAmendments =>
-        Amendments.Select(it => it.AmendmentWithDifferences.Amendment).Where(it => it.State == AmendmentState.Open);
+        Amendments.Select(it => it.Amendment).Where(it => it.State == AmendmentState.Open);
 }
 
 /// <summary>A section with its text, and its comments from the oldest.</summary>
 public sealed record DiscussedSection(SectionSummary Section, string Text, ImmutableArray<CommentView> Comments)
 {
     public bool IsErased => Section.Bytes > 0 && Text.Length == 0;
+
+    /// <summary>The end and the first words of each block, after which a paragraph can be placed.</summary>
+    internal List<(int End, string Opening)> Places =>
+        field ??= BlockText.Of(Text).Blocks.ConvertAll(it => (it.To, ReadableText.Of(it.Body).Opening));
 }

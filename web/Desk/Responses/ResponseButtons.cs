@@ -1,3 +1,4 @@
+using NetworkBackend.Web.Desk.Responses.Feedback;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -20,9 +21,24 @@ internal static class ResponseButtons
     public const string Abandon = "gi-opp";
     public const string Close = "lukk";
     public const string EraseHeadline = "slett-overskrift";
+    public const string SetReplyDate = "svarfrist";
+    public const string NothingToAdd = "ingenting";
 
     public static ImmutableArray<string> StepButtonValues { get; } =
-    [Decline, AnswerAfterAll, EndSigning, Lock, BeginSigning, Reopen, DiscardFile, Abandon, Close, EraseHeadline];
+    [
+        Decline,
+        AnswerAfterAll,
+        EndSigning,
+        Lock,
+        BeginSigning,
+        Reopen,
+        DiscardFile,
+        Abandon,
+        Close,
+        EraseHeadline,
+        SetReplyDate,
+        NothingToAdd,
+    ];
 
     /// <summary>The message after a step was taken.</summary>
     public static DeskMessage SuccessMessageFor(string? button) =>
@@ -35,6 +51,8 @@ internal static class ResponseButtons
             EndSigning => ResponseMessages.SigningEnded,
             Abandon or Close => ResponseMessages.Abandoned,
             EraseHeadline => ResponseMessages.HeadlineErased,
+            SetReplyDate => FeedbackMessages.ReplyDateSaved,
+            NothingToAdd => FeedbackMessages.RepliedNothingToAdd,
             _ => ResponseMessages.Reopened,
         };
 }

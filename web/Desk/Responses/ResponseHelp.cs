@@ -1,6 +1,8 @@
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Discussions;
 using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Feedback;
 using NetworkBackend.Web.Desk.Responses.Finishing;
 using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Responses.Signing;
@@ -24,9 +26,9 @@ internal static class ResponseHelp
                     $"Open a consultation, or choose **{words.NewConsultation}**. Paste your draft, choose who to "
                     + $"invite, and press **{words.AskForAnswers}**."],
                 words[
-                    $"Har dere ikke noe utkast? Velg **{words.WriteTogetherFirst}**.",
-                    $"Har de ikkje noko utkast? Vel **{words.WriteTogetherFirst}**.",
-                    $"No draft yet? Choose **{words.WriteTogetherFirst}**."],
+                    $"Vil dere ha innspill først, eller mangler dere et utkast? Velg **{words.WriteTogetherFirst}**. **{words.ReplyBy}** sier når dere trenger svarene.",
+                    $"Vil de ha innspel først, eller manglar de eit utkast? Vel **{words.WriteTogetherFirst}**. **{words.ReplyBy}** seier når de treng svara.",
+                    $"Want feedback first, or have no draft yet? Choose **{words.WriteTogetherFirst}**. Use **{words.ReplyBy}** to say when you need replies."],
                 words[
                     $"Vil dere ikke svare? **{words.WeDoNotAnswer}** gjelder bare senteret deres.",
                     $"Vil de ikkje svare? **{words.WeDoNotAnswer}** gjeld berre senteret dykkar.",
@@ -41,7 +43,11 @@ internal static class ResponseHelp
                 words[
                     $"Dere kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
                     $"De kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
-                    $"Until the text is finalised, you can comment, choose **{words.SuggestChange}**, or change your answer."]),
+                    $"Until the text is finalised, you can comment, choose **{words.SuggestChange}**, or change your answer."],
+                words[
+                    $"Under deres eget forslag står **{words.AddExplanation}** og **{words.WithdrawSuggestion}**. **{words.NothingToAdd}** svarer på et utkast, men er ingen signatur.",
+                    $"Under dykkar eige forslag står **{words.AddExplanation}** og **{words.WithdrawSuggestion}**. **{words.NothingToAdd}** svarer på eit utkast, men er ingen signatur.",
+                    $"Below your own suggestion, choose **{words.AddExplanation}** or **{words.WithdrawSuggestion}**. **{words.NothingToAdd}** replies to a draft without signing it."]),
             new(words["Rette teksten", "Rette teksten", "Edit the text"],
                 words[
                     $"Senteret som leder, godtar eller avviser hvert forslag under avsnittet det gjelder, eller velger **{words.EditJointText}**.",

@@ -9,7 +9,7 @@ internal sealed class ResponseMessages : IDeskMessages
         "ute-av-teksten",
         "Dere har trukket dere. De andre får beskjed.",
         "De har trekt dykk. Dei andre får beskjed.",
-        "You have withdrawn from this joint text. The others will be notified.");
+        "You have left this joint text. The others will be notified.");
 
     public static DeskMessage Asked { get; } = new(
         "tekst-spurt",
@@ -100,6 +100,18 @@ internal sealed class ResponseMessages : IDeskMessages
         "Dere er i gang med teksten.",
         "De er i gang med teksten.",
         "Joint text created.");
+
+    public static DeskMessage SavedWithoutHeading { get; } = new(
+        "tekst-uten-tittel",
+        "Teksten er lagret. Overskriften øverst er tatt bort, fordi tittelen kommer med av seg selv.",
+        "Teksten er lagra. Overskrifta øvst er teken bort, fordi tittelen kjem med av seg sjølv.",
+        "Text saved. The first heading was removed because the title is added automatically.");
+
+    public static DeskMessage AskedWithoutHeading { get; } = new(
+        "tekst-spurt-uten-tittel",
+        "De andre er spurt. Husk å svare selv også. Overskriften øverst er tatt bort, fordi tittelen kommer med av seg selv.",
+        "Dei andre er spurde. Hugs å svare sjølve òg. Overskrifta øvst er teken bort, fordi tittelen kjem med av seg sjølv.",
+        "Signatures requested. Remember to submit your own answer too. The first heading was removed because the title is added automatically.");
 
     public static DeskMessage TextSaved { get; } = new(
         "tekst-lagret",
@@ -230,7 +242,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "response.lead_cannot_leave",
             "Dere leder arbeidet. Gi fra dere ledelsen først.",
             "De leier arbeidet. Gi frå dykk leiinga først.",
-            "You are the lead. Hand over to another centre before you withdraw."),
+            "You are the lead. Hand over to another centre before you leave."),
         new(
             "consultation.not_your_network",
             "Dere er ikke med i dette nettverket, eller det er avsluttet.",
@@ -403,14 +415,14 @@ internal sealed class ResponseMessages : IDeskMessages
             "Only the lead can do this."),
         new(
             "amendment.collides",
-            "Noen har endret dette stedet siden. Avvis forslaget, eller vent til det blir foreslått på nytt.",
-            "Nokon har endra denne staden sidan. Avvis forslaget, eller vent til det blir føreslått på nytt.",
-            "This passage has changed since the suggestion was made. Reject it, or wait for its author to update it."),
+            "Noen har endret dette stedet siden. Skriv ordlyden du vil ha under forslaget, eller avvis det.",
+            "Nokon har endra denne staden sidan. Skriv ordlyden du vil ha under forslaget, eller avvis det.",
+            "This passage has changed since the suggestion was made. Enter your wording below the suggestion, or reject it."),
         new(
             "amendment.decided",
-            "Noen har allerede svart på forslaget.",
-            "Nokon har alt svara på forslaget.",
-            "This suggestion has already been accepted or rejected."),
+            "Forslaget er allerede avgjort eller trukket.",
+            "Forslaget er alt avgjort eller trekt.",
+            "This suggestion has already been accepted, rejected or withdrawn."),
         new(
             "verdict.exceptions_of_nothing",
             "Du har krysset av for deler dere ikke står bak. Velg «Ja, med et forbehold», eller ta bort kryssene.",

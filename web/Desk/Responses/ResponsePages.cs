@@ -5,6 +5,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Feedback;
 using NetworkBackend.Web.Desk.Responses.Parties;
 using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Versions;
@@ -180,7 +181,10 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         ReviewedStep step = new(
             request.PressedButton == ResponseButtons.Lock ? LockingStep.Freeze : LockingStep.BeginSigning,
             FindingQuestions.ReadConfirmedIds(request)
-        );
+        )
+        {
+            ReplyBy = ReplyDateField.Read(request),
+        };
         var refusal = (await grains.Consultation(id).Advance(request.CreateCommand(), step, cancellation)).Refusal;
         var question =
             refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
@@ -231,10 +235,28 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                             cancellation
                         )
                     ).Refusal,
-                    _ => request.Context.Words.UnknownButton,
+                    _ => await RunFeedbackCommand(request, grain, cancellation),
                 },
             cancellation
         );
+
+    private static async Task<Refusal?> RunFeedbackCommand(
+        DeskRequest request,
+        IConsultationGrain text,
+        CancellationToken cancellation
+    )
+    {
+        var command = request.CreateCommand();
+        ReplyDate date = new(ReplyDateField.Read(request));
+        NothingToAdd reply = new(request.Organisation);
+        var outcome = request.PressedButton switch
+        {
+            ResponseButtons.SetReplyDate => await text.SetReplyDate(command, date, cancellation),
+            ResponseButtons.NothingToAdd => await text.ReplyNothingToAdd(command, reply, cancellation),
+            _ => request.Context.Words.UnknownButton,
+        };
+        return outcome.Refusal;
+    }
 
     private static ResponseRedaction HeadlineRedaction(DeskRequest request) =>
         new(ResponsePart.Title, Number: null, Version: null, Centre: null, request.ReadLine("grunn"));

@@ -31,6 +31,8 @@ internal static class ResponsePaths
 /// <summary>The page of a consultation and its joint text, and the addresses below it.</summary>
 internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 {
+    public const string OwnSuggestionsId = "egne-forslag";
+
     public static ResponseLinks Route { get; } = DeskLinks.Routes.Response(new ConsultationId("{id}"));
 
     public string Edit => $"{Path}/rett";
@@ -61,6 +63,8 @@ internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 
     /// <summary>The id of a paragraph in the letter, both counted from 1.</summary>
     public static string ParagraphId(int section, int paragraph) => $"avsnitt-{section}-{paragraph}";
+
+    public static string SuggestionId(int number) => $"forslag-{number}";
 
     public string Section(object number) => $"{Path}/del/{number}";
 

@@ -359,20 +359,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var accepted = hasChanged
             ? (await grain.AcceptedBy(request.By, request.Organisation, cancellation)).Value
             : null;
-        var changes = await Task.WhenAll(
-            (await grain.ChangesFor(request.By, request.Organisation, cancellation))
-                .OrEmpty()
-                .Select(async it =>
-                    it with
-                    {
-                        Runs = await grains.VersionQueries.ToReadableChanges(it.Runs, cancellation),
-                    }
-                )
-        );
+        var changes = await grain.ChangesFor(request.By, request.Organisation, cancellation);
         var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken)
             ? request.Context.Words.HasNewContent
             : null;
-        InvitationModel model = new(update, accepted, [.. changes], await FindAnnouncement(request, cancellation));
+        InvitationModel model = new(update, accepted, changes.OrEmpty(), await FindAnnouncement(request, cancellation));
         return await renderer.RenderDeskPage<InvitationPage>(request.Context.WithError(overtaken), model);
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Tests.Attention;
 public class MailingAWholeNetwork(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     [Fact]
-    public async Task a_response_for_65_centres_sends_a_silent_centre_two_mails_and_the_lead_one()
+    public async Task a_response_for_65_centres_sends_a_silent_centre_two_mails_and_the_lead_one_for_each_comment()
     {
         var lead = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
         List<MailedCentre> parties = [];
@@ -27,6 +27,6 @@ public class MailingAWholeNetwork(RunningGateway gateway) : IClassFixture<Runnin
 
         Assert.All(parties[1..], it => Assert.Equal(2, it.Subjects.Count()));
         Assert.Equal(3, parties[0].Subjects.Count());
-        lead.WasMailed(["Svar på forslag og kommentarer – fra Senter 1"]);
+        lead.WasMailed([.. Enumerable.Range(1, 5).Select(it => $"Svar på forslag og kommentarer – fra Senter {it}")]);
     }
 }

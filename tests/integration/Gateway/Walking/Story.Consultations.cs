@@ -107,6 +107,31 @@ internal sealed partial class Story
         await Post($"{response}/abandon", new { reason = "Forslaget er trukket" });
         await Post($"{there}/close");
         await OralHearing();
+        await SetReplyDate();
+    }
+
+    private async Task SetReplyDate()
+    {
+        var leader = await gateway.PersonFor(owner, "leader");
+        var registered = await leader.Post(
+            "/v1/consultations",
+            ExampleItems.Consultation(owner, "Ny veileder", deadline: "2099-03-01T23:59")
+        );
+        var response = $"{registered.Header("Location")}/response";
+        object[] sections = [new { title = "Svar", text = "Vi støtter forslaget." }];
+        await leader
+            .Post(
+                response,
+                new
+                {
+                    lead = owner,
+                    centres = new[] { invited },
+                    leadFinishes = true,
+                    sections,
+                }
+            )
+            .IsStatus(201);
+        await Put($"{response}/reply-by", new { replyBy = "2099-02-20" });
     }
 
     private async Task OralHearing()
@@ -162,9 +187,12 @@ internal sealed partial class Story
             )
             .IsStatus(200);
         await Post($"{response}/amendments/1/renew", new { basedOn = 2 });
+        await Put($"{response}/amendments/2/explanation", new { explanation = "Da kan vi ansette folk fast." });
+        await Post($"{response}/amendments/2/withdraw");
         await walker.Step(owner, "PUT", $"{response}/centres/{invited}");
         await walker.Step(owner, "DELETE", $"{response}/centres/{invited}");
         await leader.Put($"{response}/centres/{invited}", new { }).IsStatus(200);
+        await walker.Step(invited, "POST", $"{response}/centres/{invited}/nothing-to-add");
         await Put($"{response}/speakers", new { speakers = new[] { invited } });
         await Put($"{response}/lead", new { lead = invited });
         await leader.Delete($"{response}/centres/{owner}").IsStatus(204);

@@ -175,10 +175,18 @@ internal sealed partial class MarkedStory
         await Done(
             hearing.ProposeEdit(By(), markers.Fill(ProposedEditFields.All, new ProposedEdit(1, 1, "")), default)
         );
-        await Done(hearing.RejectAmendment(By(), 2, markers.For(CommandTextFields.ResponseReason), default));
+        var explanation = markers.Fill(AmendmentExplanationFields.All, new AmendmentExplanation(2, ""));
+        await Done(hearing.ExplainAmendment(By(), explanation, default));
+        await Done(hearing.WithdrawAmendment(By(), new AmendmentWithdrawal(2), default));
+        await Done(hearing.Propose(By(), 1, new ProposedAmendment(1, 0, 0, "Hei. "), default));
+        var wording = markers.Fill(
+            AmendmentAcceptanceFields.All,
+            new AmendmentAcceptance(3, BasedOn: 1, Text: "", Confirmed: [])
+        );
+        await Done(hearing.SettleAmendment(By(), wording, default));
         await Done(hearing.Freeze(By(), default));
         await Done(hearing.Reopen(By(), markers.For(CommandTextFields.ResponseReason), default));
-        var section = await Done(hearing.WriteSection(By(), 1, 1, Section(), default));
+        var section = await Done(hearing.WriteSection(By(), 1, 2, Section(), default));
         await Type($"/desk/sagatun/svar/{id}/del/1", section.Text);
         await Done(hearing.Freeze(By(), default));
         await Done(hearing.BeginSigning(By(), default));
@@ -223,7 +231,7 @@ internal sealed partial class MarkedStory
                     .ChangeSubmission(By(), null, sent with { Outcome = [], ErasesEarlier = true }, default)
             );
             await Redact(ResponsePart.Section, number: 1);
-            await Redact(ResponsePart.Section, number: 1, version: 2);
+            await Redact(ResponsePart.Section, number: 1, version: 3);
             await Redact(ResponsePart.Comment, number: 1);
             await Redact(ResponsePart.Comment, number: 2);
             await Redact(ResponsePart.Amendment, number: 1);

@@ -151,7 +151,8 @@ public class FinishingByTheLead
 
         Assert.Equal(due, TasksOf(Varres, draft).Single().Until);
         Assert.Equal(due, TasksOf(Kbt, draft).Single().Until);
-        Assert.Equal(due, ResponseTasks.ForParty(draft, Kbt, isAsked: true, Noon).Single().Until);
+        PartyDiscussion commented = new([new(Section: 1, Varres, Number: 7)], HasReplied: false);
+        Assert.Equal([due, due], ResponseTasks.ForParty(draft, Kbt, commented, Noon).Select(it => it.Until));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -216,5 +217,5 @@ public class FinishingByTheLead
         Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)));
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.ForParty(text, party, isAsked: false, Noon)];
+        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, Noon)];
 }

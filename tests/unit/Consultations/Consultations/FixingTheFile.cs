@@ -129,5 +129,5 @@ public class FixingTheFile
         finished.After(finished.DiscardFileIfOutdated(decision, Stream, Noon)).Response.FixedFile is not null;
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation text, DateTimeOffset now) =>
-        [.. ResponseTasks.ForParty(text, party, isAsked: false, now)];
+        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, now)];
 }

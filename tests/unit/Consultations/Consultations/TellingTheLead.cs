@@ -151,5 +151,5 @@ public class TellingTheLead
         StepsOf(Kbt, text).SelectMany(it => it.Events);
 
     private static ResponseStep[] StepsOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.ForParty(text, party, isAsked: false, Noon)];
+        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, Noon)];
 }

@@ -87,5 +87,5 @@ public class TellingThePartiesOfTheEnd
         text.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.ForParty(text, party, isAsked: false, Noon)];
+        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, Noon)];
 }

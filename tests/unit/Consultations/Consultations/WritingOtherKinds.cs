@@ -234,7 +234,7 @@ public class WritingOtherKinds
         Assert.Equal((null, TaskOrigin.OwnStep), (NoticeTo(Kbt).By, NoticeTo(Kbt).Origin));
 
         ResponseStep NoticeTo(OrganisationId party) =>
-            ResponseTasks.ForParty(changed, party, isAsked: false, Noon).Single(it => it.Type == type);
+            ResponseTasks.ForParty(changed, party, PartyDiscussion.None, Noon).Single(it => it.Type == type);
     }
 
     [Fact]

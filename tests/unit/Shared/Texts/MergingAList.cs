@@ -22,7 +22,7 @@ public class MergingAList
         Assert.All(new[] { (Mine: one, Theirs: other), (Mine: other, Theirs: one) }, edits =>
         {
             var saved = Saved(before, edits.Mine, edits.Theirs);
-            var conflict = Amendment.MergeThreeWay(before, edits.Mine, edits.Theirs).Conflict;
+            var conflict = MergedLetter.Of(before, edits.Mine, edits.Theirs).Conflict;
             Assert.Equal(edits, (saved.TextPreferringMine, saved.TextPreferringTheirs));
             Assert.Contains("ikke", conflict?.CurrentText, StringComparison.Ordinal);
         });
@@ -40,7 +40,7 @@ public class MergingAList
         var both = Written(marked, " ikke", " ikke");
 
         Assert.Equal(both, Saved(before, one, other).TextWithBothVersions);
-        Assert.Equal(new(both, Conflict: null), Amendment.MergeThreeWay(before, one, other));
+        Assert.Equal(new(both, Conflict: null), MergedLetter.Of(before, one, other));
     }
 
     private static MergedText Saved(string before, string mine, string theirs) =>

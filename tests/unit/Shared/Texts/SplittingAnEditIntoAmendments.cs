@@ -81,7 +81,7 @@ public class SplittingAnEditIntoAmendments
             var current = before;
             foreach (var amendment in amendments)
             {
-                var merged = Amendment.MergeThreeWay(before, Replacements.Apply(before, amendment), current);
+                var merged = MergedLetter.Of(before, Replacements.Apply(before, amendment), current);
                 Assert.True(merged.Conflict is null, $"Seed {seed} gives a conflict.");
                 current = merged.Text;
             }

@@ -6,5 +6,6 @@ internal static class DiscussionButtons
     public const string Resolve = "ferdig";
     public const string Accept = "godta";
     public const string Reject = "avvis";
-    public const string Renew = "pa-nytt";
+    public const string Explain = "begrunn";
+    public const string Withdraw = "trekk";
 }

@@ -87,7 +87,7 @@ internal static class PartyWords
             "Da gjelder ikke signaturen deres, og dere ser ikke teksten lenger. Det dere har skrevet, blir stående.",
             "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
             "Your signature will no longer count, and you will lose access to the text. Anything you have written will be kept."];
-        public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "Withdraw"];
+        public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "Leave this joint text"];
         public string ReadTheirAnswer => words["Les hva de svarte", "Les kva dei svarte", "Read their reply"];
         public string WeHaveSeenIt => words["Vi har sett det", "Vi har sett det", "Dismiss"];
         public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Speakers"];
@@ -133,13 +133,13 @@ internal static class PartyWords
                 "Høyringa blir likevel noko av.",
                 "The hearing will now go ahead."],
             PartyChangeKind.AmendmentAccepted => words[
-                $"{name} har godtatt forslaget deres.",
-                $"{name} har godteke forslaget dykkar.",
-                $"{name} has accepted your suggestion."],
+                $"{name} har godtatt et forslag fra dere.",
+                $"{name} har godteke eit forslag frå dykk.",
+                $"{name} has accepted one of your suggestions."],
             PartyChangeKind.AmendmentRejected => words[
-                $"{name} har avvist forslaget deres.",
-                $"{name} har avvist forslaget dykkar.",
-                $"{name} has rejected your suggestion."],
+                $"{name} har avvist et forslag fra dere.",
+                $"{name} har avvist eit forslag frå dykk.",
+                $"{name} has rejected one of your suggestions."],
             PartyChangeKind.ThreadResolved => words[
                 $"{name} har avsluttet samtalen om kommentaren deres.",
                 $"{name} har avslutta samtalen om kommentaren dykkar.",

@@ -132,9 +132,12 @@ internal sealed class SectionPages(
     {
         var request = edit.MergedRequest;
         var typed = shown.Form.ApplySubmittedChanges(edit.MergedRequest);
+        var body = typed.Text?.NormalizeLeniently() ?? "";
+        var isNewDraft = shown.Section?.Section is { Number: 1, Version: 1, Bytes: 0 } && !shown.Response.IsAsking;
+        var shortened = isNewDraft ? RepeatedTitle.RemoveFrom(body, shown.Consultation.Profile.Title) : null;
         var text = typed with
         {
-            Text = typed.Text?.NormalizeLeniently() ?? "",
+            Text = shortened ?? body,
             Replaces = FormMerge.DiscardsOtherEditorsText(request, TextField),
             Confirmed = FindingQuestions.ReadConfirmedIds(request),
         };
@@ -157,9 +160,8 @@ internal sealed class SectionPages(
 
         var next = shown.Response.IsAsking ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
         var isCorrection = shown.Response.IsAsking && saved.Value?.Section.Hash != shown.Section?.Section.Hash;
-        return saved.Select(_ =>
-            DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : ResponseMessages.TextSaved)
-        );
+        var done = shortened is null ? ResponseMessages.TextSaved : ResponseMessages.SavedWithoutHeading;
+        return saved.Select(_ => DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : done));
     }
 
     /// <summary>Erases a comment, or else the earlier versions of the section.</summary>

@@ -19,7 +19,6 @@ internal static class SectionWords
             "Edit the text as you would like it to read. Each paragraph you change becomes a suggestion that everyone can see."];
         public string SendSuggestion => words["Foreslå endring", "Føreslå endring", "Send suggestions"];
         public string Suggests => words["foreslår", "føreslår", "suggests"];
-        public string HadSuggested => words["foreslo", "føreslo", "suggested"];
         public string HasSuggestedChange(string name) => words[
             $"{name} har foreslått en endring",
             $"{name} har føreslått ei endring",
@@ -57,20 +56,6 @@ internal static class SectionWords
         public string Delete => words["Slett", "Slett", "Delete"];
         public string BringBack => words["Hent tilbake", "Hent tilbake", "Restore"];
         public string SuggestChange => words["Foreslå endring", "Føreslå endring", "Suggest a change"];
-        public string Collides => words[
-            "Noen har endret dette stedet siden. Nå står det:",
-            "Nokon har endra denne staden sidan. No står det:",
-            "This passage has since been changed to:"];
-        public string RenewSuggestion => words["Foreslå på nytt", "Føreslå på nytt", "Update suggestion"];
-        public string OnTheNewText => words[
-            "Slik blir forslaget deres i den nye teksten:",
-            "Slik blir forslaget dykkar i den nye teksten:",
-            "Here is your suggestion applied to the new text:"];
-        public string RejectedSuggestion => words["Avvist forslag", "Avvist forslag", "Rejected"];
-        public string AuthorCanRenew => words[
-            "De som foreslo det, kan foreslå det på nytt i den nye teksten.",
-            "Dei som føreslo det, kan føreslå det på nytt i den nye teksten.",
-            "The author can update their suggestion."];
         public string Accept => words["Godta", "Godta", "Accept"];
         public string Reject => words["Avvis", "Avvis", "Reject"];
         public string NothingChanged => words[

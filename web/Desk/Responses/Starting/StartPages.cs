@@ -4,6 +4,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Consultations;
 using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Feedback;
 using NetworkBackend.Web.Desk.Responses.Parties;
 using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Words;
@@ -51,6 +52,12 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         }
 
         var response = await ReadNewResponse(request, profile, cancellation);
+        var shortened = RepeatedTitle.RemoveFrom(response.Sections[0].Text ?? "", profile.Title);
+        if (shortened is not null)
+        {
+            response = response with { Sections = [response.Sections[0] with { Text = shortened }] };
+        }
+
         if (response.Asks)
         {
             var found = await text.FindingsInSection(request.By, number: 1, response.Sections[0], cancellation);
@@ -61,9 +68,12 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         }
 
         var begun = await text.BeginResponse(request.CreateCommand(), response, cancellation);
-        var done = begun.Value is { IsAsking: true, Centres.Length: > 1 }
-            ? ResponseMessages.Asked
-            : ResponseMessages.Begun;
+        var hasAsked = begun.Value is { IsAsking: true, Centres.Length: > 1 };
+        var done = shortened switch
+        {
+            null => hasAsked ? ResponseMessages.Asked : ResponseMessages.Begun,
+            _ => hasAsked ? ResponseMessages.AskedWithoutHeading : ResponseMessages.SavedWithoutHeading,
+        };
         return await page.RedirectOrShowRefusal(request, id, begun.Refusal, done, cancellation);
     }
 
@@ -84,6 +94,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
             OpensConsultation = true,
             Change = NetworkAndTopicFields.ReadNetworkAndTopicChange(request, networks, others),
             LeadFinishes = true,
+            ReplyBy = ReplyDateField.Read(request),
             IsLeadsDraft = sections is [{ Text.Length: > 0 }],
             Asks = request.PressedButton == ResponseButtons.AskAtOnce,
         };

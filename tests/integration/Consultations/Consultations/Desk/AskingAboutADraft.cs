@@ -317,10 +317,10 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 
     [Theory]
     [
-        InlineData("Avvis forslaget", "har avvist forslaget deres.*For kort tid"),
-        InlineData("Godta", "har godtatt forslaget deres")
+        InlineData("Avvis forslaget", "har avvist et forslag fra dere.*For kort tid"),
+        InlineData("Godta", "har godtatt et forslag fra dere")
     ]
-    [InlineData("Avvis forslaget", "har avvist forslaget deres.*For kort tid", Finish, Sent)]
+    [InlineData("Avvis forslaget", "har avvist et forslag fra dere.*For kort tid", Finish, Sent)]
     public async Task the_author_of_a_suggestion_is_notified_of_the_decision(
         string decision,
         string notice,

@@ -76,7 +76,9 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
         await Suggest(Edited);
         await Reload();
         Assert.Equal(["avsnitt-1-1", "avsnitt-1-3"], ParagraphsWithSuggestions(lead));
-        Assert.Equal(2, party.Page.QuerySelectorAll(".letter > details.change:not([open])").Length);
+        using var reader = await Visitor.For(gateway, partyId, "reader");
+        await reader.Open(party.Path);
+        Assert.Equal(2, reader.Page.QuerySelectorAll(".letter > details.change:not([open])").Length);
         Assert.DoesNotMatch("Svaret vårt|Flytt eller slett", lead.Text);
 
         await lead.Press(lead.Page.QuerySelectorAll<IHtmlButtonElement>("[value=avvis]").Last(), []);
@@ -274,8 +276,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
         await lead.Press("Ta med", ("alle-i", network));
 
         Assert.Equal(4, (await gateway.Operator.Get(Response)).Json.GetProperty("centres").GetArrayLength());
-        Assert.Contains("response.joined", await TasksOf(added[0]));
-        Assert.DoesNotContain("response.parties_changed", await TasksOf(added[0]));
+        Assert.Equal(["response.signature"], await TasksOf(added[0]));
         Assert.Equal(["response.signature"], await TasksOf(partyId));
     }
 

@@ -245,14 +245,14 @@ public class WritingJointTexts(RunningGateway gateway)
         await editor.Put($"{text}/response/sections/1", rewritten, ("If-Match", "\"1\"")).IsStatus(200);
         await editor.Post($"{first}/accept", null).IsProblem(409, "amendment.collides");
         await editor.Post($"{first}/renew", new { basedOn = 2 }).IsProblem(403, "amendment.not_author");
-        Assert.True(await Has(gateway.Operator, $"/v1/centres/{other}/waiting", "response.discussion"));
+        Assert.False(await Has(gateway.Operator, $"/v1/centres/{other}/waiting", "response.discussion"));
         if (isRejected)
         {
             await editor.Post($"{first}/reject", new { reason = "Endret siden" }).IsStatus(200);
         }
 
-        await author.Open($"/desk/{other}/svar/{id}");
-        await author.Press("Foreslå på nytt");
+        var program = await gateway.PersonFor(other, "editor");
+        await program.Post($"{first}/renew", new { basedOn = 2 }).IsStatus(201);
 
         await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 }).IsProblem(409, "amendment.nothing_to_renew");
         await editor.Post($"{text}/response/amendments/2/accept", null).IsStatus(200);

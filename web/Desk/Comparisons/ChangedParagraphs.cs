@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace NetworkBackend.Web.Desk.Responses.Discussions;
+namespace NetworkBackend.Web.Desk.Comparisons;
 
 /// <summary>
 /// Shortens the difference of two texts, in which each paragraph is a line, to the lines that differ.
@@ -34,20 +34,11 @@ internal static partial class ChangedParagraphs
     }
 
     /// <summary>
-    /// Cuts the Markdown that is far from the changes off a difference, so that a long text is not rendered once for
-    /// each suggestion. It cuts only before a paragraph or heading, which keeps lists and tables whole.
-    /// </summary>
-    public static ImmutableArray<DifferenceRun> TrimToMarkdownBlocks(ImmutableArray<DifferenceRun> runs) =>
-        TrimUnchangedEnds(runs, MarkdownBlockGapPattern());
-
-    /// <summary>
     /// Leaves out the sentences before the first change and after the last, for a page that has the text.
     /// </summary>
-    public static ImmutableArray<DifferenceRun> TrimToSentences(ImmutableArray<DifferenceRun> runs) =>
-        TrimUnchangedEnds(runs, SentenceEndPattern());
-
-    private static ImmutableArray<DifferenceRun> TrimUnchangedEnds(ImmutableArray<DifferenceRun> runs, Regex boundary)
+    public static ImmutableArray<DifferenceRun> TrimToSentences(ImmutableArray<DifferenceRun> runs)
     {
+        var boundary = SentenceEndPattern();
         var trimmed = runs.Where(it => it.Text.Length > 0).ToList();
         if (trimmed is [{ Kind: RunKind.Kept } first, _, ..])
         {
@@ -85,7 +76,4 @@ internal static partial class ChangedParagraphs
 
     [GeneratedRegex(@"(?<=[.!?]) (?=\p{Lu})")]
     private static partial Regex SentenceEndPattern();
-
-    [GeneratedRegex(@"(?<=\n)\n(?=[\p{L}#])")]
-    private static partial Regex MarkdownBlockGapPattern();
 }

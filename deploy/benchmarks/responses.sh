@@ -1,0 +1,47 @@
+# shellcheck shell=bash disable=SC2034,SC2154,SC2317
+# Measures the lead's page of a joint text, and single calls to its grain. Sourced by deploy/bench.sh.
+
+# Writes a letter with open suggestions on the running server: prepare_letter NAME PAGES
+prepare_letter() { bench letter "$address" "$folder/operator.key" "$2" "$suggestions" >"$folder.$1"; }
+
+# Prints the mean time of a letter's page in milliseconds, and fails unless it has every suggestion: view_letter NAME
+view_letter() {
+  local path cookie until=$((SECONDS + seconds))
+  read -r path cookie <"$folder.$1"
+  while curl -fs -o "$work/letter.html" -w '%{time_total}\n' -b "$cookie" "$address$path" && ((SECONDS < until)); do
+    continue
+  done | awk '{ sum += $1 } END { printf "%.1f\n", 1000 * sum / NR }'
+  [ "$(grep -o 'value="godta"' "$work/letter.html" | wc -l)" = "$suggestions" ]
+}
+
+measure_letter() { # sqlite or postgres
+  local folder=$work/letters-$1 suggestions what
+  suggestions=$(scaled 70 2)
+  what="milliseconds for the page of 30 pages with $suggestions suggestions, $1"
+  short_letter() { view_letter short; }
+  long_letter() { view_letter long; }
+  letters_a_minute() { long_letter | awk '{ print 60000 / $1 }'; }
+  long_letter_of_other() { on_other long_letter; }
+
+  start_server "$folder" "$(new_database "$1" letters)"
+  prepare_letter short 3
+  prepare_letter long 30
+  warm_up letters_a_minute
+  take_turns long_letter short_letter
+  compared_row long_letter short_letter "$what" '3 pages'
+  if [ -n "$against" ]; then
+    start_other "$(new_database "$1" other_letters)"
+    on_other prepare_letter long 30
+    long_letter_of_other >/dev/null
+    take_turns long_letter long_letter_of_other
+    compared_row long_letter long_letter_of_other "$what" 'the other build'
+    stop_baseline
+  fi
+  stop_server
+}
+
+measure_responses() {
+  measure_letter sqlite
+  measure_letter postgres
+  on_both responses
+}

@@ -1,0 +1,126 @@
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>Decides the reply date, a party's reply to a draft, and what an author does with an amendment.</summary>
+internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOffset now)
+{
+    private const int MaxYearsAhead = 100;
+
+    private JointResponse Response => text.Response;
+
+    /// <summary>Follows the step that asks the parties, so they have been told no other date.</summary>
+    public Decision<ConsultationEvent> SetFirstReplyDate(DateOnly? day)
+    {
+        if (day is null || day == Response.Round.ReplyBy)
+        {
+            return Decision.AlreadySo;
+        }
+
+        var refusal = CheckHasNoStops() ?? CheckIsComingDay(day);
+        return refusal is not null ? refusal : new ReplyDateSet(day, now, IsEarlier: false);
+    }
+
+    /// <summary>Completes a request to sign. One that finds the signing begun changes the date.</summary>
+    public Decision<ConsultationEvent> SetReplyDateAfter(ImmutableArray<ConsultationEvent> events, DateOnly? day)
+    {
+        if (events.Any(it => it is SigningBegun))
+        {
+            return new FeedbackDecisions(text.With(events), by, now).SetFirstReplyDate(day);
+        }
+
+        return day is not null && Response.AcceptsVerdicts ? ChangeReplyDate(day) : Decision.AlreadySo;
+    }
+
+    public Decision<ConsultationEvent> ChangeReplyDate(DateOnly? day)
+    {
+        if (CheckCanSetReplyDate() is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (day == Response.Round.ReplyBy)
+        {
+            return Decision.AlreadySo;
+        }
+
+        if (CheckIsComingDay(day) is { } invalid)
+        {
+            return invalid;
+        }
+
+        ReplyDateSet set = new(day, now, IsEarlier: false);
+        return set with { IsEarlier = text.With(set).AnswersDueAt < text.AnswersDueAt };
+    }
+
+    public Refusal? CheckCanSetReplyDate() =>
+        (Response.CheckIsLead(by) ?? text.CheckOpenForWork(by, now)) switch
+        {
+            { } refusal => refusal,
+            _ when !Response.IsUnderWay => ConsultationRefusals.NotUnderWay,
+            _ => CheckHasNoStops(),
+        };
+
+    public Decision<ConsultationEvent> ReplyNothingToAdd(OrganisationId party) =>
+        Response.CheckCanDiscuss(text.WorkContextFor(by, now)) switch
+        {
+            { } refusal => refusal,
+            _ when !by.MayEditFor(party) => ConsultationRefusals.NotYourReply,
+            _ when !Response.Centres.Contains(party) => ConsultationRefusals.NotAParty,
+            _ when !Response.AsksForFeedback || party == Response.Lead => ConsultationRefusals.NoFeedbackAsked,
+            _ when Response.Round.PartiesWithNothingToAdd.Contains(party) => Decision.AlreadySo,
+            _ => new RepliedNothingToAdd(party),
+        };
+
+    /// <param name="amendment">Null if there is none with the requested number.</param>
+    /// <param name="stored">The normalised explanation.</param>
+    public Decision<ConsultationEvent> ExplainAmendment(
+        AmendmentView? amendment,
+        AmendmentExplanation request,
+        StoredText stored
+    ) =>
+        (CheckCanWithdraw(amendment) ?? AmendmentExplanationFields.All.Check(request)) switch
+        {
+            { } refusal => refusal,
+            _ when stored.Body.Trim() == (amendment!.Explanation ?? "") => Decision.AlreadySo,
+            _ => new AmendmentExplained(request.Amendment, stored.Hash),
+        };
+
+    /// <param name="amendment">Null if there is none with the requested number.</param>
+    public Decision<ConsultationEvent> WithdrawAmendment(AmendmentView? amendment)
+    {
+        if (CheckIsAuthor(amendment) is null && Response.Discussion.Withdrawn.Contains(amendment!.Id))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return CheckCanWithdraw(amendment) is { } refusal ? refusal : new AmendmentWithdrawn(amendment!.Id);
+    }
+
+    /// <summary>An open amendment came in time, so the comment stop does not apply to it.</summary>
+    public Refusal? CheckCanWithdraw(AmendmentView? amendment) =>
+        CheckIsAuthor(amendment) switch
+        {
+            { } refusal => refusal,
+            _ when Response.OpenAmendments.All(it => it.Id != amendment!.Id) => ConsultationRefusals.AmendmentDecided,
+            _ => Response.CheckCanDiscuss(text.WorkContextFor(by, now).WithoutTimeLimits()),
+        };
+
+    private Refusal? CheckIsAuthor(AmendmentView? amendment) =>
+        Response.CheckIsPartyEditor(by) switch
+        {
+            { } refusal => refusal,
+            _ when amendment is null => ConsultationRefusals.NoAmendment,
+            _ when !by.IsOperator && by.Organisation != amendment.Organisation => ConsultationRefusals.NotTheAuthor,
+            _ => null,
+        };
+
+    private Refusal? CheckHasNoStops() => Response.Rules.HasAutomaticStops ? ConsultationRefusals.FollowsPlan : null;
+
+    private Refusal? CheckIsComingDay(DateOnly? day)
+    {
+        var today = Oslo.DayOf(now);
+        return day < today || day > today.AddYears(MaxYearsAhead) ? ConsultationRefusals.ReplyDateInvalid : null;
+    }
+}

@@ -1,0 +1,75 @@
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>One request of the lead, for feedback or for verdicts. Signing and reopening each begin a new one.</summary>
+internal sealed record ReplyRound
+{
+    /// <summary>The e-mail that names a date needs no reminder right after it.</summary>
+    private static readonly TimeSpan quietTime = TimeSpan.FromDays(1);
+
+    public static ReplyRound New { get; } = new();
+
+    public DateOnly? ReplyBy { get; init; }
+
+    public DateTimeOffset? ReplyDateSetAt { get; init; }
+
+    public int TimesMovedEarlier { get; init; }
+
+    /// <summary>How often the parties were reminded to read the draft.</summary>
+    public int Reminders { get; init; }
+
+    /// <summary>The planned time of the last such reminder.</summary>
+    public DateTimeOffset? RemindedFor { get; init; }
+
+    public ImmutableArray<OrganisationId> PartiesWithNothingToAdd { get; init; } = [];
+
+    /// <summary>The last second of the reply date, as for a deadline; null without one.</summary>
+    public DateTimeOffset? DueAt() => ReplyBy is { } day ? Oslo.StartOfNextDay(day).AddSeconds(-1) : null;
+
+    /// <summary>The reminders before the reply date, and then the usual ones for those who are late.</summary>
+    /// <param name="usual">The times that count back from the deadline.</param>
+    /// <param name="isDueFirst">True if the reply date comes before the deadline.</param>
+    public ImmutableArray<DateTimeOffset> ReminderTimes(
+        ImmutableArray<DateTimeOffset> usual,
+        PlanRule rule,
+        bool isDueFirst
+    )
+    {
+        var times =
+            isDueFirst && DueAt() is { } due
+                ? [.. Planning.ReminderTimes(due, Planning.WithRemindersOnly(rule)), .. usual.Where(it => it > due)]
+                : usual;
+        return times.RemoveAll(it => it <= ReplyDateSetAt + quietTime);
+    }
+
+    /// <summary>The next reminder to read the draft. Of several missed ones, only the last is sent.</summary>
+    public DueStep? NextReminder(ImmutableArray<DateTimeOffset> times, DateTimeOffset? now)
+    {
+        var pending = times.Where(it => it < DueAt() && (RemindedFor is null || it > RemindedFor)).ToArray();
+        if (pending is [])
+        {
+            return null;
+        }
+
+        var next = pending.LastOrDefault(it => it <= now, pending[0]);
+        return new(next, () => [new ReadersReminded(next)]);
+    }
+
+    public ReplyRound With(ConsultationEvent change) =>
+        change switch
+        {
+            ReplyDateSet set => this with
+            {
+                ReplyBy = set.Day,
+                ReplyDateSetAt = set.At,
+                TimesMovedEarlier = TimesMovedEarlier + (set.IsEarlier ? 1 : 0),
+            },
+            ReadersReminded reminded => this with { Reminders = Reminders + 1, RemindedFor = reminded.For },
+            RepliedNothingToAdd replied => this with
+            {
+                PartiesWithNothingToAdd = PartiesWithNothingToAdd.Add(replied.Party),
+            },
+            _ => this,
+        };
+}

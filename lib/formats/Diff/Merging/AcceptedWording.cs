@@ -1,0 +1,55 @@
+namespace NetworkBackend.Shared.Texts.Merging;
+
+/// <summary>Finds out whether accepted amendments still stand in one text.</summary>
+internal sealed class AcceptedWording(AmendmentMerger merger)
+{
+    /// <summary>A longer amendment is a rewrite, which its author has to read in the text itself.</summary>
+    private const int MaxQuotedSentences = 20;
+
+    private BlockText Current => merger.Current;
+
+    private Dictionary<string, WordSet> WordsBySentence =>
+        field ??= Current.PositionsBySentence.ToDictionary(it => it.Key, it => WordSet.Of(it.Key));
+
+    /// <summary>True if what it wrote is changed or gone, what it removed is back, or its move is undone.</summary>
+    public bool HasChanged(AmendedExcerpt accepted)
+    {
+        if (accepted.SentenceGains.Count > 0)
+        {
+            return FindUndoneSentences(accepted).Any();
+        }
+
+        var merged = merger.Merge(accepted);
+        return merged.Conflict is not null || merged.Passages.Any(it => it.Text != Current.Text[it.From..it.To]);
+    }
+
+    /// <summary>The current sentences that resemble those that have changed; empty if there are none.</summary>
+    public string QuoteCurrentSentences(AmendedExcerpt accepted)
+    {
+        var undone = FindUndoneSentences(accepted).ToList();
+        if (undone.Count > MaxQuotedSentences)
+        {
+            return "";
+        }
+
+        return string.Join(' ', undone.SelectMany(it => FindSuccessors(it, accepted).Take(1)).Distinct());
+    }
+
+    /// <summary>The most similar first. A sentence that stood elsewhere all along is no successor.</summary>
+    private IEnumerable<string> FindSuccessors(string sentence, AmendedExcerpt accepted)
+    {
+        var words = WordSet.Of(sentence);
+        return from candidate in WordsBySentence
+            where accepted.BasedOn.CountOf(candidate.Key) + accepted.SentenceGains.GetValueOrDefault(candidate.Key) == 0
+            where words.Resembles(candidate.Value)
+            orderby words.PercentSharedWith(candidate.Value) descending
+            select candidate.Key;
+    }
+
+    private IEnumerable<string> FindUndoneSentences(AmendedExcerpt accepted) =>
+        from gain in accepted.SentenceGains
+        let expected = accepted.BasedOn.CountOf(gain.Key) + gain.Value
+        let present = Current.CountOf(gain.Key)
+        where gain.Value > 0 ? present < expected : present > expected
+        select gain.Key;
+}

@@ -1,0 +1,176 @@
+using NetworkBackend.Consultations;
+
+namespace NetworkBackend.Shared.Texts.Merging;
+
+/// <summary>Merges amendments with one text. It compares each version that they are based on only once.</summary>
+internal sealed class AmendmentMerger(BlockText current)
+{
+    private readonly Dictionary<BlockText, BlockAlignment> _alignments = [];
+
+    public BlockText Current => current;
+
+    public MergedAmendment Merge(AmendedExcerpt amendment)
+    {
+        if (amendment.BasedOn.Text == current.Text)
+        {
+            return new([amendment.Replacement], Conflict: null);
+        }
+
+        var theirs = AlignWith(amendment.BasedOn);
+        if (ReplaceUntouchedExcerpt(amendment, theirs) is { } exact && !FindWrongSentences(amendment, [exact]).Any())
+        {
+            return new([exact], Conflict: null);
+        }
+
+        BlockMerge merge = new(amendment, theirs, ConflictPolicy.PreferAmendment);
+        var passages = merge.Edits.ToPassages();
+        var wrongSentences = FindWrongSentences(amendment, passages).ToList();
+        List<AmendmentConflict> conflicts =
+        [
+            .. merge.Conflicts,
+            .. wrongSentences.Select(it => ConflictAbout(it, amendment, passages)),
+            .. passages.Select(it => FindListConflict(amendment, it)).OfType<AmendmentConflict>(),
+        ];
+        if (conflicts is [])
+        {
+            return new(passages, Conflict: null);
+        }
+
+        BlockMerge draft = new(amendment, theirs, new ConflictPolicy(PrefersAmendment: false, [.. wrongSentences]));
+        return new(passages, conflicts[0])
+        {
+            Drafts = WriteDrafts(amendment, draft.Edits, conflicts),
+            UnplacedTexts = [.. draft.UnplacedTexts],
+        };
+    }
+
+    private BlockAlignment AlignWith(BlockText basedOn)
+    {
+        if (!_alignments.TryGetValue(basedOn, out var alignment))
+        {
+            alignment = new(basedOn, current);
+            _alignments[basedOn] = alignment;
+        }
+
+        return alignment;
+    }
+
+    /// <summary>Where nobody else has changed anything, the amendment applies to the letter, numbers and all.</summary>
+    private Replacement? ReplaceUntouchedExcerpt(AmendedExcerpt amendment, BlockAlignment theirs)
+    {
+        var old = amendment.Range;
+        if (theirs.PairOfOld(old.Start) is not { IsMoved: false } first)
+        {
+            return null;
+        }
+
+        var range = old.ShiftedBy(first.New.Start - old.Start);
+        var isPaired = old.Positions.Zip(range.Positions).All(it => theirs.PairOfOld(it.First)?.New.Start == it.Second);
+        var isWhole = current.ParagraphAt(range.Start).Including(current.ParagraphAt(range.End - 1)) == range;
+        var keepsStart = old.Start > 0 || range.Start == 0;
+        var keepsEnd = old.End < amendment.BasedOn.Blocks.Count || range.End == current.Blocks.Count;
+        if (!isPaired || !isWhole || !keepsStart || !keepsEnd || current.TextOf(range) != amendment.Before.Text)
+        {
+            return null;
+        }
+
+        var from = current.OffsetOf(range);
+        return new Replacement(from, from + amendment.Before.Text.Length, amendment.After.Text);
+    }
+
+    /// <summary>
+    /// Finds sentences that the result has too often. Both sides may have added one at different places, or one has
+    /// moved what the other deleted, or words without a full stop have run into their new neighbour.
+    /// </summary>
+    private IEnumerable<string> FindWrongSentences(AmendedExcerpt amendment, ImmutableArray<Replacement> passages)
+    {
+        var gains = CountSentenceGains(passages);
+        var unremoved = amendment.SentenceGains.Where(it => it.Value < 0 && !gains.ContainsKey(it.Key));
+        var movedAway = unremoved.Where(it => current.CountOf(it.Key) >= amendment.BasedOn.CountOf(it.Key));
+        return gains.Where(it => IsSurplus(amendment, it.Key, it.Value)).Concat(movedAway).Select(it => it.Key);
+    }
+
+    private Dictionary<string, int> CountSentenceGains(ImmutableArray<Replacement> passages) =>
+        AmendedExcerpt.CountSentenceGains(
+            passages.SelectMany(it => current[BlocksOf(it)]),
+            passages.SelectMany(it => BlockText.Of(it.Text).Blocks)
+        );
+
+    private bool IsSurplus(AmendedExcerpt amendment, string sentence, int gain)
+    {
+        if (gain <= 0)
+        {
+            return false;
+        }
+
+        var intended = amendment.SentenceGains.GetValueOrDefault(sentence);
+        var present = current.CountOf(sentence);
+        return gain > intended || (present > 0 && present + gain > amendment.BasedOn.CountOf(sentence) + intended);
+    }
+
+    private AmendmentConflict ConflictAbout(
+        string sentence,
+        AmendedExcerpt amendment,
+        ImmutableArray<Replacement> passages
+    )
+    {
+        var cause = amendment.SentenceGains.GetValueOrDefault(sentence) switch
+        {
+            > 0 => ConflictCause.RepeatedSentence,
+            _ when amendment.Before.CountOf(sentence) > 0 => ConflictCause.MovedPassage,
+            _ => ConflictCause.ChangedPassage,
+        };
+        var near = current.PositionsBySentence[sentence].Concat(passages.SelectMany(it => BlocksOf(it).Positions));
+        var parts =
+            from position in near
+            from part in current.SentencesAt(position)
+            where sentence.Contains(part, StringComparison.Ordinal)
+            let offset = current.Text.IndexOf(part, current.Blocks[position].From, StringComparison.Ordinal)
+            select new AmendmentConflict(ExpectedText: "", part, offset, cause);
+        return parts.FirstOrDefault() ?? new(ExpectedText: "", CurrentText: "", passages[0].From, cause);
+    }
+
+    private AmendmentConflict? FindListConflict(AmendedExcerpt amendment, Replacement passage)
+    {
+        // A list that loses its introduction continues the paragraph above it.
+        var from = Math.Min(passage.From, current.OffsetOf(current.ParagraphAt(BlocksOf(passage).Start - 1)));
+        var before = current.Text[from..passage.To];
+        var merged = Replacements.Apply(current.Text, from, passage.To, [passage]);
+        var mixed = IntroducedList.FindWithMismatchedIntroduction(merged, amendment.After.Text, before);
+        if (mixed.FirstOrDefault() is not { } list)
+        {
+            return null;
+        }
+
+        var found = IntroducedList.FindAllIn(before).FirstOrDefault(list.SharesIntroductionOrItem)?.Passage;
+        var offset = found is null ? passage.From : from + found.From;
+        return new(ExpectedText: "", found?.Text ?? "", offset, ConflictCause.ListIntroduction);
+    }
+
+    private ImmutableArray<Replacement> WriteDrafts(
+        AmendedExcerpt amendment,
+        BlockEdits edits,
+        List<AmendmentConflict> conflicts
+    )
+    {
+        foreach (var conflict in conflicts.Where(it => it.CurrentText.Length > 0))
+        {
+            edits.Include(current.CountBlocksBefore(conflict.From + 1) - 1);
+        }
+
+        var drafts = edits.ToPassages().Select(it => FindListConflict(amendment, it) is null ? it : Unchanged(it));
+        ImmutableArray<Replacement> passages = [.. drafts];
+
+        // Half of a move would lose or double a sentence.
+        var isSound = CountSentenceGains(passages).All(it => IsIntended(it.Key, it.Value));
+        return isSound ? passages : [.. passages.Select(Unchanged)];
+
+        bool IsIntended(string sentence, int gain) =>
+            Math.Sign(gain) == Math.Sign(amendment.SentenceGains.GetValueOrDefault(sentence));
+
+        Replacement Unchanged(Replacement passage) => passage with { Text = current.Text[passage.From..passage.To] };
+    }
+
+    private BlockRange BlocksOf(Replacement passage) =>
+        new(current.CountBlocksBefore(passage.From), current.CountBlocksBefore(passage.To));
+}

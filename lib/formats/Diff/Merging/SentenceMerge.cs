@@ -1,0 +1,117 @@
+using System.Text;
+
+namespace NetworkBackend.Shared.Texts.Merging;
+
+/// <summary>Merges a paragraph by whole sentences. Words of two people in one sentence can reverse it.</summary>
+internal static class SentenceMerge
+{
+    /// <summary>The paragraph with the changes of both, and the first conflict.</summary>
+    /// <param name="basedOn">The paragraph that the amendment is based on.</param>
+    /// <param name="proposed">That paragraph with the amendment.</param>
+    /// <param name="current">The current paragraph.</param>
+    public static (string Text, AmendmentConflict? Conflict) MergeThreeWay(
+        string basedOn,
+        string proposed,
+        string current,
+        ConflictPolicy policy
+    )
+    {
+        if (current == basedOn && policy.ExcludedSentences.IsEmpty)
+        {
+            return (proposed, Conflict: null);
+        }
+
+        var baseSegments = SentenceSplitter.Split(basedOn);
+        var mySegments = SentenceSplitter.Split(proposed);
+        var theirSegments = SentenceSplitter.Split(current);
+        SentenceDifference unedited = new(baseSegments, baseSegments);
+        SentenceDifference mine = new(baseSegments, mySegments);
+        SentenceDifference theirs = new(baseSegments, theirSegments);
+
+        List<SentenceOrLineBreak> merged = [];
+        AmendmentConflict? conflict = null;
+        var end = 0;
+        foreach (var (slot, original) in unedited.SegmentsBySlot.Index())
+        {
+            var amendedSlot = theirs.SegmentsBySlot[slot];
+            var start = amendedSlot.FirstOrDefault()?.From ?? end;
+            end = amendedSlot.LastOrDefault()?.To ?? end;
+
+            var wanted = WithoutExcludedSentences(mine.SegmentsBySlot[slot], original, policy);
+            var result = MergeSlot(original, wanted, amendedSlot);
+            var isGoneInBoth = amendedSlot.Count == 0 && wanted.Count == 0;
+            if (result is null || (isGoneInBoth && mine.MovedSlots.Contains(slot) != theirs.MovedSlots.Contains(slot)))
+            {
+                conflict ??= new(JoinSegments(original), current[start..end], start);
+            }
+
+            merged.AddRange(result ?? (policy.PrefersAmendment ? wanted : amendedSlot));
+        }
+
+        return (JoinSegments(merged), conflict);
+    }
+
+    private static List<SentenceOrLineBreak> WithoutExcludedSentences(
+        List<SentenceOrLineBreak> proposed,
+        List<SentenceOrLineBreak> original,
+        ConflictPolicy policy
+    )
+    {
+        var allowed = proposed.FindAll(it => !policy.ExcludedSentences.Contains(it.Text));
+        return allowed.Count < proposed.Count && original is not [] ? original : allowed;
+    }
+
+    private static bool HaveSameTexts(List<SentenceOrLineBreak> one, List<SentenceOrLineBreak> other) =>
+        one.Select(it => it.Text).SequenceEqual(other.Select(it => it.Text));
+
+    /// <summary>True if an insertion has all sentences of a shorter one.</summary>
+    private static bool IncludesAllSentences(List<SentenceOrLineBreak> longer, List<SentenceOrLineBreak> shorter)
+    {
+        var sentences = longer.Select(it => it.Text).ToHashSet();
+        return longer.Count > shorter.Count && shorter.TrueForAll(it => it.IsLineBreak || sentences.Contains(it.Text));
+    }
+
+    /// <summary>What a slot has after both edits; null if they collide.</summary>
+    private static List<SentenceOrLineBreak>? MergeSlot(
+        List<SentenceOrLineBreak> original,
+        List<SentenceOrLineBreak> mine,
+        List<SentenceOrLineBreak> theirs
+    ) =>
+        original switch
+        {
+            [var old]
+                when mine is [var same] && HaveSameTexts(theirs, original) && same.LeadingSpace != old.LeadingSpace =>
+                mine,
+            _ when HaveSameTexts(mine, original) || HaveSameTexts(mine, theirs) => theirs,
+            _ when HaveSameTexts(theirs, original) => mine,
+            [] when IncludesAllSentences(theirs, mine) => theirs,
+            [] when IncludesAllSentences(mine, theirs) => mine,
+            [] => [.. theirs, .. mine],
+            _ => null,
+        };
+
+    /// <summary>Where both have deleted sentences, the line breaks around these can meet, or begin the text.</summary>
+    public static string JoinSegments(List<SentenceOrLineBreak> segments)
+    {
+        StringBuilder text = new();
+        List<string> breaks = [];
+        foreach (var segment in segments)
+        {
+            if (segment.IsLineBreak)
+            {
+                breaks.Add(segment.Text);
+                continue;
+            }
+
+            if (text.Length > 0)
+            {
+                text.Append(breaks.MaxBy(it => it.AsSpan().Count('\n')) ?? segment.LeadingSpace);
+            }
+
+            text.Append(segment.Text);
+            breaks.Clear();
+        }
+
+        return text.Append(breaks.LastOrDefault()).ToString();
+    }
+}

@@ -1,0 +1,143 @@
+using System.Globalization;
+using System.Net.Http.Json;
+using System.Text.Json;
+using NetworkBackend.Silo.Hosting;
+
+namespace NetworkBackend.Bench;
+
+/// <summary>Prepares the lead's page of a letter with open suggestions, through the API and the sign-in form.</summary>
+internal sealed class ReviewedLetter(HttpClient client)
+{
+    private const string Lead = "kbt";
+    private const string Party = "sagatun";
+    private const string ChangedWord = "mener";
+    private const int SentencesOnAPage = 28;
+    private const int SentencesInAParagraph = 4;
+
+    /// <summary>Prints the page's path, and the cookie of a leader's session.</summary>
+    public static async Task<int> Prepare(string address, string keyFile, string pages, string suggestions)
+    {
+        using HttpClient client = new() { BaseAddress = new(address) };
+        var key = await File.ReadAllTextAsync(keyFile);
+        client.DefaultRequestHeaders.Authorization = new("Bearer", key.Trim());
+        ReviewedLetter letter = new(client);
+        var text = WriteText(int.Parse(pages, CultureInfo.InvariantCulture));
+        var id = await letter.BeginResponse(text);
+        await letter.Suggest(id, text, int.Parse(suggestions, CultureInfo.InvariantCulture));
+        Console.WriteLine($"/desk/{Lead}/svar/{id} {await letter.SignIn()}");
+        return 0;
+    }
+
+    /// <summary>A page has about 2,600 characters.</summary>
+    private static string WriteText(int pages)
+    {
+        Random random = new(pages);
+        string[] syllables = ["ba", "de", "fi", "go", "hå", "ke", "lø", "mu", "ny", "ræ"];
+        var sentences = Enumerable.Range(0, pages * SentencesOnAPage).Select(_ => $"Vi {ChangedWord} {WriteWords()}.");
+        return string.Join("\n\n", sentences.Chunk(SentencesInAParagraph).Select(it => string.Join(' ', it)));
+
+        string WriteWords() =>
+            string.Join(' ', Enumerable.Range(0, 12).Select(_ => string.Concat(random.GetItems(syllables, 3))));
+    }
+
+    private async Task<string> BeginResponse(string text)
+    {
+        var deadline = ProcessClock
+            .Current.GetUtcNow()
+            .AddDays(60)
+            .ToString("yyyy-MM-dd'T'12:00", CultureInfo.InvariantCulture);
+        var consultation = await Send(
+            HttpMethod.Post,
+            "/v1/consultations",
+            new
+            {
+                owner = Lead,
+                title = $"Lov {text.Length}",
+                issuer = "Departementet",
+                deadline,
+            }
+        );
+        var id = consultation.GetProperty("id").GetString()!;
+        string[] centres = [Party];
+        var sections = new[] { new { title = "Svaret vårt", text } };
+        await Send(
+            HttpMethod.Post,
+            $"/v1/consultations/{id}/response",
+            new
+            {
+                lead = Lead,
+                centres,
+                leadFinishes = true,
+                sections,
+            }
+        );
+        return id;
+    }
+
+    /// <summary>One more is accepted, so that the open ones have to be merged.</summary>
+    private async Task Suggest(string id, string text, int open)
+    {
+        var response = $"/v1/consultations/{id}/response";
+        var places = Enumerable
+            .Range(0, text.Length)
+            .Where(it => text.AsSpan(it).StartsWith(ChangedWord, StringComparison.Ordinal))
+            .ToList();
+        for (var number = 0; number <= open; number++)
+        {
+            var from = places[number * places.Count / (open + 1)];
+            await Send(
+                HttpMethod.Post,
+                $"{response}/sections/1/amendments",
+                new
+                {
+                    basedOn = 1,
+                    from,
+                    to = from + ChangedWord.Length,
+                    replacement = "krever",
+                }
+            );
+        }
+
+        await Send(HttpMethod.Post, $"{response}/amendments/1/accept", new { });
+    }
+
+    private async Task<string> SignIn()
+    {
+        var registered = await Send(HttpMethod.Post, "/v1/persons", new { name = "Leder" });
+        var person = registered.GetProperty("id").GetString();
+        await Send(HttpMethod.Put, $"/v1/centres/{Lead}/staff/{person}", new { role = "leader" });
+        var link = await Send(
+            HttpMethod.Post,
+            "/v1/keys",
+            new
+            {
+                label = "Lenke",
+                purpose = "sign-in-link",
+                organisation = Lead,
+                role = "leader",
+                person,
+            }
+        );
+
+        using SocketsHttpHandler handler = new();
+        using HttpClient browser = new(handler) { BaseAddress = client.BaseAddress };
+        browser.DefaultRequestHeaders.Add("Sec-Fetch-Site", "same-origin");
+        using FormUrlEncodedContent form = new([
+            new("kode", link.GetProperty("key").GetString()),
+            new("nr", $"{Guid.NewGuid():N}"),
+        ]);
+        using var signedIn = await browser.PostAsync("/logg-inn", form);
+        signedIn.EnsureSuccessStatusCode();
+        return handler.CookieContainer.GetCookieHeader(new Uri(client.BaseAddress!, $"/desk/{Lead}"));
+    }
+
+    private async Task<JsonElement> Send(HttpMethod method, string path, object body)
+    {
+        using HttpRequestMessage request = new(method, path) { Content = JsonContent.Create(body) };
+        using var response = await client.SendAsync(request);
+        var json = await response.Content.ReadAsStringAsync();
+        return response.IsSuccessStatusCode
+            ? JsonElement.Parse(json)
+            : throw new InvalidOperationException($"{path}: {json}");
+    }
+}

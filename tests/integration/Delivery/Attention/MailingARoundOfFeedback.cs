@@ -1,0 +1,119 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Attention;
+
+/// <summary>Fyret leads, Brua and Naustet have staff with notifications, and Varden stays silent.</summary>
+[Trait("Size", "rest")]
+public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixture<AgeingSessions>, IAsyncLifetime
+{
+    private const string Reminder = "automatisk påminnelse";
+
+    private MailedCentre _fyret = null!;
+    private MailedCentre _brua = null!;
+    private MailedCentre _naustet = null!;
+    private MailedCentre _varden = null!;
+    private string _id = "";
+
+    private string Response => $"/v1/consultations/{_id}/response";
+
+    private int[] MailCounts => [.. new[] { _fyret, _brua, _naustet, _varden }.Select(it => it.Subjects.Count())];
+
+    public async Task InitializeAsync()
+    {
+        _fyret = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
+        _brua = await MailedCentre.WithStaff(gateway, "Brua", "AtOnce");
+        _naustet = await MailedCentre.WithStaff(gateway, "Naustet", "AtOnce");
+        _varden = await MailedCentre.WhereNobodyHasSignedIn(gateway, "Varden");
+        using var lead = await Visitor.For(gateway, _fyret.Id);
+        await lead.Open($"/desk/{_fyret.Id}/svar/ny");
+        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", DayIn(30)));
+        string[] parties = [_brua.Id, _naustet.Id, _varden.Id];
+        await lead.Press(
+            "Skriv sammen først",
+            ("tekst-del", "Gi oss to år.\n\nDet haster."),
+            ("med", parties),
+            ("svar-innen", DayIn(6))
+        );
+        _id = lead.CurrentId;
+        await _fyret.WaitForMail();
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public async Task each_comment_edit_and_reply_is_mailed_once_and_the_lead_is_still_reminded()
+    {
+        await _brua.Comments(Response);
+        using var author = await Visitor.For(gateway, _naustet.Id);
+        await author.Open($"/desk/{_naustet.Id}/svar/{_id}/del/1");
+        await author.Press("Foreslå endring", ("tekst-del", "Gi oss tre år.\n\nDet haster nå."));
+        await _naustet.Does(it => it.Put($"{Response}/amendments/2/explanation", new { explanation = "Gunnvor" }));
+        await _naustet.Does(it => it.Post($"{Response}/amendments/1/withdraw", null));
+        Assert.Equal([2, 1, 1, 1], MailCounts);
+
+        await ReplyInThread(_naustet);
+        await ReplyInThread(_fyret);
+
+        Assert.Equal(["Brua", "Naustet", "Naustet"], _fyret.Subjects.Select(it => it.Split(' ')[^1]));
+        Assert.Equal(["Fyret", "Naustet", "Fyret"], _brua.Subjects.Select(it => it.Split(' ')[^1]));
+        Assert.DoesNotMatch($"Gunnvor|{Reminder}", _fyret.MailText);
+        await PassDays(25);
+        Assert.Contains(Reminder, _fyret.MailText, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task an_earlier_date_and_reminders_reach_only_those_who_have_not_answered()
+    {
+        await _brua.Does(it => it.Post($"{Response}/centres/{_brua.Id}/nothing-to-add", null));
+        await MoveReplyDate(days: 10);
+        Assert.Equal([0, 1, 1, 1], MailCounts);
+
+        await MoveReplyDate(days: 5);
+        await MoveReplyDate(days: 5);
+        Assert.Equal([0, 1, 2, 2], MailCounts);
+        Assert.Contains("Ny frist", _varden.MailText, StringComparison.Ordinal);
+        await PassDays(4);
+        Assert.Equal([0, 1, 3, 2], MailCounts);
+
+        await _fyret.Does(it => it.Post($"{Response}/signing", new { replyBy = DayIn(5) }));
+        await _brua.Answers(Response, "sign");
+        await PassDays(8);
+        Assert.Equal([1, 2, 5, 3], MailCounts);
+        await _naustet.Answers(Response, "sign");
+    }
+
+    [Fact]
+    public async Task the_lead_is_reminded_once_of_a_text_that_all_have_signed()
+    {
+        await _fyret.Does(it => it.Post($"{Response}/signing", null));
+        foreach (var party in new[] { _fyret, _brua, _naustet, _varden })
+        {
+            await party.Answers(Response, "sign");
+        }
+
+        await PassDays(30);
+        await _fyret.WaitForMail();
+
+        Assert.Equal(1, _fyret.MailText.AsSpan().Count(Reminder));
+    }
+
+    private Task<Reply> ReplyInThread(MailedCentre centre) =>
+        centre.Does(it => it.Post($"{Response}/sections/1/comments", new { text = "Ja.", thread = 1 }));
+
+    private Task<Reply> MoveReplyDate(int days) =>
+        _fyret.Does(it => it.Put($"{Response}/reply-by", new { replyBy = DayIn(days) }));
+
+    private string DayIn(int days) => $"{Oslo.DayOf(gateway.Clock.Now).AddDays(days):O}";
+
+    /// <summary>Moves the clock to three in the afternoon of a later day.</summary>
+    private async Task PassDays(int days)
+    {
+        var day = Oslo.DayOf(gateway.Clock.Now).AddDays(days);
+        gateway.Clock.Now = Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(15, 0)));
+        await gateway.Services.GetRequiredService<IGrainFactory>().Consultation(new ConsultationId(_id)).Act(default);
+        await _fyret.WaitForMail();
+    }
+}
