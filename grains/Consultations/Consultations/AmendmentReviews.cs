@@ -38,7 +38,7 @@ internal sealed class AmendmentReviews(
 
         return
         [
-            .. reviewed.Select(it => it with { CanBeWithdrawn = decisions.CheckCanWithdraw(it.Amendment) is null }),
+            .. reviewed.Select(it => it with { CanBeWithdrawn = decisions.CheckAuthorCanChange(it.Amendment) is null }),
         ];
     }
 

@@ -35,11 +35,11 @@ internal sealed class Contributions
         var rows = await readModel.Query(
             $"""
             SELECT c.id AS id, c.section AS section, COALESCE(c.thread, c.id) AS thread, c.resolved AS resolved,
-              j.organisation AS organisation, j.at AS at, j.version AS version
+              j.organisation AS organisation, j.version AS version
             FROM response_comment c JOIN journal j ON j.position = c.seq
             WHERE c.consultation = {id.Value} AND c.id <= {(long)response.Comments}
             UNION ALL
-            SELECT a.id, a.section, NULL, NULL, j.organisation, j.at, j.version
+            SELECT a.id, a.section, NULL, NULL, j.organisation, j.version
             FROM response_amendment a JOIN journal j ON j.position = a.seq
             WHERE a.consultation = {id.Value} AND a.id <= {(long)response.Amendments}
             """,
@@ -49,7 +49,6 @@ internal sealed class Contributions
                 row.LongOrNull("thread"),
                 IsResolved: row.TimeOrNull("resolved") is not null,
                 row.IdOrNull<OrganisationId>("organisation"),
-                row.Time("at"),
                 (int)row.Long("version")
             ),
             cancellation
@@ -57,10 +56,10 @@ internal sealed class Contributions
         return new(response, [.. rows.OrderBy(it => it.Id)]);
     }
 
-    /// <summary>How a party has replied since the drafting last began.</summary>
+    /// <summary>How a party has replied to the current draft.</summary>
     public FeedbackReply ReplyOf(OrganisationId party)
     {
-        if (_rows.Any(it => it.Author == party && it.At >= _response.DraftingSince))
+        if (_rows.Any(it => it.Author == party && IsAboutCurrentDraft(it)))
         {
             return FeedbackReply.GaveFeedback;
         }
@@ -110,14 +109,9 @@ internal sealed class Contributions
         return party == _response.Lead ? later.Where(it => it.Number is not null) : [];
     }
 
+    private bool IsAboutCurrentDraft(Row row) =>
+        row.Id > (row.Thread is null ? _response.Round.EarlierAmendments : _response.Round.EarlierComments);
+
     /// <param name="Thread">The first comment of a comment's thread; null for an amendment.</param>
-    private sealed record Row(
-        int Id,
-        int Section,
-        long? Thread,
-        bool IsResolved,
-        OrganisationId? Author,
-        DateTimeOffset At,
-        int Version
-    );
+    private sealed record Row(int Id, int Section, long? Thread, bool IsResolved, OrganisationId? Author, int Version);
 }

@@ -19,7 +19,12 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
         }
 
         var refusal = CheckHasNoStops() ?? CheckIsComingDay(day);
-        return refusal is not null ? refusal : new ReplyDateSet(day, now, IsEarlier: false);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        return new ReplyDateSet(day, now, IsEarlier: false);
     }
 
     /// <summary>Completes a request to sign. One that finds the signing begun changes the date.</summary>
@@ -80,7 +85,7 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
         AmendmentExplanation request,
         StoredText stored
     ) =>
-        (CheckCanWithdraw(amendment) ?? AmendmentExplanationFields.All.Check(request)) switch
+        (CheckAuthorCanChange(amendment) ?? AmendmentExplanationFields.All.Check(request)) switch
         {
             { } refusal => refusal,
             _ when stored.Body.Trim() == (amendment!.Explanation ?? "") => Decision.AlreadySo,
@@ -95,11 +100,11 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
             return Decision.AlreadySo;
         }
 
-        return CheckCanWithdraw(amendment) is { } refusal ? refusal : new AmendmentWithdrawn(amendment!.Id);
+        return CheckAuthorCanChange(amendment) is { } refusal ? refusal : new AmendmentWithdrawn(amendment!.Id);
     }
 
     /// <summary>An open amendment came in time, so the comment stop does not apply to it.</summary>
-    public Refusal? CheckCanWithdraw(AmendmentView? amendment) =>
+    public Refusal? CheckAuthorCanChange(AmendmentView? amendment) =>
         CheckIsAuthor(amendment) switch
         {
             { } refusal => refusal,

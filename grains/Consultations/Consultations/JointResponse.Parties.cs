@@ -184,7 +184,7 @@ internal sealed partial record JointResponse
             State = ResponseState.Drafting,
             ReasonHash = reopened.ReasonHash,
             DraftingSince = reopened.At,
-            Round = ReplyRound.New,
+            Round = ReplyRound.New.WithDraftBegun(this),
             LeftToOperator = reopened.LeftToOperator,
             SignOff = SignOffOutcome.None,
             Verdicts = Verdicts.RemoveAll(DependsOnErasedText),

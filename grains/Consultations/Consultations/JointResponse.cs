@@ -288,6 +288,7 @@ internal sealed partial record JointResponse
                     Order is { } order && !order.Contains(written.Section.Number)
                         ? order.Add(written.Section.Number)
                         : Order,
+                Round = HasText ? Round : Round.WithDraftBegun(this),
             },
             SectionsArranged arranged => this with { Order = arranged.Numbers },
             AmendmentProposed proposed => With(proposed),

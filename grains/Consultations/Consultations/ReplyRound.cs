@@ -14,6 +14,15 @@ internal sealed record ReplyRound
 
     public DateTimeOffset? ReplyDateSetAt { get; init; }
 
+    /// <summary>No reminder that was planned until then is sent.</summary>
+    public DateTimeOffset? QuietUntil { get; init; }
+
+    /// <summary>How many comments there were before the draft. They are no replies to it.</summary>
+    public int EarlierComments { get; init; }
+
+    /// <summary>The same for amendments.</summary>
+    public int EarlierAmendments { get; init; }
+
     public int TimesMovedEarlier { get; init; }
 
     /// <summary>How often the parties were reminded to read the draft.</summary>
@@ -40,7 +49,7 @@ internal sealed record ReplyRound
             isDueFirst && DueAt() is { } due
                 ? [.. Planning.ReminderTimes(due, Planning.WithRemindersOnly(rule)), .. usual.Where(it => it > due)]
                 : usual;
-        return times.RemoveAll(it => it <= ReplyDateSetAt + quietTime);
+        return times.RemoveAll(it => it <= QuietUntil);
     }
 
     /// <summary>The next reminder to read the draft. Of several missed ones, only the last is sent.</summary>
@@ -56,6 +65,13 @@ internal sealed record ReplyRound
         return new(next, () => [new ReadersReminded(next)]);
     }
 
+    public ReplyRound WithDraftBegun(JointResponse response) =>
+        this with
+        {
+            EarlierComments = response.Comments,
+            EarlierAmendments = response.Amendments,
+        };
+
     public ReplyRound With(ConsultationEvent change) =>
         change switch
         {
@@ -63,6 +79,7 @@ internal sealed record ReplyRound
             {
                 ReplyBy = set.Day,
                 ReplyDateSetAt = set.At,
+                QuietUntil = set.IsEarlier || ReplyDateSetAt is null ? set.At + quietTime : set.At,
                 TimesMovedEarlier = TimesMovedEarlier + (set.IsEarlier ? 1 : 0),
             },
             ReadersReminded reminded => this with { Reminders = Reminders + 1, RemindedFor = reminded.For },

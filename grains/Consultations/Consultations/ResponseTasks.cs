@@ -52,9 +52,12 @@ internal static class ResponseTasks
             Change = unanswered.Max(it => it.Number),
         };
 
-    /// <summary>A party that is asked to sign, or has answered, need not be told that it takes part.</summary>
-    private static bool IsStillNewTo(JointResponse response, OrganisationId party, PartyDiscussion discussion) =>
-        !response.AcceptsVerdicts && !discussion.HasReplied && !response.AnswerCounts.ContainsKey(party.Value);
+    /// <summary>A party that has answered, or has got a further request, need not be told that it takes part.</summary>
+    private static bool IsStillNewTo(JointResponse response, OrganisationId party, PartyDiscussion discussion)
+    {
+        var hasAnswered = discussion.HasReplied || response.AnswerCounts.ContainsKey(party.Value);
+        return !hasAnswered && !response.AcceptsVerdicts && response.Round.Reminders == 0;
+    }
 
     /// <summary>An earlier date, or a reminder to read, makes the lead's request a new task.</summary>
     private static ResponseStep WithReplyDate(ResponseStep step, Consultation text)

@@ -61,7 +61,7 @@ internal sealed class SectionReview
             return reviewed with { Result = new(From: 0, Before: "", After: "") };
         }
 
-        var result = ToChange(Replacements.Combine(CurrentText, merged.Passages));
+        var result = TrimToNeighbours(ToChange(Replacements.Combine(CurrentText, merged.Passages)));
         return reviewed with { Result = result, Offset = FindFirstChange(result) };
     }
 
@@ -77,6 +77,16 @@ internal sealed class SectionReview
             SinceAcceptance = _wording.HasChanged(accepted) ? AcceptedTextState.Changed : AcceptedTextState.Unchanged,
             CurrentWording = _wording.QuoteCurrentSentences(accepted),
         };
+    }
+
+    /// <summary>Keeps one unchanged block on each side, because a whole letter can be one numbered list.</summary>
+    private static PassageChange TrimToNeighbours(PassageChange change)
+    {
+        var changed = new Replacement(0, change.Before.Length, change.After).WithoutUnchangedEnds(change.Before);
+        var text = BlockText.Of(change.Before);
+        var from = text.Blocks.ElementAtOrDefault(text.CountBlocksBefore(changed.From + 1) - 2)?.From ?? 0;
+        var to = text.Blocks.ElementAtOrDefault(text.CountBlocksBefore(changed.To + 1))?.To ?? change.Before.Length;
+        return new(change.From + from, change.Before[from..to], Replacements.Apply(change.Before, from, to, [changed]));
     }
 
     /// <summary>A new paragraph belongs to the one that it follows.</summary>
@@ -109,5 +119,7 @@ internal sealed class SectionReview
         new(passage.From, CurrentText[passage.From..passage.To], passage.Text);
 
     private static PassageChange? ToChange(AmendedExcerpt? excerpt) =>
-        excerpt is null ? null : new(excerpt.BasedOn.OffsetOf(excerpt.Range), excerpt.Before.Text, excerpt.After.Text);
+        excerpt is null
+            ? null
+            : TrimToNeighbours(new(excerpt.BasedOn.OffsetOf(excerpt.Range), excerpt.Before.Text, excerpt.After.Text));
 }

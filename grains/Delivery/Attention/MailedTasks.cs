@@ -86,10 +86,7 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
             yield return $"earlier {task.Consultation} {task.TimesMovedEarlier}";
         }
 
-        if (
-            !IsPublicAddress
-            && task is { Type: WaitingTypes.Joined or WaitingTypes.Reading, Origin: TaskOrigin.Reminder }
-        )
+        if (!IsPublicAddress && task is { Type: WaitingTypes.Reading, Origin: TaskOrigin.Reminder })
         {
             yield return task.Name;
         }

@@ -18,8 +18,10 @@ internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock)
     /// <summary>Reminds a lead of a joint text that no other rule reminds of, such as one that all have signed.</summary>
     public async Task<WaitingTask> AsLastReminderIfDue(WaitingTask task, CancellationToken cancellation)
     {
+        var now = clock.GetUtcNow();
         var remindAt = task.Deadline - lastWarning;
-        if (remindAt is null || remindAt > clock.GetUtcNow())
+        var wasRemindedByDeadline = task.Type == WaitingTypes.Finishing && task.Deadline < now;
+        if (remindAt is null || remindAt > now || wasRemindedByDeadline)
         {
             return task;
         }
@@ -36,7 +38,7 @@ internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock)
             row => row.Time("at"),
             cancellation
         );
-        var isForgotten = latest.All(it => it + idleTimeWithDeadline < remindAt);
+        var isForgotten = latest.All(it => it + idleTimeWithDeadline < now);
         return isForgotten ? task with { Origin = TaskOrigin.Reminder, Change = LastReminderNumber } : task;
     }
 

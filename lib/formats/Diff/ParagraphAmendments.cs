@@ -49,7 +49,11 @@ internal static class ParagraphAmendments
             var one = groups[later - 1];
             var other = groups[later];
             var areNeighbours = changes[later - 1].Replacement.To == changes[later].Replacement.From;
-            if (one != other && areNeighbours && !MergeInEitherOrder(text, ChangesIn(one), ChangesIn(other)))
+            if (
+                one != other
+                && areNeighbours
+                && !MergeInEitherOrder(text, ChangesToTry(later - 1), ChangesToTry(later))
+            )
             {
                 groups.AsSpan().Replace(other, one);
             }
@@ -58,6 +62,10 @@ internal static class ParagraphAmendments
         return [.. groups.Distinct().Select(ChangesIn)];
 
         List<ParagraphChange> ChangesIn(int group) => [.. changes.Where((_, index) => groups[index] == group)];
+
+        // Both ends of a move are tried together. A larger group can span the text, and has many neighbours.
+        List<ParagraphChange> ChangesToTry(int index) =>
+            ChangesIn(groups[index]) is { Count: <= 2 } both ? both : [changes[index]];
     }
 
     private static bool MergeInEitherOrder(BlockText text, List<ParagraphChange> one, List<ParagraphChange> other)

@@ -21,6 +21,8 @@ internal static class Differences
                         ? Of($"{where}.{member.Key}", member.Value, json[member.Key], changing)
                         : [$"{where}.{member.Key} is gone"]
                 ),
+            (JsonArray was, JsonArray current) when where.EndsWith(".allowedOperations", StringComparison.Ordinal) =>
+                was.Select(Text).Except(current.Select(Text)).Select(operation => $"{where} lacks {operation}"),
             (JsonArray was, JsonArray current) when was.Count == current.Count => was.Zip(current)
                 .SelectMany((pair, i) => Of($"{where}[{i}]", pair.First, pair.Second, changing)),
             (JsonArray was, JsonArray current) => [$"{where} had {was.Count} elements and has {current.Count}"],

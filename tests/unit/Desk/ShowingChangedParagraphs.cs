@@ -88,6 +88,17 @@ public class ShowingChangedParagraphs
     }
 
     [Fact]
+    public void two_links_with_equal_words_cannot_swap_their_addresses_unseen()
+    {
+        var blocks = Compare(
+            "[her](https://a.no/), [her](https://b.no/)",
+            "[her](https://b.no/), [her](https://a.no/)"
+        );
+
+        Assert.Equal(["https://b.no/", "https://a.no/"], blocks.Single().FormatChanges.Select(it => it.New!.Address));
+    }
+
+    [Fact]
     public void a_moved_paragraph_is_shown_once_with_its_new_place()
     {
         var block = Assert.Single(Compare("En.\n\nTo.\n\nTre.\n", "To.\n\nTre.\n\nEn.\n"));

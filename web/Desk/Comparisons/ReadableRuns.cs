@@ -49,8 +49,10 @@ internal static class ReadableRuns
         var kept = runs.Where(it => it.Kind == RunKind.Kept).Sum(it => it.Text.Length);
         var keptShare = (double)kept / Math.Max(1, Math.Min(before.Length, after.Length));
         var pieces = runs.Count(it => it.Kind != RunKind.Kept);
-        var isInScraps = (pieces >= 4 && keptShare < 0.5) || (pieces >= 8 && keptShare < 0.7);
-        if (!isInScraps)
+
+        // Small words such as "og" survive any rewrite. The more pieces they make, the harder it is to read.
+        var isFragmented = (pieces >= 4 && keptShare < 0.5) || (pieces >= 8 && keptShare < 0.7);
+        if (!isFragmented)
         {
             return runs;
         }

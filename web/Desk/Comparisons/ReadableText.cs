@@ -8,7 +8,11 @@ namespace NetworkBackend.Web.Desk.Comparisons;
 /// <summary>Words with a format.</summary>
 /// <param name="Element">The name of their HTML element.</param>
 /// <param name="Address">Where a link leads; empty for other formats.</param>
-internal sealed record FormattedWords(string Element, string Words, string Address);
+internal sealed record FormattedWords(string Element, string Words, string Address)
+{
+    /// <summary>Counts equal words with this element, so that two links on "her" cannot swap unseen.</summary>
+    public int Occurrence { get; init; }
+}
 
 /// <summary>Markdown as people read it: its words, and beside them what words alone do not show.</summary>
 internal sealed partial record ReadableText(string Words, ImmutableArray<FormattedWords> Formats, string Html)
@@ -30,9 +34,11 @@ internal sealed partial record ReadableText(string Words, ImmutableArray<Formatt
     {
         var html = markdown.Length == 0 ? "" : HtmlSanitizer.RenderMarkdown(markdown);
         var words = ToWords(html);
+        var alike = FormatPattern().Matches(html).Select(ToFormat).GroupBy(it => (it.Element, it.Words));
+        var formats = alike.SelectMany(group => group.Select((it, index) => it with { Occurrence = index }));
 
         // The definition of a link's address shows nothing by itself.
-        return new(words.Length == 0 ? markdown : words, [.. FormatPattern().Matches(html).Select(ToFormat)], html);
+        return new(words.Length == 0 ? markdown : words, [.. formats], html);
     }
 
     /// <summary>A row of a table is one line, because a changed figure means nothing without its row.</summary>

@@ -43,8 +43,7 @@ internal static class TextComparison
             }
             else if (pair.New.Start == position)
             {
-                var isWanted =
-                    includesUnchanged || pair.IsMoved || alignment.IsEdited(pair) || IsMiscounted(alignment, pair);
+                var isWanted = includesUnchanged || pair.IsMoved || alignment.IsEdited(pair);
                 blocks.AddRange(isWanted ? [ComparePair(alignment, pair)] : []);
                 blocks.AddRange(RemovedFrom(alignment, pair.Old.End));
             }
@@ -59,18 +58,11 @@ internal static class TextComparison
             .TakeWhile(it => alignment.PairOfOld(it) is null)
             .Select(it => CompareBlocks([alignment.Before.Blocks[it]], []));
 
-    /// <summary>True if an item's new number does not follow from its place in the list.</summary>
-    private static bool IsMiscounted(BlockAlignment alignment, BlockPair pair)
-    {
-        var item = alignment.After.Blocks[pair.New.Start];
-        return !item.IsCounted && item.Number != alignment.Before.Blocks[pair.Old.Start].Number;
-    }
-
     private static ComparedBlock ComparePair(BlockAlignment alignment, BlockPair pair)
     {
         var before = alignment.Before[pair.Old];
         var after = alignment.After[pair.New];
-        if (!after[0].HasOtherMarkerThan(before[0]) && !IsMiscounted(alignment, pair))
+        if (!after[0].HasOtherMarkerThan(before[0]))
         {
             before[0] = before[0].WithMarkerOf(after[0]);
         }

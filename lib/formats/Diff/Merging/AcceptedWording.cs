@@ -50,6 +50,18 @@ internal sealed class AcceptedWording(AmendmentMerger merger)
         from gain in accepted.SentenceGains
         let expected = accepted.BasedOn.CountOf(gain.Key) + gain.Value
         let present = Current.CountOf(gain.Key)
-        where gain.Value > 0 ? present < expected : present > expected
+        where gain.Value > 0 ? present < expected : present > expected || IsBackInOtherWords(gain.Key, accepted)
         select gain.Key;
+
+    private bool IsBackInOtherWords(string removed, AmendedExcerpt accepted)
+    {
+        if (accepted.SentenceGains.Count > MaxQuotedSentences)
+        {
+            return false;
+        }
+
+        var words = WordSet.Of(removed);
+        var wasReplaced = accepted.SentenceGains.Any(it => it.Value > 0 && words.Resembles(WordSet.Of(it.Key)));
+        return !wasReplaced && FindSuccessors(removed, accepted).Any();
+    }
 }

@@ -19,6 +19,7 @@ internal sealed class BlockAlignment
     /// <summary>With more pairs of changed sentences than this, no blocks are paired by similar words.</summary>
     private const int MaxSentencePairs = 250_000;
 
+    private const int MaxStockPhraseLength = 80;
     private const int MinPercentSimilar = 60;
     private const int PercentForSameNeighbour = 5;
 
@@ -39,9 +40,7 @@ internal sealed class BlockAlignment
         }
 
         PairUniqueBlocks();
-        var sharing = FindBlocksSharingSentences();
-        sharing.ForEach(it => PairIfFree(it.Old, it.New));
-        sharing.Order().Concat(sharing.OrderDescending()).ToList().ForEach(it => PairIfSplitOrJoined(it.Old, it.New));
+        PairBlocksSharingSentences();
         PairSimilarBlocks();
         PairByPlace();
         MarkMovedPairs();
@@ -93,8 +92,28 @@ internal sealed class BlockAlignment
         }
     }
 
-    /// <summary>Those that share most come first. A stock phrase, below a quarter of each, is no evidence.</summary>
-    private List<(int Old, int New)> FindBlocksSharingSentences()
+    /// <summary>A stock phrase, such as "Vi støtter forslaget.", is no evidence that a paragraph has moved.</summary>
+    private void PairBlocksSharingSentences()
+    {
+        var sharing = FindBlocksSharingSentences();
+        foreach (var (old, written, length) in sharing.OrderByDescending(it => it.Length))
+        {
+            var isMostOfBlock = 3 * length >= 2 * ShorterLength(old, written);
+            if (isMostOfBlock || length > MaxStockPhraseLength || CountSameNeighbours(old, written) > 0)
+            {
+                PairIfFree(old, written);
+            }
+        }
+
+        // A pair grows by one neighbour at a time, first downwards and then upwards.
+        foreach (var (old, written, _) in sharing.Order().Concat(sharing.OrderDescending()))
+        {
+            PairIfSplitOrJoined(old, written);
+        }
+    }
+
+    /// <summary>The blocks whose shared sentences make up at least a quarter of one, with the length of those.</summary>
+    private List<(int Old, int New, int Length)> FindBlocksSharingSentences()
     {
         var written = After.IndexSentences(UnpairedNew);
         return
@@ -102,24 +121,32 @@ internal sealed class BlockAlignment
             .. from old in Before.IndexSentences(UnpairedOld)
             where old.Count() == 1 && written[old.Key].Count() == 1
             group old.Key.Length by (Old: old.Single(), New: written[old.Key].Single()) into shared
-            let shorter = Math.Min(Before.Blocks[shared.Key.Old].Body.Length, After.Blocks[shared.Key.New].Body.Length)
-            where 4 * shared.Sum() >= shorter
-            orderby shared.Sum() descending
-            select shared.Key,
+            where 4 * shared.Sum() >= ShorterLength(shared.Key.Old, shared.Key.New)
+            select (shared.Key.Old, shared.Key.New, shared.Sum()),
         ];
     }
+
+    private int ShorterLength(int old, int written) =>
+        Math.Min(Before.Blocks[old].Body.Length, After.Blocks[written].Body.Length);
 
     private void PairIfSplitOrJoined(int old, int written)
     {
         switch (_byOld[old], _byNew[written])
         {
-            case ({ } split, null) when written == split.New.End || written == split.New.Start - 1:
+            case ({ } split, null) when IsBeside(split.New, written):
                 Store(split with { New = split.New.Including(BlockRange.Of(written)) });
                 break;
             case (null, { } joined) when old == joined.Old.End || old == joined.Old.Start - 1:
                 Store(joined with { Old = joined.Old.Including(BlockRange.Of(old)) });
                 break;
         }
+    }
+
+    /// <summary>A paragraph is often split to put a new heading or paragraph between its halves.</summary>
+    private bool IsBeside(BlockRange half, int written)
+    {
+        BlockRange between = written < half.Start ? new(written + 1, half.Start) : new(half.End, written);
+        return between.Count <= 1 && between.Positions.All(it => _byNew[it] is null);
     }
 
     /// <summary>Takes the most similar first. Blocks that are equally similar to one block get no pair.</summary>

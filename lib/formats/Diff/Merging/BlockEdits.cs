@@ -10,6 +10,8 @@ internal sealed class BlockEdits(BlockText current)
     /// <summary>Counts a block's paragraph as affected, even if it does not change.</summary>
     public void Include(int position) => _paragraphs.Add(current.ParagraphAt(position));
 
+    public bool IsReplaced(int position) => _replaced.ContainsKey(position);
+
     public void Replace(BlockRange range, List<MarkdownBlock> blocks)
     {
         foreach (var position in range.Positions)

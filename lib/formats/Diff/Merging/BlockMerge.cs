@@ -176,7 +176,7 @@ internal sealed class BlockMerge
             {
                 pending.AddRange(TakeMovedBlocks(position, place));
             }
-            else if (MergeWithEqualAddition(position, earlier) is { } equal)
+            else if (!pending.Exists(it => it.IsHeading) && MergeWithEqualAddition(position, earlier) is { } equal)
             {
                 Edits.Insert(equal, pending);
                 pending = [];
@@ -219,7 +219,7 @@ internal sealed class BlockMerge
                 return other;
             }
 
-            if (sentences.IsSupersetOf(Current.SentencesAt(other)))
+            if (sentences.IsSupersetOf(Current.SentencesAt(other)) && !Edits.IsReplaced(other))
             {
                 var longer = Current.Blocks[other] with { Body = _mine.After.Blocks[position].Body };
                 Edits.Replace(BlockRange.Of(other), [longer]);

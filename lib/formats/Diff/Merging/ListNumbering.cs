@@ -25,11 +25,8 @@ internal static class ListNumbering
         {
             var items = positions.ConvertAll(it => blocks[it]);
             var kept = items.FindAll(it => ReferenceEquals(it.Source, currentText));
-
-            // One numbered line does not show whether it is a list, but the lines that are added to it do.
-            var evidence = kept.Count > 1 ? kept : items;
             var first = kept.FirstOrDefault() ?? items[0];
-            if (first.ListStart is not { } start || !evidence.TrueForAll(it => it.IsCounted))
+            if (first.ListStart is not { } start || kept.Exists(it => !it.IsCounted) || HasOutlier(items, start))
             {
                 continue;
             }
@@ -40,6 +37,10 @@ internal static class ListNumbering
             }
         }
     }
+
+    /// <summary>True for "7. trinn" below "3. trinn", but not for a new item whose author did not count on.</summary>
+    private static bool HasOutlier(List<MarkdownBlock> items, int start) =>
+        items.Exists(it => !it.IsCounted && (it.Number < start || it.Number >= start + items.Count));
 
     /// <summary>What stands under item 10 must be indented further than under item 9.</summary>
     private static void SetNumber(List<MarkdownBlock> blocks, int position, int number)

@@ -63,7 +63,8 @@ internal sealed partial record MarkdownBlock(string Source, int From, int To, st
     /// <summary>False if its number differs only because other items were added, moved or removed.</summary>
     public bool HasOtherMarkerThan(MarkdownBlock original)
     {
-        var hasOtherNumber = original.IsCounted ? ListStart != original.ListStart : Number != original.Number;
+        var hasOtherNumber =
+            IsCounted && original.IsCounted ? ListStart != original.ListStart : Number != original.Number;
         return hasOtherNumber || (Marker != original.Marker && MarkerStyle != original.MarkerStyle);
     }
 

@@ -63,7 +63,7 @@ public class TellingHowFarItIs
     [InlineData("2025-05-30T12:00:00Z", 0)]
     public void the_days_until_the_deadline_are_counted_in_norwegian_time(string now, int days)
     {
-        ResponseViews views = new(null!, new SetClock(DateTimeOffset.Parse(now, null)));
+        ResponseViews views = new(texts: null!, readModel: null!, new SetClock(DateTimeOffset.Parse(now, null)));
         var asked = Example.Signing with { Deadline = deadline };
         Assert.Equal(
             new Forecast(0, 2, 0, 3, days),

@@ -162,7 +162,7 @@ public class RandomHistories
                 return "somebody else leads, or has access";
             }
 
-            var outsider = new ResponseViews(null!, TestClock.Provider).BuildView(
+            var outsider = new ResponseViews(texts: null!, readModel: null!, TestClock.Provider).BuildView(
                 default,
                 new(_it, 0),
                 Caller.Public,

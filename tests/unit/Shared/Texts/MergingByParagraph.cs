@@ -27,6 +27,7 @@ public class MergingByParagraph
     [InlineData($"{A}§{B}§{C}§{D}", $"{A}§{B}§{C2}§{D}", $"{A} {B} {C}§{D}", $"{A} {B} {C2}§{D}")]
     [InlineData($"## En§{C}§## To§{C}", $"## En§{C}§## To§{C2}", $"## To§{C}§## En§{C}", $"## To§{C2}§## En§{C}")]
     [InlineData($"{A}§{B}§{C}", $"{A}§{C}", $"{A}§{B}§{X}§{C2}", $"{A}§{X}§{C2}")]
+    [InlineData($"{A} {B} {C}", $"{A} {B} {C} {X}", $"{A} {B}§## Tall§{C}", $"{A} {B}§## Tall§{C} {X}")]
     public void a_change_follows_its_paragraph(string basedOn, string proposed, string current, string expected) =>
         AssertMerged(basedOn, proposed, current, expected);
 
@@ -44,6 +45,7 @@ public class MergingByParagraph
     [InlineData($"{A}", $"{A}§{X}", $"{A}§{X} {Y}", $"{A}§{X} {Y}")]
     [InlineData($"{A}", $"{A}§{X} {Y}", $"{A}§{X}", $"{A}§{X} {Y}")]
     [InlineData($"{A}", $"{A}§{X}§{Y}", $"{A}§{Y}", $"{A}§{X}§{Y}")]
+    [InlineData($"{A}", $"{A}§{X} {D}§{Y} {D}", $"{A}§{D}", $"{A}§{X} {D}§{Y} {D}")]
     public void additions_at_one_place_each_apply_once_in_the_order_of_acceptance(
         string basedOn,
         string proposed,
@@ -63,6 +65,9 @@ public class MergingByParagraph
     [InlineData($"3. etasje§{C}", $"4. etasje§{C}", $"3. etasje§{C2}", $"4. etasje§{C2}")]
     [InlineData($"3. etasje§{C}", $"3. etasje§6. plan§{C}", $"3. etasje§{C2}", $"3. etasje§6. plan§{C2}")]
     [InlineData($"- bo\n- {C}", $"1. bo\n2. {C}", $"- bo\n- {C2}", $"1. bo\n2. {C2}")]
+    [InlineData($"1. a§2. b§{C}", $"1. a§4. b§{C}", $"1. a§2. b§{C2}", $"1. a§4. b§{C2}")]
+    [InlineData($"1. a§2. b§{C}", $"1. a§2. b§7. c§{C}", $"1. a§2. b§{C2}", $"1. a§2. b§7. c§{C2}")]
+    [InlineData($"1. a§2. b§{C}", $"1. a§2. c§2. b§{C}", $"1. a§2. b§{C2}", $"1. a§2. c§3. b§{C2}")]
     public void a_list_is_merged_without_its_numbers_and_numbered_from_its_first(
         string basedOn,
         string proposed,
@@ -89,6 +94,7 @@ public class MergingByParagraph
     [InlineData($"{A}§{D}§{B} {X}", $"{A}§{D}§{B}", $"{A} {X}§{D}§{B}", ConflictCause.MovedPassage)]
     [InlineData($"{A}§{B}§{C}§{D}", $"{A}§{B}§{C}§{D}§{X}", $"{A} {X}§{B}§{C}§{D}", ConflictCause.RepeatedSentence)]
     [InlineData("Vi vil ha:§- bo", "Vi vil ha:§- bo\n- ro", "Vi vil ikke ha:§- bo", ConflictCause.ListIntroduction)]
+    [InlineData($"{C} {X}§{A}§{B}", $"{C2} {X}§{A}§{B}", $"{A}§{B}§{C} {Y}", ConflictCause.MissingParagraph)]
     public void a_conflict_names_its_cause_and_its_draft_changes_nothing(
         string basedOn,
         string proposed,
@@ -109,6 +115,7 @@ public class MergingByParagraph
     [InlineData($"1. {C}\n2. bo", $"1. {C2}\n2. bo\n3. ro", $"1. {C3}\n2. bo", $"1. {C3}\n2. bo\n3. ro")]
     [InlineData($"{A}§{B}§{C}", $"{A}§{B}§{C2} {X}", $"{A} {X}§{B}§{C}", $"{A} {X}§{B}§{C2}")]
     [InlineData($"{A}", $"{A}§{X} {Y}", $"{A}§{X} {D}", $"{A}§{X} {D}§{Y}")]
+    [InlineData($"{A}", $"{A}§## To§{D}§{Y}", $"{A}§## En§{D}§{X}", $"{A}§## En§{D}§{X}§## To§{Y}")]
     public void a_conflicts_draft_has_the_current_words_and_the_changes_that_fit(
         string basedOn,
         string proposed,
@@ -131,6 +138,7 @@ public class MergingByParagraph
     [InlineData($"{A}§{C}", $"{A}§{C}§{B}", true, B)]
     [InlineData($"{C}§{A}§{B}", $"{C}§{A}§{B} {X}", false, "")]
     [InlineData($"{C}§{A}§{B}", $"{A}§{B} {X}§{C}", true, "")]
+    [InlineData($"{A}§{B}", $"{A}§{B}§{C2}", true, C2)]
     public void an_accepted_amendment_has_changed_only_if_its_own_change_has(
         string accepted,
         string current,

@@ -35,8 +35,8 @@ internal static class SuggestionWords
             "Vel kvar i teksten det skal stå, og godta på nytt.",
             "Choose where it should go, then accept again."];
         public string DecisionIsStale => words[
-            "Teksten ble endret mens du leste, så forslaget er ikke godtatt. Se på det igjen. Det du skrev, er tatt vare på.",
-            "Teksten vart endra medan du las, så forslaget er ikkje godteke. Sjå på det igjen. Det du skreiv, er teke vare på.",
+            "Teksten ble endret mens du leste, så forslaget er ikke godtatt. Se på det igjen. Har du skrevet noe, er det tatt vare på.",
+            "Teksten vart endra medan du las, så forslaget er ikkje godteke. Sjå på det igjen. Har du skrive noko, er det teke vare på.",
             "The text changed while you were reading, so the suggestion was not accepted. Review it again. Anything you typed has been kept."];
         public string BackToSuggestion => words["Gå til forslaget", "Gå til forslaget", "Go to the suggestion"];
         public string AcceptWithThisWording => words[
@@ -114,9 +114,9 @@ internal static class SuggestionWords
                 "Lista eller innleiinga til henne er endra sidan. Sjå om dei framleis passar saman.",
                 "The list or its introduction has changed since. Check that they still fit together."],
             ConflictCause.ErasedBase => words[
-                "Versjonen som forslaget gjaldt, er slettet. Bare de nye ordene kan vises.",
-                "Versjonen som forslaget galdt, er sletta. Berre dei nye orda kan visast.",
-                "The version that this was written for has been erased, so only the new words can be shown."],
+                "Versjonen som forslaget gjaldt, er slettet. Bare de nye ordene kan vises. Hører de hjemme i en setning, må de skrives inn i selve teksten.",
+                "Versjonen som forslaget galdt, er sletta. Berre dei nye orda kan visast. Høyrer dei heime i ei setning, må dei skrivast inn i sjølve teksten.",
+                "The version that this was written for has been erased, so only the new words can be shown. If they belong within a sentence, they must be typed into the text itself."],
             _ => words[
                 "Dette stedet er endret etter at forslaget ble skrevet.",
                 "Denne staden er endra etter at forslaget vart skrive.",

@@ -106,6 +106,18 @@ public sealed class CollectingFeedback(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_comment_before_there_is_a_draft_is_no_reply_to_it()
+    {
+        using var draft = await SharedDraft.Begin(gateway, text: "");
+        await draft.OpenAs(draft.West);
+        await draft.West.Press("Send kommentar", ("kommentar", "Vi er med."));
+
+        await draft.Rewrite(Draft);
+
+        draft.Lead.Shows("0 av 2 har svart på utkastet");
+    }
+
+    [Fact]
     public async Task finishing_becomes_the_main_button_with_the_last_answer()
     {
         using var draft = await SharedDraft.Begin(gateway, Draft, "Be om svar");
