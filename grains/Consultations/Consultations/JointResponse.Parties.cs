@@ -103,6 +103,7 @@ internal sealed partial record JointResponse
             { } refusal => refusal,
             _ when party == Lead => ConsultationRefusals.LeadStays,
             _ when AnswerCounts.ContainsKey(party.Value) => ConsultationRefusals.NotYourParty,
+            _ when Round.PartiesWithNothingToAdd.Contains(party) => ConsultationRefusals.NotYourParty,
             _ when authors.Organisations.Contains(party) => ConsultationRefusals.NotYourParty,
             _ when !authors.AreCurrentFor(this) => ConsultationRefusals.ContributedMeanwhile,
             _ => null,

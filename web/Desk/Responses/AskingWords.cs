@@ -61,6 +61,10 @@ internal static class AskingWords
             $"Endrer du teksten, må disse svare på nytt: {parties}. Et ja teller ikke før det er gitt igjen.",
             $"Endrar du teksten, må desse svare på nytt: {parties}. Eit ja tel ikkje før det er gitt igjen.",
             $"If you change the text, {parties} will need to review it again. Existing signatures will not count until they are confirmed."];
+        public string LapsedSignatureIsLeftOut => words[
+            "Signaturen teller ikke lenger, så navnet deres står ikke på teksten.",
+            "Signaturen tel ikkje lenger, så namnet dykkar står ikkje på teksten.",
+            "Your signature no longer counts, so the text does not carry your name."];
         public string DeadlineIsOver => words[
             "Fristen er ute. Dere kan fortsatt svare og gjøre teksten ferdig, men spør mottakeren om de tar imot "
             + "den.",

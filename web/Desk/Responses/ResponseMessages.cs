@@ -85,9 +85,9 @@ internal sealed class ResponseMessages : IDeskMessages
 
     public static DeskMessage SuggestionAccepted { get; } = new(
         "forslag-godtatt",
-        "Forslaget er godtatt, og står nå i teksten.",
-        "Forslaget er godteke, og står no i teksten.",
-        "Suggestion accepted. It is now part of the text.");
+        "Forslaget er godtatt, og teksten er oppdatert.",
+        "Forslaget er godteke, og teksten er oppdatert.",
+        "Suggestion accepted. The text is up to date.");
 
     public static DeskMessage SuggestionRejected { get; } = new(
         "forslag-avvist",

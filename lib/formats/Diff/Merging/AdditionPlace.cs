@@ -30,7 +30,7 @@ internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain
         // What is added in or after a list belongs to the list, and not to the item above it.
         var staysInList =
             (joinsList || followsItem) && theirs.Before.ParagraphAt(previous).Positions.Any(IsRemainingItem);
-        return new(new BlockRange(start, end), IsCertain: anchor == previous || staysInList);
+        return new(new BlockRange(start, end), IsCertain: anchor == previous || staysInList || added[0].IsHeading);
 
         bool IsRemainingItem(int position) =>
             theirs.Before.Blocks[position].IsItem && theirs.PairOfOld(position) is not null;

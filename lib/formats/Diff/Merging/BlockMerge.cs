@@ -119,6 +119,12 @@ internal sealed class BlockMerge
             Conflicts.Add(conflict with { From = current[0].From + current[0].Marker.Length + conflict.From });
         }
 
+        // The changed sentence alone, without the rest of its paragraph, is what nobody has proposed.
+        if (conflict is not null && proposed is [] && !_policy.PrefersAmendment)
+        {
+            return current;
+        }
+
         if (string.IsNullOrWhiteSpace(text))
         {
             return [];

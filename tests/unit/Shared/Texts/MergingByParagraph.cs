@@ -46,6 +46,7 @@ public class MergingByParagraph
     [InlineData($"{A}", $"{A}§{X} {Y}", $"{A}§{X}", $"{A}§{X} {Y}")]
     [InlineData($"{A}", $"{A}§{X}§{Y}", $"{A}§{Y}", $"{A}§{X}§{Y}")]
     [InlineData($"{A}", $"{A}§{X} {D}§{Y} {D}", $"{A}§{D}", $"{A}§{X} {D}§{Y} {D}")]
+    [InlineData($"{A}§{B}", $"{A}§{B}§## Unge§{X}", $"{A}", $"{A}§## Unge§{X}")]
     public void additions_at_one_place_each_apply_once_in_the_order_of_acceptance(
         string basedOn,
         string proposed,
@@ -95,6 +96,7 @@ public class MergingByParagraph
     [InlineData($"{A}§{B}§{C}§{D}", $"{A}§{B}§{C}§{D}§{X}", $"{A} {X}§{B}§{C}§{D}", ConflictCause.RepeatedSentence)]
     [InlineData("Vi vil ha:§- bo", "Vi vil ha:§- bo\n- ro", "Vi vil ikke ha:§- bo", ConflictCause.ListIntroduction)]
     [InlineData($"{C} {X}§{A}§{B}", $"{C2} {X}§{A}§{B}", $"{A}§{B}§{C} {Y}", ConflictCause.MissingParagraph)]
+    [InlineData($"{A}§{C} {X}§{B}", $"{A}§{B}", $"{A}§{C2} {X}§{B}", ConflictCause.ChangedPassage)]
     public void a_conflict_names_its_cause_and_its_draft_changes_nothing(
         string basedOn,
         string proposed,

@@ -12,9 +12,9 @@ internal static class SuggestionWords
         public string SuggestedPassage => words["Forslaget", "Forslaget", "Suggested"];
         public string YourWording => words["Din ordlyd", "Din ordlyd", "Your wording"];
         public string WordingIsCurrentText => words[
-            "Dette er teksten slik den er nå. Skriv inn det du godtar.",
-            "Dette er teksten slik han er no. Skriv inn det du godtek.",
-            "This is the current text. Edit it to include what you accept."];
+            "Dette er teksten slik den er nå. Skriv inn det du godtar, eller tøm feltet for å fjerne avsnittet.",
+            "Dette er teksten slik han er no. Skriv inn det du godtek, eller tøm feltet for å fjerne avsnittet.",
+            "This is the current text. Edit it to include what you accept, or clear it to remove the paragraph."];
         public string WordingHasOtherChanges => words[
             "Dette er teksten nå, med de delene av forslaget som passer inn. Skriv inn resten av det du godtar.",
             "Dette er teksten no, med dei delane av forslaget som passar inn. Skriv inn resten av det du godtek.",

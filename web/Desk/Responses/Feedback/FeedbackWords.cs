@@ -17,9 +17,9 @@ internal static class FeedbackWords
         public string ChangeReplyDate => words["Endre svarfristen", "Endre svarfristen", "Change the reply date"];
         public string SaveReplyDate => words["Lagre svarfristen", "Lagre svarfristen", "Save reply date"];
         public string ReplyDateMeans => words[
-            "De andre får denne datoen i oppgaver og påminnelser, men kan svare etter den også.",
-            "Dei andre får denne datoen i oppgåver og påminningar, men kan svare etter han òg.",
-            "Tasks and reminders use this date. Late replies are still accepted."];
+            "De andre får denne datoen i oppgaver og påminnelser, men kan svare etter den også. Kommer fristen først, gjelder den.",
+            "Dei andre får denne datoen i oppgåver og påminningar, men kan svare etter han òg. Kjem fristen først, gjeld han.",
+            "Tasks and reminders use this date, unless the deadline is earlier. Late replies are still accepted."];
         public string EarlierDateIsAnnounced => words[
             "Gir du kortere tid, blir de som ikke har svart, spurt på nytt.",
             "Gir du kortare tid, blir dei som ikkje har svara, spurde på nytt.",

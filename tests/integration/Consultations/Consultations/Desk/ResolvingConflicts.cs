@@ -27,12 +27,13 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
         Assert.Equal([false, true], amendments.Items.Select(it => it.TryGetProperty("reworded", out _)));
         await Task.WhenAll(draft.OpenAs(draft.West), draft.OpenAs(draft.South));
         draft.West.Shows("0 av 3 har signert");
+        draft.West.Shows("navnet deres står ikke på teksten");
         Assert.Matches(
             "(?s)Godtatt, men endret siden.*Nå står det: Gi oss fire år.*Gi svar",
             AnswerPanelOf(draft.West)
         );
         Assert.Contains("Godtatt med annen ordlyd (1)", AnswerPanelOf(draft.South), StringComparison.Ordinal);
-        draft.South.ShowsNo("endret siden");
+        draft.South.ShowsNo("men endret siden");
     }
 
     [Fact]
@@ -141,6 +142,8 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
         await author.Post(accept, new { text, basedOn = 2 }).IsProblem(403, "response.not_lead");
         await lead.Post(accept, new { text }).IsProblem(422, "amendment.no_version");
         await lead.Post(accept, new { text, basedOn = 1 }).IsProblem(409, "verdict.text_changed");
+        var unchanged = new { text = await draft.ReadText(), basedOn = 2 };
+        await lead.Post(accept, unchanged).IsProblem(422, "amendment.text_unchanged");
         await lead.Post(accept, new { text, basedOn = 2 }).IsStatus(200);
 
         Assert.Equal(text, await draft.ReadText());
