@@ -76,6 +76,27 @@ internal sealed partial class MailDelivery(
         return Task.WhenAll(_senders);
     }
 
+    /// <summary>
+    /// Makes the waiting messages due if the mail server is known to refuse them. Returns false if the database failed.
+    /// </summary>
+    public async Task<bool> TryMakeRefusedMailsDue(CancellationToken cancellation)
+    {
+        try
+        {
+            if (await refusalRecord.Read(cancellation) is not null)
+            {
+                await queue.RepeatLastAttempts(cancellation);
+            }
+
+            return true;
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            QueueFailed(e.GetType().Name);
+            return false;
+        }
+    }
+
     /// <summary>Never throws, because the next run tries again.</summary>
     private async Task SendDueMailsUntilNoneLeft()
     {

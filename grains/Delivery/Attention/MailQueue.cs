@@ -153,6 +153,18 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             cancellation
         );
 
+    /// <summary>
+    /// Makes the messages that wait for a retry due. Each repeats its last attempt, so it has as many left as before.
+    /// </summary>
+    public Task RepeatLastAttempts(CancellationToken cancellation)
+    {
+        var now = clock.Now();
+        var statement = Statement.Of(
+            $"UPDATE mail SET attempts = attempts - 1, next = {now} WHERE attempts > 0 AND next > {now}"
+        );
+        return store.Write([statement], now, cancellation);
+    }
+
     /// <summary>Keeps a message that did not arrive, so that people can be notified of the failure.</summary>
     public Task MarkUndeliverable(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
         store.Write(

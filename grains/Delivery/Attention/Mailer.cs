@@ -21,6 +21,7 @@ internal sealed class Mailer(
     private static readonly TimeSpan lastPatience = TimeSpan.FromSeconds(30);
 
     private bool _isAsked;
+    private bool _hasRetriedRefusedMails;
 
     /// <summary>The reminder polls often enough.</summary>
     protected override TimeSpan? TimerPeriod => null;
@@ -67,6 +68,12 @@ internal sealed class Mailer(
             if (post.IsConfigured)
             {
                 probe.RunIfDue();
+                if (!_hasRetriedRefusedMails)
+                {
+                    // The operator restarts after a repair, and only an accepted message shows that it has worked.
+                    _hasRetriedRefusedMails = await delivery.TryMakeRefusedMailsDue(cancellation);
+                }
+
                 await writers.QueueMails(cancellation);
                 await WaitForSendingUntilTimeout(delivery.StartSending(), patience, cancellation);
                 await metrics.UpdateOldestMailAge(cancellation);

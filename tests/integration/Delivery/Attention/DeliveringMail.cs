@@ -5,6 +5,7 @@ using NetworkBackend.Api.Health;
 using NetworkBackend.Attention;
 using NetworkBackend.Calendars;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
 using static NetworkBackend.Tests.Activities.Example;
@@ -174,6 +175,38 @@ public class DeliveringMail
         // As after another restart.
         restarted.Get<MailRefusalRecord>().InvalidateCache();
         Assert.Null(await restarted.Grains.Mailer.Trouble(none));
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_start_retries_refused_mail_without_using_up_its_attempts(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        string[] all = [Eva, "kari@example.org", Ola];
+        await using (var silo = await Begin(database))
+        {
+            foreach (var address in all)
+            {
+                post.Refused[address] = MailFault.Message;
+                await SignUp(silo, address);
+                await Round(silo);
+            }
+        }
+
+        await using (var unrepaired = await SiloHost.Start(database, with: Set))
+        {
+            await Round(unrepaired);
+            Assert.Equal([2, 2, 2], all.Select(TriesFor));
+
+            var readModel = unrepaired.Get<IReadModel>();
+            var attempts = await readModel.Query($"SELECT attempts FROM mail", row => row.Long("attempts"), none);
+            Assert.Equal([1L, 1L, 1L], attempts.ToList());
+        }
+
+        post.Refused.Clear();
+        await using var repaired = await SiloHost.Start(database, with: Set);
+        await Round(repaired);
+        Assert.Equal(all, post.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
+        Assert.Null(await repaired.Grains.Mailer.Trouble(none));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
