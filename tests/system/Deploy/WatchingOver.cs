@@ -11,14 +11,12 @@ namespace NetworkBackend.Tests.Deploy;
 public class WatchingOver
 {
     /// <summary>
-    /// What the collector tells itself, and what these processes do not: they speak no TLS, and have no stream that is
-    /// long enough for a snapshot.
+    /// What the collector tells itself, and what these processes do not: they speak no TLS.
     /// </summary>
     private static readonly ImmutableDictionary<string, string[]> others = new Dictionary<string, string[]>
     {
         ["httpcheck_status"] = ["http_url", "http_status_class"],
         ["network_certificate_remaining_seconds"] = [],
-        ["orleans_storage_read_latency_milliseconds_bucket"] = [],
     }.ToImmutableDictionary();
 
     /// <summary>How the names begin of what needs no panel, and why not. Of our own numbers there is none.</summary>
@@ -33,7 +31,7 @@ public class WatchingOver
         ["db.client.operation.failed"] =
             "it is there only once a statement has failed, which shows in refusals and in requests that failed",
         ["orleans-"] =
-            "whether the engine does well shows in the panels on calls, activations, messages, snapshots, reminders and the ring; the rest says how it does it",
+            "whether the engine does well shows in the panels on calls, activations, messages, reminders and the ring; the rest says how it does it",
     }.ToImmutableDictionary();
 
     /// <summary>What the collector adds to each number of who tells it; le is a histogram's.</summary>
