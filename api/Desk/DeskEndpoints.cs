@@ -41,7 +41,7 @@ internal static partial class DeskEndpoints
                     (HttpContext http) => ServePage(http, page)
                 )
                 .ExcludeFromDescription()
-                .WithMetadata(page, new BrowserEndpoint());
+                .WithMetadata(page, new BrowserEndpoint { IsSafeToResend = page.IsSafeToResend });
         }
     }
 

@@ -30,6 +30,8 @@ internal static class ErrorPage
         Text Busy,
         Text Full,
         Text Failed,
+        Text MaybeUnsaved,
+        string Resend,
         string Front,
         string Centres,
         string Call,
@@ -54,6 +56,13 @@ internal static class ErrorPage
         Busy: new("Prøv igjen om litt", "Vi kan ikke vise siden akkurat nå."),
         Full: new("Serveren er full", "Ingenting ble lagret. Si fra til den som drifter, eller ring senteret."),
         Failed: new("Noe gikk galt", "Feilen ligger hos oss. Prøv igjen om litt."),
+        MaybeUnsaved: new(
+            "Det du sendte, er kanskje ikke lagret",
+            "Vi har tekniske problemer. Vent litt, og sjekk i en ny fane om det ble lagret. "
+                + "Hvis ikke, går du tilbake i denne fanen og prøver igjen."
+        ),
+        Resend: "Vi har tekniske problemer. Vent litt, og last inn denne siden på nytt. "
+            + "Svar ja hvis nettleseren vil sende skjemaet igjen. Vi lagrer det bare én gang.",
         Front: "/",
         Centres: "/sentre",
         Call: "Finner du ikke fram? Ring et senter.",
@@ -75,6 +84,13 @@ internal static class ErrorPage
         Busy: new("Prøv igjen om litt", "Vi kan ikkje vise sida akkurat no."),
         Full: new("Serveren er full", "Ingenting vart lagra. Sei frå til den som driftar, eller ring senteret."),
         Failed: new("Noko gjekk gale", "Feilen ligg hos oss. Prøv igjen om litt."),
+        MaybeUnsaved: new(
+            "Det du sende, er kanskje ikkje lagra",
+            "Vi har tekniske problem. Vent litt, og sjekk i ei ny fane om det vart lagra. "
+                + "Viss ikkje, går du tilbake i denne fana og prøver igjen."
+        ),
+        Resend: "Vi har tekniske problem. Vent litt, og last inn denne sida på nytt. "
+            + "Svar ja om nettlesaren vil sende skjemaet igjen. Vi lagrar det berre éin gong.",
         Front: "/nn",
         Centres: "/nn/sentre",
         Call: "Finn du ikkje fram? Ring eit senter.",
@@ -96,6 +112,13 @@ internal static class ErrorPage
         Busy: new("Try again in a moment", "We cannot show the page right now."),
         Full: new("The server is full", "Nothing was saved. Tell its operator, or call the centre."),
         Failed: new("Something went wrong", "The fault is ours. Try again in a moment."),
+        MaybeUnsaved: new(
+            "Your form may not have been saved",
+            "We are having technical problems. Wait a moment, and check in a new tab whether it was saved. "
+                + "If it was not, go back in this tab and try again."
+        ),
+        Resend: "We are having technical problems. Wait a moment, and reload this page. "
+            + "Confirm if your browser asks to resend the form. We will save it only once.",
         Front: "/en",
         Centres: "/en/sentre",
         Call: "Cannot find your way? Ring a centre.",
@@ -141,7 +164,7 @@ internal static class ErrorPage
     {
         var response = http.Response;
         var words = WordsFor(http.Request);
-        var body = Render(problem, words, traceId);
+        var body = Render(problem, TextFor(http, problem, words), words, traceId);
         response.Headers.ContentLanguage = words.Language;
         response.Headers.Vary = "Accept, Accept-Language";
         SecurityHeaders.WriteForSite(http);
@@ -181,21 +204,32 @@ internal static class ErrorPage
         return preferred ?? english.Language;
     }
 
-    private static byte[] Render(Problem problem, Words words, string traceId)
+    private static Text TextFor(HttpContext http, Problem problem, Words words)
     {
-        var (title, advice) = problem.Status switch
+        var isForm = HttpMethods.IsPost(http.Request.Method);
+        var isSafeToResend = http.GetEndpoint()?.Metadata.GetMetadata<BrowserEndpoint>() is { IsSafeToResend: true };
+        return problem.Status switch
         {
             404 => words.Missing,
             410 => words.Gone,
             401 or 403 => words.Forbidden,
             413 => words.Large,
             503 when problem.Code == StorageException.Full => words.Full,
+            408 or >= 500 when isForm && isSafeToResend => words.MaybeUnsaved with { Advice = words.Resend },
+            408 or >= 500 when isForm => words.MaybeUnsaved,
             408 or 429 or 503 => words.Busy,
             >= 500 => words.Failed,
             _ => words.BadRequest,
         };
+    }
+
+    private static byte[] Render(Problem problem, Text text, Words words, string traceId)
+    {
+        var (title, advice) = text;
         var site = SiteWords.ForLanguage(words.Language);
-        SiteLinks links = new(site.Prefix);
+
+        // A search would meet the same outage or limit.
+        var search = problem.Status is 408 or 429 or >= 500 ? "" : SearchFormHtml(words, new(site.Prefix));
 
         // Only a server error shows its trace id, so that it can be found in the log.
         var help =
@@ -227,7 +261,7 @@ internal static class ErrorPage
                 <div class="night street"><div class="wrap">
                 <h1>{title}</h1>
                 <p class="lead">{advice}</p>
-                <form class="find" role="search" aria-label="{words.Search}" action="{links.Search}"><label for="sok">{words.Search}</label><div><input type="search" id="sok" name="q" maxlength="200"><button>{words.Search}</button></div></form>
+                {search}
                 </div></div>
                 <div class="band"><div class="wrap text">
                 <p><a class="more" href="{words.Centres}">{words.Call}</a></p>
@@ -241,6 +275,9 @@ internal static class ErrorPage
             )
         );
     }
+
+    private static string SearchFormHtml(Words words, SiteLinks links) =>
+        $"""<form class="find" role="search" aria-label="{words.Search}" action="{links.Search}"><label for="sok">{words.Search}</label><div><input type="search" id="sok" name="q" maxlength="200"><button>{words.Search}</button></div></form>""";
 
     private static string FrontPageUrlIn(SiteWords words) => new SiteLinks(words.Prefix).FrontPagePath;
 

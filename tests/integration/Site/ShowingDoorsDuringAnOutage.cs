@@ -57,6 +57,21 @@ public class ShowingDoorsDuringAnOutage
             Lacks(await Copied(gateway, "/sentre?sted=Hamar"), "<section class=\"message\">");
         });
 
+    [Fact]
+    public Task a_sign_up_that_meets_the_outage_asks_for_a_reload() =>
+        During(DatabaseKind.Sqlite, Fault.Refuses, async gateway =>
+        {
+            using HttpClient client = new() { BaseAddress = gateway.Public.Http.BaseAddress };
+            using HttpRequestMessage form = new(HttpMethod.Post, "/pamelding/act-aaaaaaaaaaaa");
+            form.Content = new FormUrlEncodedContent([KeyValuePair.Create("navn", "Kari")]);
+            form.Headers.Add("Sec-Fetch-Site", "same-origin");
+            form.Headers.Add("Accept", "text/html");
+
+            using var response = await client.SendAsync(form);
+
+            Has(await response.Content.ReadAsStringAsync(), "kanskje ikke lagret", "last inn denne siden på nytt");
+        });
+
     [Theory, OnDatabases]
     public Task fallback_pages_follow_the_clock_say_call_first_after_a_day_and_end_with_the_outage(DatabaseKind kind) =>
         During(kind, Fault.Refuses, async gateway =>

@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Http;
+using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Tests.Gateway;
@@ -60,6 +61,25 @@ public class ShowingAProblemToPeople
         Assert.Contains("href=\"tel:116123\"", page, StringComparison.Ordinal);
         Assert.Contains("content=\"thing.gone 4bf9\"", page, StringComparison.Ordinal);
         Assert.Equal(status >= 500, page.Contains("thing.gone</a> 4bf9", StringComparison.Ordinal));
+        Assert.Equal(status < 500, page.Contains("role=\"search\"", StringComparison.Ordinal));
+    }
+
+    [Theory, InlineData(503, true), InlineData(503, false), InlineData(500, false), InlineData(408, true)]
+    public async Task a_failed_form_may_be_unsaved_and_only_a_safe_one_is_to_be_resent(int status, bool isSafe)
+    {
+        var http = Request("POST", Firefox, "en", "").HttpContext;
+        http.SetEndpoint(new(requestDelegate: null, new(new BrowserEndpoint { IsSafeToResend = isSafe }), "form"));
+        using var body = new MemoryStream();
+        http.Response.Body = body;
+
+        await ErrorPage.Write(http, new(status, "service.unavailable", "Detail."), "4bf9");
+
+        var page = Encoding.UTF8.GetString(body.ToArray());
+        Assert.Contains("<h1>Your form may not have been saved</h1>", page, StringComparison.Ordinal);
+        Assert.Equal(isSafe, page.Contains("reload this page", StringComparison.Ordinal));
+        Assert.Equal(!isSafe, page.Contains("check in a new tab", StringComparison.Ordinal));
+        Assert.Contains("href=\"tel:116123\"", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("<form", page, StringComparison.Ordinal);
     }
 
     [Fact]

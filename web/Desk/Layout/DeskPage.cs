@@ -68,6 +68,11 @@ internal sealed record DeskPage(
     /// </summary>
     public Func<IFormCollection, bool>? CountsAsSignUp { get; init; }
 
+    /// <summary>
+    /// True for a form that is one idempotent command, so that reloading the error page of an outage doubles nothing.
+    /// </summary>
+    public bool IsSafeToResend { get; init; }
+
     /// <summary>True if the path has the secret code of a private link.</summary>
     public bool HasSecretCode => RoutePattern.Contains("{kode}", StringComparison.Ordinal);
 

@@ -62,7 +62,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signUpPage", "GET", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, Show),
-        new("signUp", "POST", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, SignUp) { CountsAsSignUp = _ => true, DropsFormFromHistory = true },
+        new("signUp", "POST", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, SignUp)
+            { CountsAsSignUp = _ => true, DropsFormFromHistory = true, IsSafeToResend = true },
         new("ownSignUpPage", "GET", OwnSignUpLinks.Route, Role.None, ShowOwnRegistration),
         new("changeOwnSignUp", "POST", OwnSignUpLinks.Route, Role.None, ChangeOwnRegistration)
         {

@@ -64,6 +64,24 @@ public class SigningUp(RunningGateway gateway)
         );
     }
 
+    /// <summary>The error page of an outage promises this.</summary>
+    [Fact]
+    public async Task resending_the_form_that_took_the_last_seat_leads_to_the_same_seat()
+    {
+        var (organiser, _, activity) = await Open("1");
+        using var disposed = organiser;
+        using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+        await visitor.Open($"/pamelding/{activity}");
+        using Visitor reloaded = new(gateway.Public.Http.BaseAddress!) { Page = visitor.Page };
+        (string, object?)[] typed = [("navn", "Kari"), ("kontakt", "912 34 567")];
+
+        await visitor.Press("Meld meg på", typed);
+        await reloaded.Press("Meld meg på", typed);
+
+        reloaded.Shows("Du har plass");
+        Assert.Equal(visitor.Address, reloaded.Address);
+    }
+
     /// <summary>The next day, somebody is unsure whether it worked.</summary>
     [Theory]
     [
