@@ -128,7 +128,7 @@ internal sealed class OptionReader
             if (option is null && !IsTestBuildOption(name))
             {
                 throw new SiloRefusedException(
-                    $"Unknown environment variable '{name}'; docs/reference/configuration.md lists all options."
+                    $"Unknown environment variable '{name}': correct or unset it; docs/reference/configuration.md lists all options."
                 );
             }
 
