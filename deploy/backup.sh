@@ -9,7 +9,7 @@ usage() {
 bash deploy/backup.sh --to FOLDER [--keep NUMBER] [--data ./data] [--database "Host=…"] [--with-secrets]
 
   --to            the new folder of the backup; it must not exist
-  --keep          for regular backups: FOLDER has all of them, and only this number of the newest stays
+  --keep          for regular backups: FOLDER has all of them, and only this number stays
   --data          the data folder of the installation (default: ./data)
   --database      the PostgreSQL connection string, if it does not use SQLite; NETWORK_DATABASE keeps it secret
   --with-secrets  include journal.key and keys.secret; by default, store copies of them in another place

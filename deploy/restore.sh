@@ -9,7 +9,7 @@ usage() {
 bash deploy/restore.sh --from BACKUP --data FOLDER [--database "Host=…"] [--replace-journal-key]
 bash deploy/restore.sh --try --from BACKUPS --data FOLDER [--database "Host=…" --scratch-database NAME]
 
-  --from      the folder of the backup, or that of the nightly backups for the newest whole one
+  --from      the folder of the backup, or a folder of backups for the newest whole one
   --data      the new data folder: empty, except for journal.key, keys.secret, operator.key, anchors.log and
               erased.log, which may be there
   --database  for a backup of PostgreSQL: an empty database, or the name of a new one; better in NETWORK_DATABASE

@@ -37,7 +37,7 @@ for argument in "$@"; do
     --bind=*) bind=${argument#--bind=} ;;
     --data=*) data=${argument#--data=} ;;
     --database*) database=given ;;
-    --verify* | --prepare* | --backup-to* | --restore-from* | --try-restore* | --move-to* | --take-back* | --record-copy* | --count-centres*) starts='' ;;
+    --verify* | --prepare* | --backup-to* | --restore-from* | --try-restore* | --move-to* | --take-back* | --record-copy* | --count-centres* | --choose-backup*) starts='' ;;
   esac
   case "$argument" in --port | --bind | --data) before="$argument=" ;; *) before= ;; esac
 done

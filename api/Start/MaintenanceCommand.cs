@@ -18,6 +18,7 @@ internal static class MaintenanceCommand
             { BackupTo: { } folder } => () => Backup(options, folder),
             { RecordCopy: true } => () => RecordCopy(options),
             { CountCentres: true } => () => CountCentres(options),
+            { ChooseBackup: { } folder } => () => ChooseBackup(options, folder),
             { TryRestore: { } folder } => () => TestRestore(options, folder),
             { MoveTo: { } folder } => () => MigrateToPostgreSql(options, folder),
             { TakeBack: true } => () => UndoMigration(options),
@@ -53,6 +54,7 @@ internal static class MaintenanceCommand
             ("--backup-to", options.BackupTo is not null),
             ("--record-copy", options.RecordCopy),
             ("--count-centres", options.CountCentres),
+            ("--choose-backup", options.ChooseBackup is not null),
             ("--restore-from", options.RestoreFrom is not null),
             ("--try-restore", options.TryRestore is not null),
             ("--move-to", options.MoveTo is not null),
@@ -107,6 +109,13 @@ internal static class MaintenanceCommand
     private static async Task<bool> CountCentres(StartOptions options)
     {
         Console.WriteLine(await BackupCommands.CountCentres(options.Silo));
+        return true;
+    }
+
+    /// <summary>Scripts read the path, so nothing else goes to standard output.</summary>
+    private static async Task<bool> ChooseBackup(StartOptions options, string folder)
+    {
+        Console.WriteLine(await BackupCommands.ChooseBackup(options.Silo, folder, Console.Error.WriteLine));
         return true;
     }
 

@@ -13,13 +13,15 @@ network-backend-admin COMMAND [OPTION …]
   --sign-in-link         prints a link that signs the operator in once; asks for the key if operator.key is gone
   --restore-from BACKUP  stops the server, sets its data aside, restores the backup, and starts the server
   --try-restore BACKUP   checks that the backup can be restored, while the server runs
-  --backup-to FOLDER     makes a single backup, in a new folder in $backups
+  --backup-to FOLDER     makes a named backup, which you must delete yourself, in a new folder in $backups
   --record-copy          records that the backups were copied to another machine; two days without it are a trouble
   --verify               checks the event log
 
 BACKUP is a folder in $backups, or that folder itself for the newest backup.
-The server's commands --prepare, --replace-journal-key, --move-to, --take-back, --count-centres and --version also work.
-They run with the user, data and secrets of the service. To make a nightly backup now: systemctl start network-backend-backup
+The server's commands --prepare, --replace-journal-key, --move-to, --take-back, --count-centres, --choose-backup and
+--version also work. They run with the user, data and secrets of the service.
+
+To back up now: systemctl start network-backend-backup
 TEXT
 }
 
@@ -82,18 +84,13 @@ print_sign_in_link() {
 
 # Prints a backup's path as the service sees it, or fails: checked_backup PATH
 checked_backup() {
-  local path parent nightly
+  local path parent
   [ -d "$1" ] || fail "There is no folder '$1'. The backups are in $backups."
   path=$(realpath "$1")
   parent=$(realpath "$backups")
   [[ "$path/" = "$parent"/* ]] || fail "The service reads backups only in $backups. Copy '$1' there."
-  nightly=("$path"/*Z/manifest.json)
-  [ -f "$path/manifest.json" ] || [ -f "${nightly[0]}" ] || fail "'$1' has no backup."
   echo "$backups${path#"$parent"}"
 }
-
-# Prints a backup, or the nightly backups in a folder with the newest first: list_backups PATH
-list_backups() { if [ -f "$1/manifest.json" ]; then echo "$1"; else printf '%s\n' "$1"/*Z | sort -r; fi; }
 
 first_line() { [ ! -f "$1" ] || head -n 1 "$1"; }
 
@@ -106,42 +103,25 @@ is_of_another_installation() {
   [ -s "$1/anchors.log" ] && ! shares_first_anchor "$1"
 }
 
-count_events() { grep -osP '"events":\s*\K[0-9]+' "$1/manifest.json" || echo 0; }
-
-# Prints the backup of another installation that the operator means, if there is one: find_foreign_backup NEWEST OLDER …
-find_foreign_backup() {
-  local candidate
-  for candidate; do
-    # Before a move, the new server may back up its nearly empty database. That backup stays in the folder afterwards.
-    [ "$candidate" = "$1" ] || [ "$(count_events "$candidate")" -gt "$(count_events "$1")" ] || continue
-    if is_of_another_installation "$candidate"; then echo "$candidate"; return; fi
-  done
-}
-
 # After anchors.log was removed, only the secrets show that a backup is this server's own: shares_secrets BACKUP
 shares_secrets() { as_service --verify && as_service --try-restore "$1"; } >/dev/null 2>&1
 
 # Decides whether the restore is a move from another machine, and fails if that would replace a network in use.
-# Sets $is_move, and may narrow $backup to one backup.
+# Sets $is_move.
 plan_restore() {
-  local candidates newest foreign centres
+  local is_foreign=false centres
   is_move=false
-  mapfile -t candidates < <(list_backups "$backup")
-  newest=${candidates[0]}
-  foreign=$(find_foreign_backup "${candidates[@]}")
-  if [ -z "$foreign" ] && [ -s "$newest/anchors.log" ]; then return; fi
+  if is_of_another_installation "$backup"; then is_foreign=true; fi
+  if ! $is_foreign && [ -s "$backup/anchors.log" ]; then return; fi
 
   # The number is unknown if the database is damaged, or is a new one on PostgreSQL.
   centres=$(as_service --count-centres 2>/dev/null) || centres=unknown
-  if [ -z "$foreign" ]; then
-    if [ "$centres" = 0 ]; then is_move=true; fi
-  elif [ "$centres" = 0 ] || [ "$centres" = unknown ]; then
+  if [ "$centres" = 0 ]; then
     is_move=true
-    if [ "$foreign" != "$newest" ]; then backup=$foreign; fi
-  else
-    shares_secrets "$foreign" || refuse_move "$foreign"
-    # As in a move, the backup's anchors replace the present ones.
-    if [ "$foreign" = "$newest" ]; then is_move=true; fi
+  elif $is_foreign; then
+    [ "$centres" = unknown ] || shares_secrets "$backup" || refuse_move "$backup"
+    # Also with the same secrets, the backup's anchors replace the present ones.
+    is_move=true
   fi
 }
 
@@ -163,7 +143,7 @@ set_own_logs_aside() {
 
   # The old server's erased.log continues the backup's. Without that file, the restore warns that erased data is back.
   [ -e "$data/erased.log" ] || return 0
-  first_erasure=$(first_line "$(list_backups "$2" | head -n 1)/erased.log")
+  first_erasure=$(first_line "$2/erased.log")
 
   # An empty pattern matches every line, so an empty file is always set aside. The new server made one for itself.
   grep -qF -- "$first_erasure" "$data/erased.log" || mv "$data/erased.log" "$1/"
@@ -199,7 +179,9 @@ restore() {
   [ -d "$data" ] || fail "$data is missing. See $manual/backup.md#restore-on-another-machine"
   exec 9>/run/network-backend-restore.lock
   flock --nonblock 9 || fail "Another restore is running."
+  backup=$(as_service --choose-backup "$backup")
   plan_restore
+  echo "Restoring the backup $backup"
   for unit in "${units[@]}"; do
     if systemctl is-active --quiet "$unit"; then running+=("$unit"); fi
   done
@@ -235,9 +217,9 @@ if [ "${1:---help}" = --help ]; then usage; exit 0; fi
 case "$1" in
   --sign-in-link) print_sign_in_link ;;
   --restore-from) restore "${@:2}" ;;
-  --try-restore)
+  --try-restore | --choose-backup)
     backup=$(checked_backup "${2:-}")
-    as_service --try-restore "$backup" "${@:3}"
+    as_service "$1" "$backup" "${@:3}"
     ;;
   --verify | --backup-to | --record-copy | --count-centres | --prepare | --replace-journal-key | --move-to | --take-back | --version)
     as_service "$@"

@@ -61,7 +61,12 @@ stop_and_back_up() {
     echo "The backup failed, so the old release stays. For the reason, run: journalctl -u network-backend-backup" >&2
     exit 1
   fi
-  made=$(list_backups | grep -vxF "$earlier") || made='see journalctl -u network-backend-backup'
+  if made=$(list_backups | grep -vxF "$earlier"); then
+    # The nightly job keeps a backup with this file for seven nights. The old release could not read it in the manifest.
+    install -m 600 /dev/null "$made/before-upgrade" || echo "Later backups may replace this one early." >&2
+  else
+    made='see journalctl -u network-backend-backup'
+  fi
   echo "Backup from before the upgrade: $made"
 }
 

@@ -36,7 +36,8 @@ readable_path() {
 path_check() {
   case "$1" in
     --backup-to | --move-to | --data) echo writable_path ;;
-    --restore-from | --try-restore | --settings | --*-file | --tls-* | --issuers | --demo | --import-wordpress | --import-uploads)
+    --choose-backup | --restore-from | --try-restore) echo readable_path ;;
+    --settings | --*-file | --tls-* | --issuers | --demo | --import-wordpress | --import-uploads)
       echo readable_path
       ;;
   esac
@@ -64,7 +65,7 @@ for argument; do
     [ -n "$value" ] || fail "$option needs a path."
     value=$("$check" "$option" "$value")
   fi
-  case "$option" in --restore-from | --try-restore) take_over_copied_files ;; esac
+  case "$option" in --choose-backup | --restore-from | --try-restore) take_over_copied_files ;; esac
   set -- "$@" "$prefix$value"
 done
 

@@ -29,8 +29,13 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
             );
         }
 
-        var part = PrivateFolder.Create($"{whole}.part-{RandomNumberGenerator.GetHexString(8, lowercase: true)}");
         var began = clock.GetUtcNow();
+        if (logicalTime is null && BackupFolders.ListAll(Path.GetDirectoryName(whole)!) is { Count: > 0 } neighbours)
+        {
+            logicalTime = BackupOrder.NextLogicalTime(neighbours, began);
+        }
+
+        var part = PrivateFolder.Create($"{whole}.part-{RandomNumberGenerator.GetHexString(8, lowercase: true)}");
         try
         {
             var journal = await WriteContents(part, began, withSecrets, say, cancellation);
@@ -69,7 +74,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         await RecordBackupTime(began, say);
     }
 
-    /// <summary>Gives the folder its name and, among regular backups, its <see cref="BackupOrder"/>.</summary>
+    /// <summary>Gives the folder its name and, among other backups, its <see cref="BackupOrder"/>.</summary>
     private static void FinaliseFolder(string part, string name, DateTimeOffset? logicalTime)
     {
         if (logicalTime is { } time)

@@ -12,11 +12,12 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
 {
     private const long LargestReserve = 500_000_000;
 
-    /// <summary>Deletes the oldest backups if that makes room for the next, but never the newest whole one.</summary>
-    /// <param name="backups">The regular backups in one folder, the newest first.</param>
+    /// <summary>Deletes backups if that makes room for the next, but never the newest whole one.</summary>
+    /// <param name="retention">The regular backups in one folder.</param>
     /// <exception cref="StartRefusedException">The next backup cannot fit. None was deleted.</exception>
-    public async Task DeleteOldestToFitNext(IReadOnlyList<DirectoryInfo> backups, CancellationToken cancellation)
+    public async Task DeleteToFitNext(BackupRetention retention, CancellationToken cancellation)
     {
+        var backups = retention.NewestFirst;
         if (backups.Count == 0 || measure(backups[0].FullName) is not { } disk)
         {
             return;
@@ -30,10 +31,8 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
         }
 
         var spared = await Manifest.FindFirstIntact(backups, say, cancellation) ?? backups[0];
-        var deletable = backups.Where(it => it != spared).Reverse().ToList();
-        if (
-            TryDeleteOldestToFree(deletable, lacking + ReservedBytes(disk)) || TryDeleteOldestToFree(deletable, lacking)
-        )
+        var deletable = retention.InDeletionOrder().Where(it => it != spared).ToList();
+        if (TryDeleteToFree(deletable, lacking + ReservedBytes(disk)) || TryDeleteToFree(deletable, lacking))
         {
             return;
         }
@@ -92,14 +91,14 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
     private static long ToMegabytes(long bytes) => (long)Math.Ceiling(bytes / 1e6);
 
     /// <summary>Deletes as few backups as free these bytes, and none if all of them together do not.</summary>
-    private bool TryDeleteOldestToFree(List<DirectoryInfo> oldestFirst, long bytes)
+    private bool TryDeleteToFree(List<DirectoryInfo> deletable, long bytes)
     {
-        if (oldestFirst.Sum(SizeInBytes) < bytes)
+        if (deletable.Sum(SizeInBytes) < bytes)
         {
             return false;
         }
 
-        foreach (var backup in oldestFirst)
+        foreach (var backup in deletable)
         {
             if (bytes <= 0)
             {

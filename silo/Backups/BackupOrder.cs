@@ -4,7 +4,7 @@ using NetworkBackend.Silo.Storage;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// The order in which regular backups were made. Their names come from a clock that can be set back, so each also
+/// The order in which backups were made. Their times come from a clock that can be set back, so each also
 /// stores a logical time, which only rises. It is outside the manifest, which earlier releases read strictly.
 /// </summary>
 internal static class BackupOrder
@@ -15,9 +15,16 @@ internal static class BackupOrder
 
     public static string FormatTimeAsName(DateTimeOffset time) => time.ToString(Format, CultureInfo.InvariantCulture);
 
+    /// <summary>When a regular backup began; null for a named one.</summary>
+    public static DateTimeOffset? TimeFromName(DirectoryInfo backup) =>
+        Parse(Path.GetFileNameWithoutExtension(backup.Name));
+
     /// <summary>The logical time of a new backup: the clock's, unless another backup has reached that.</summary>
-    public static DateTimeOffset NextLogicalTime(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
-        backups.Select(it => (ReadLogicalTime(it) ?? TimeFromName(it)).AddSeconds(1)).Append(now).Max();
+    public static DateTimeOffset NextLogicalTime(IEnumerable<DirectoryInfo> backups, DateTimeOffset now)
+    {
+        var times = backups.Select(it => ReadLogicalTime(it) ?? ReadClockTime(it)).OfType<DateTimeOffset>();
+        return times.Select(it => it.AddSeconds(1)).Append(now).Max();
+    }
 
     public static void WriteLogicalTime(string backup, DateTimeOffset logicalTime) =>
         PrivateFile.Write(Path.Combine(backup, FileName), FormatTimeAsName(logicalTime));
@@ -32,13 +39,19 @@ internal static class BackupOrder
             return stored;
         }
 
-        // A backup from before 0.8.0 has only its name. One from the future is taken to come from a wrong clock.
-        var named = TimeFromName(backup);
-        return named <= now ? named : DateTimeOffset.MinValue;
+        if (ReadClockTime(backup) is not { } began)
+        {
+            // It cannot be restored, but is reported if it seems newer than the backup that is.
+            return backup.LastWriteTimeUtc;
+        }
+
+        // A time in the future is taken to come from a wrong clock.
+        return began <= now ? began : DateTimeOffset.MinValue;
     }
 
-    private static DateTimeOffset TimeFromName(DirectoryInfo backup) =>
-        Parse(Path.GetFileNameWithoutExtension(backup.Name)) ?? DateTimeOffset.MinValue;
+    /// <summary>Regular backups from before 0.8.0 have no other time, nor have named ones from before 0.12.0.</summary>
+    private static DateTimeOffset? ReadClockTime(DirectoryInfo backup) =>
+        TimeFromName(backup) ?? Manifest.TryRead(backup.FullName)?.Began;
 
     private static DateTimeOffset? ReadLogicalTime(DirectoryInfo backup)
     {

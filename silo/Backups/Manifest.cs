@@ -71,6 +71,19 @@ internal sealed record Manifest(
         }
     }
 
+    /// <summary>The manifest of a backup; null if it is missing, unreadable or of an unknown format.</summary>
+    public static Manifest? TryRead(string folder)
+    {
+        try
+        {
+            return Read(folder);
+        }
+        catch (StartRefusedException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>The first backup whose files match its manifest; null if there is none.</summary>
     public static async Task<DirectoryInfo?> FindFirstIntact(
         IEnumerable<DirectoryInfo> backups,
@@ -112,6 +125,25 @@ internal sealed record Manifest(
                 _ => null,
             };
             StartRefusedException.ThrowIfReasonGiven(sentence);
+        }
+    }
+
+    /// <summary>True if a small file that the manifest lists is missing, unreadable or changed.</summary>
+    public bool IsFileDamaged(string folder, string name)
+    {
+        if (!Files.TryGetValue(name, out var hash))
+        {
+            return false;
+        }
+
+        try
+        {
+            var content = File.ReadAllBytes(Path.Combine(folder, name));
+            return Convert.ToHexStringLower(SHA256.HashData(content)) != hash;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return true;
         }
     }
 

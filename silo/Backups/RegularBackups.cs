@@ -10,8 +10,8 @@ namespace NetworkBackend.Silo.Backups;
 internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room, TimeProvider clock)
 {
     /// <summary>
-    /// Adds a backup, and deletes the oldest ones: when it is complete, or before if it needs their room. Other files
-    /// and folders stay as they are.
+    /// Adds a backup, and deletes others by <see cref="BackupRetention"/>: when it is complete, or before if it needs
+    /// their room. Named backups and other files stay as they are.
     /// </summary>
     /// <param name="folder">The folder of all backups. It is created if missing.</param>
     /// <param name="kept">The number of backups to keep, with the new one.</param>
@@ -29,8 +29,8 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
 
         var now = clock.GetUtcNow();
         var path = Path.Combine(folder, BackupOrder.FormatTimeAsName(now));
-        var logicalTime = BackupOrder.NextLogicalTime(CompleteAndDamagedBackups(folder), now);
-        await room.DeleteOldestToFitNext(CompleteBackupsNewestFirst(folder, now), cancellation);
+        var logicalTime = BackupOrder.NextLogicalTime(BackupFolders.ListAll(folder), now);
+        await room.DeleteToFitNext(RetentionIn(folder, now), cancellation);
         try
         {
             await backup.Create(path, withSecrets, say, cancellation, logicalTime);
@@ -45,47 +45,18 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
             }
         }
 
-        foreach (var old in CompleteBackupsNewestFirst(folder, now).Skip(kept))
+        foreach (var old in RetentionIn(folder, now).Surplus(kept))
         {
             old.Delete(recursive: true);
             say($"Deleted the old backup {old.FullName}");
         }
 
-        var toCome = kept + 1 - FoldersMatching(folder, CompleteNamePattern()).Length;
+        var toCome = Math.Max(1, kept + 1 - FoldersMatching(folder, CompleteNamePattern()).Length);
         await room.ForecastAndStoreShortfall(new DirectoryInfo(path), toCome, cancellation);
     }
 
-    /// <summary>
-    /// The path of the newest backup in a folder, also if its files are damaged; null if there is none.
-    /// </summary>
-    public static string? FindNewestBackupPath(string folder, DateTimeOffset now) =>
-        Directory.Exists(folder) && CompleteBackupsNewestFirst(folder, now) is [var newest, ..]
-            ? newest.FullName
-            : null;
-
-    /// <summary>The folder itself if it is a backup or has none, and otherwise the newest whole backup in it.</summary>
-    /// <exception cref="StartRefusedException">None of its backups is whole.</exception>
-    public static async Task<string> ChooseBackupToRestore(
-        string folder,
-        DateTimeOffset now,
-        Action<string> say,
-        CancellationToken cancellation
-    )
-    {
-        if (File.Exists(Path.Combine(folder, Manifest.Name)) || FindNewestBackupPath(folder, now) is null)
-        {
-            return folder;
-        }
-
-        var whole = await Manifest.FindFirstIntact(CompleteBackupsNewestFirst(folder, now), say, cancellation);
-        return whole?.FullName
-            ?? throw new StartRefusedException(
-                $"None of the backups in '{folder}' is whole: fetch one from your other copy."
-            );
-    }
-
-    private static IReadOnlyList<DirectoryInfo> CompleteBackupsNewestFirst(string folder, DateTimeOffset now) =>
-        BackupOrder.NewestFirst(FoldersMatching(folder, CompleteNamePattern()), now);
+    private static BackupRetention RetentionIn(string folder, DateTimeOffset now) =>
+        new(BackupOrder.NewestFirst(FoldersMatching(folder, CompleteNamePattern()), now), now);
 
     private static DirectoryInfo[] CompleteAndDamagedBackups(string folder) =>
         [.. FoldersMatching(folder, CompleteNamePattern()), .. FoldersMatching(folder, DamagedNamePattern())];

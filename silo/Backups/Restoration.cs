@@ -1,3 +1,4 @@
+using NetworkBackend.Silo.Backups.Choosing;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 
@@ -6,7 +7,7 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>Restores a backup into an empty database and data folder.</summary>
 internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Secrets secrets)
 {
-    /// <param name="backup">The folder of the backup, or that of the regular ones.</param>
+    /// <param name="backup">The folder of the backup, or a folder of backups.</param>
     /// <param name="isKeyLost">
     /// True if the journal key is lost, so that the event log cannot be verified before the key is replaced.
     /// </param>
@@ -14,12 +15,14 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
     /// <exception cref="StartRefusedException">The backup is incomplete, or the target is not empty.</exception>
     public async Task Run(string backup, bool isKeyLost, Action<string> say, CancellationToken cancellation)
     {
-        backup = await RegularBackups.ChooseBackupToRestore(
-            backup,
-            ProcessClock.Current.GetUtcNow(),
-            say,
-            cancellation
-        );
+        BackupChooser chooser = new(options.DataFolder, copy, ProcessClock.Current, say);
+        var chosen = await chooser.ChooseForRestore(backup, cancellation);
+        if (chosen is not null && chosen != backup)
+        {
+            say($"Restoring the backup {chosen}");
+            backup = chosen;
+        }
+
         var manifest = Manifest.Read(backup);
         if (manifest.Database != copy.DatabaseKind)
         {

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Journals;
+using NetworkBackend.Silo.Backups.Choosing;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
@@ -24,7 +25,7 @@ internal sealed class TrialRestore(
     Action<string> say
 )
 {
-    /// <param name="folder">A backup, or a folder of regular backups.</param>
+    /// <param name="folder">A backup, or a folder of backups.</param>
     /// <param name="scratchDatabase">
     /// For PostgreSQL: the name of an empty database on the same server, or a connection string.
     /// </param>
@@ -32,7 +33,7 @@ internal sealed class TrialRestore(
     /// <exception cref="StartRefusedException">The backup could not be restored.</exception>
     public async Task RestoreAndVerify(string folder, string? scratchDatabase, CancellationToken cancellation)
     {
-        var backup = FindBackup(folder);
+        var backup = await FindBackup(folder, cancellation);
         say($"Trying the backup {backup}");
         var manifest = Manifest.Read(backup);
         var database = manifest.Database == "sqlite" ? null : ScratchConnectionString(scratchDatabase);
@@ -127,14 +128,10 @@ internal sealed class TrialRestore(
         }
     }
 
-    private string FindBackup(string folder)
+    private async Task<string> FindBackup(string folder, CancellationToken cancellation)
     {
-        if (File.Exists(Path.Combine(folder, Manifest.Name)))
-        {
-            return folder;
-        }
-
-        return RegularBackups.FindNewestBackupPath(folder, clock.GetUtcNow())
+        BackupChooser chooser = new(options.DataFolder, original, clock, say);
+        return await chooser.ChooseForTrial(folder, cancellation)
             ?? throw new StartRefusedException(
                 $"There is no backup in '{folder}': name a backup, or the folder of the nightly ones."
             );

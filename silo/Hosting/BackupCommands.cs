@@ -2,6 +2,7 @@ using System.Data.Common;
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Journals;
 using NetworkBackend.Silo.Backups;
+using NetworkBackend.Silo.Backups.Choosing;
 using NetworkBackend.Silo.Moves;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
@@ -25,7 +26,7 @@ public static class BackupCommands
                 .StoreShortfallAfterSingleBackup(new DirectoryInfo(folder), CancellationToken.None);
         });
 
-    /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>
+    /// <summary>Makes a backup in a folder with earlier ones, and deletes the surplus.</summary>
     /// <param name="settings">The installation.</param>
     /// <param name="folder">The folder of all backups.</param>
     /// <param name="kept">The number of backups to keep.</param>
@@ -66,17 +67,26 @@ public static class BackupCommands
     public static async Task<long> CountCentres(SiloSettings settings)
     {
         long count = 0;
-        await RunAndTranslateErrors("The centres could not be counted", () =>
-            DatabaseCopyFor(settings).UseOriginalDatabase(ReadCount)
+        await RunAndTranslateErrors("The centres could not be counted", async () =>
+            count = await CentreCount.Read(DatabaseCopyFor(settings))
         );
         return count;
+    }
 
-        async Task ReadCount(IDatabase database)
+    /// <summary>The path of the backup that a restore would use. Changes nothing, so servers may run.</summary>
+    /// <param name="settings">The installation.</param>
+    /// <param name="folder">A backup, or a folder of backups.</param>
+    /// <param name="say">Called for each newer backup that is passed over, with the reason.</param>
+    /// <exception cref="SiloRefusedException">No backup is usable, or the choice is unclear.</exception>
+    public static async Task<string> ChooseBackup(SiloSettings settings, string folder, Action<string> say)
+    {
+        string? chosen = null;
+        await RunAndTranslateErrors("No backup could be chosen", async () =>
         {
-            var query = Statement.Of($"SELECT count(*) AS number FROM centre_row");
-            var rows = await database.Read(query, row => row.Long("number"), CancellationToken.None);
-            count = rows[0];
-        }
+            BackupChooser chooser = new(settings.DataFolder, DatabaseCopyFor(settings), ProcessClock.Current, say);
+            chosen = await chooser.ChooseForRestore(folder, CancellationToken.None);
+        });
+        return chosen ?? throw new StartRefusedException($"'{folder}' has no backup.");
     }
 
     /// <summary>Restores a backup into an empty data folder and, for PostgreSQL, an empty database.</summary>
@@ -99,7 +109,7 @@ public static class BackupCommands
     /// Restores a backup beside the installation, verifies the copy and removes it. Servers may run meanwhile.
     /// </summary>
     /// <param name="settings">The installation.</param>
-    /// <param name="folder">A backup, or a folder of regular backups, of which the newest is tried.</param>
+    /// <param name="folder">A backup, or a folder of backups, of which the newest is tried.</param>
     /// <param name="scratchDatabase">For PostgreSQL: an empty database, by its name or a connection string.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>

@@ -60,6 +60,7 @@ internal sealed record OptionGroup(string Title, params ImmutableArray<string> O
             nameof(StartOptions.WithSecrets),
             nameof(StartOptions.RecordCopy),
             nameof(StartOptions.CountCentres),
+            nameof(StartOptions.ChooseBackup),
             nameof(StartOptions.RestoreFrom),
             nameof(StartOptions.TryRestore),
             nameof(StartOptions.ScratchDatabase),

@@ -122,7 +122,7 @@ internal sealed record StartOptions
 
     /// <summary>
     /// The number of backups to keep. --backup-to is then the folder of all of them: each gets a folder named by its
-    /// time, and the oldest are deleted. With 0, --backup-to names a new folder, and nothing is deleted. The
+    /// time, and the surplus is deleted. With 0, --backup-to names a new folder, and nothing is deleted. The
     /// nightly job of systemd has its own default (docs/operate/backup.md).
     /// </summary>
     [Range(0, 10000)]
@@ -140,8 +140,11 @@ internal sealed record StartOptions
     /// <summary>Prints the number of centres, and exits. Used by the Debian package before a restore.</summary>
     public bool CountCentres { get; init; }
 
+    /// <summary>Prints the backup that --restore-from would take from this folder, and exits.</summary>
+    public string? ChooseBackup { get; init; }
+
     /// <summary>
-    /// Restores this backup, or the newest whole one in this folder of nightly backups, into an empty data folder and
+    /// Restores this backup, or the newest whole one in this folder, into an empty data folder and
     /// database, and exits. Used by deploy/restore.sh.
     /// </summary>
     public string? RestoreFrom { get; init; }

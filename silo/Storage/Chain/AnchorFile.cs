@@ -107,7 +107,8 @@ internal sealed class AnchorFile(string file)
         stream.Flush(flushToDisk: true);
     }
 
-    private IEnumerable<string> ReadLines(long length)
+    /// <summary>The text of all lines up to a length.</summary>
+    public IEnumerable<string> ReadLines(long length)
     {
         if (length == 0)
         {

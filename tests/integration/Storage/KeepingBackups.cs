@@ -1,4 +1,5 @@
 using NetworkBackend.Silo.Backups;
+using NetworkBackend.Silo.Backups.Choosing;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Tests.Storage;
@@ -48,6 +49,45 @@ public sealed class KeepingBackups : IAsyncLifetime
         Assert.True(File.Exists(Path.Combine(folder, "2026-03-03T02-15-00Z", "manifest.json")));
     }
 
+    [Theory, InlineData(29, "2026-01-31T02-15-00Z"), InlineData(30, "2026-03-01T02-16-00Z")]
+    public async Task an_extra_backup_is_deleted_before_a_night_unless_that_is_30_days_old(int age, string spared)
+    {
+        AddEmptyBackups(age, 0);
+
+        await RunAgain(kept: 3);
+        await RunAgain(kept: 3);
+
+        string[] expected = [spared, "2026-03-01T02-15-00Z", "2026-03-01T02-17-00Z", "network.lock"];
+        Assert.Equal(expected.Order(StringComparer.Ordinal), There);
+    }
+
+    [Fact]
+    public async Task an_upgrades_backup_stays_for_seven_nights()
+    {
+        AddEmptyBackups(0);
+        MarkAsUpgrade();
+        clock.Step(TimeSpan.FromDays(6));
+
+        await NextNight(kept: 1);
+        Assert.Equal(["01", "08"], Days);
+
+        await NextNight(kept: 1);
+        Assert.Equal(["09"], Days);
+    }
+
+    [Fact]
+    public async Task a_full_disk_loses_an_upgrades_backup_too()
+    {
+        await Add(kept: 7);
+        MarkAsUpgrade();
+        diskSize = (long)(2.5 * Used);
+
+        await NextNight(kept: 7);
+        await NextNight(kept: 7);
+
+        Assert.Equal(["02", "03"], Days);
+    }
+
     [Fact]
     public async Task a_backup_dated_in_the_future_by_a_wrong_clock_is_still_pruned()
     {
@@ -88,17 +128,12 @@ public sealed class KeepingBackups : IAsyncLifetime
         await NextNight(kept: 3);
         await File.AppendAllTextAsync(Path.Combine(folder, "2026-03-03T02-15-00Z", DataFiles.Sqlite), "x");
         Directory.CreateDirectory(Path.Combine(folder, "2026-03-04T02-15-00Z.part-0a1b2c3d"));
-        List<string> said = [];
+        clock.Step(TimeSpan.FromDays(2));
 
-        var chosen = await RegularBackups.ChooseBackupToRestore(
-            folder,
-            clock.GetUtcNow().AddDays(2),
-            said.Add,
-            default
-        );
+        var chosen = await ChooseForRestore();
 
         Assert.Equal("2026-03-02T02-15-00Z", Path.GetFileName(chosen));
-        Assert.Matches("Skipped.*2026-03-03", said[0]);
+        Assert.Matches("Skipped.*2026-03-03", output[^1]);
     }
 
     [Fact]
@@ -231,7 +266,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         await NextNight(kept: 2);
         clock.Step(TimeSpan.FromDays(365));
 
-        var chosen = await RegularBackups.ChooseBackupToRestore(folder, clock.GetUtcNow(), output.Add, default);
+        var chosen = await ChooseForRestore();
         await NextNight(kept: 2);
 
         Assert.Equal("2025-03-02T02-15-00Z", Path.GetFileName(chosen));
@@ -290,6 +325,34 @@ public sealed class KeepingBackups : IAsyncLifetime
 
         Assert.InRange(await copy.EstimateBytes(default), Used, 3 * Used);
         Assert.Equal(5_000_000_000, await BackupShortfall.ReadMissingBytes(storage.Database, default));
+    }
+
+    private Task<string?> ChooseForRestore()
+    {
+        SqliteCopy copy = new(database!.Options, new(database.Folder, database.Options.JournalKey, keysSecret: null));
+        return new BackupChooser(database.Folder, copy, clock, output.Add).ChooseForRestore(folder, default);
+    }
+
+    /// <summary>Stands in for backups that are only counted and deleted.</summary>
+    private void AddEmptyBackups(params int[] daysAgo)
+    {
+        foreach (var days in daysAgo)
+        {
+            var name = BackupOrder.FormatTimeAsName(clock.GetUtcNow().AddDays(-days));
+            Directory.CreateDirectory(Path.Combine(folder, name));
+        }
+    }
+
+    private void MarkAsUpgrade()
+    {
+        var name = BackupOrder.FormatTimeAsName(clock.GetUtcNow());
+        File.WriteAllText(Path.Combine(folder, name, BackupRetention.UpgradeMarker), "");
+    }
+
+    private Task RunAgain(int kept)
+    {
+        clock.Step(TimeSpan.FromMinutes(1));
+        return Add(kept);
     }
 
     private async Task<long> Shortfall()

@@ -70,8 +70,9 @@ public sealed class TryingARestore : IAsyncLifetime
             Assert.True(Directory.Exists(folder));
         }
 
+        using CancellationTokenSource stop = new();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            BackupCommands.RunTrialRestore(settings, backups, scratchDatabase: null, said.Add, new(canceled: true))
+            BackupCommands.RunTrialRestore(settings, backups, scratchDatabase: null, _ => stop.Cancel(), stop.Token)
         );
         Assert.False(Directory.Exists(folder));
     }

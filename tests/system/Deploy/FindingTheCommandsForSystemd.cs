@@ -22,6 +22,13 @@ public class FindingTheCommandsForSystemd
     }
 
     [Fact]
+    public void a_planned_move_disables_the_old_server_before_its_last_backup() =>
+        Assert.Matches(
+            "disable --now .*timer\n *systemctl start network-backend-backup$",
+            PackageManual.LeaveOldMachine
+        );
+
+    [Fact]
     public void the_manuals_nightly_copy_is_recorded_after_it_has_succeeded() =>
         Assert.Matches("ExecStartPost=[+].*rsync.*\n *ExecStartPost=.* --record-copy$", PackageManual.NightlyCopy);
 

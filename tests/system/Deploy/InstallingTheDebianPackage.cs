@@ -24,8 +24,11 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         await Publish("Kveldsmat");
         await FailRestores(backup);
         await FailToSetDataAside();
+        await MakeSurplusBackup();
         await RollBack(backup);
+        await Fail(PackageManual.Restore, "An earlier restore");
         await AssertNews("Fjelltur", "Morgenkaffe");
+        await Machine.Do(PackageManual.BackUpNow);
 
         await Machine.Do("apt-get purge -y network-backend");
         await Machine.Do($"test -s {Data}/network.db -a -s {Data}/journal.key -a -s {backup}/network.db");
@@ -56,9 +59,8 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         Assert.Equal(settings, await Machine.Do($"cat {Settings}"));
 
         await Machine.Do(SystemdManual.ReturnFromPackage);
-        await Machine.Do(
-            SystemdManual.Restore.Replace(Backups, $"$(echo {Backups}/before-package-*)", StringComparison.Ordinal)
-        );
+        var afterFirstLine = SystemdManual.Restore.Split('\n', 2)[1];
+        await Machine.Do($"backup=$(echo {Backups}/before-package-*)\n{afterFirstLine}");
         await Machine.Do("systemctl start network-backend-backup.timer && apt-get purge -y network-backend");
         await AssertNews("Morgenkaffe");
         Assert.Equal(settings, await Machine.Do($"cat {Settings}"));
@@ -190,6 +192,13 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
 
         await Fail($"export PATH=/root/full:$PATH\n{PackageManual.Restore}", "back in place");
         await AssertNews("Fjelltur", "Kveldsmat", "Morgenkaffe");
+    }
+
+    /// <summary>Without its mark, the upgrade's backup would be the first to be deleted.</summary>
+    private async Task MakeSurplusBackup()
+    {
+        await Machine.Do($"echo NETWORK_KEEP_BACKUPS=2 >>{Settings}\n{PackageManual.BackUpNow}");
+        Assert.Equal("2\n", await Machine.Do($"ls -d {Backups}/*Z | wc -l"));
     }
 
     private async Task RollBack(string backup)

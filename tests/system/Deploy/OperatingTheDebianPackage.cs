@@ -179,6 +179,39 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
     }
 
     [DebianFact]
+    public async Task a_planned_move_and_a_restore_of_a_named_backup_keep_the_last_write()
+    {
+        await InstallWithCentre();
+        await Restart("NETWORK_PUBLIC_ADDRESS=https://flytta.example.org");
+        await Machine.Do(PackageManual.BackUpNow);
+        await Publish("Morgenkaffe");
+
+        await Machine.Do($"{PackageManual.LeaveOldMachine}\ncp {Settings} /root/settings");
+        await Fail($"systemctl is-active {Units}", "inactive\ninactive");
+        await Fail($"systemctl is-enabled {Units}", "disabled\ndisabled");
+        await InstallAnew(keepAs: "old");
+        await Machine.Do(
+            $$"""
+            {{PackageManual.BackUpNow}}
+            cp /root/settings {{Settings}}
+            cp /root/old/network-backend/{journal.key,keys.secret,erased.log} {{Data}}/
+            cp -r /root/old/network-backend-backups/. {{Backups}}/
+            cp /root/old/operator.key /root/
+            """
+        );
+        Assert.Matches("Skipped.*new machine", await Machine.Do(PackageManual.Restore));
+        await AssertNews("Morgenkaffe");
+        Assert.Matches("^https://flytta", await Machine.Do($"{PackageManual.SignInLink} </root/operator.key"));
+        await Machine.Do($"network-backend-admin --try-restore {Backups}");
+
+        await Publish("Fjelltur");
+        await Machine.Do($"network-backend-admin --backup-to '{Backups}/moving day'");
+        await Publish("Kveldsmat");
+        await Machine.Do(PackageManual.Restore);
+        await AssertNews("Fjelltur", "Morgenkaffe");
+    }
+
+    [DebianFact]
     public async Task a_move_on_postgres_skips_the_new_servers_backup_and_warns_if_the_erasure_log_was_not_copied()
     {
         await SetUpPostgres();

@@ -21,6 +21,10 @@ internal static class PackageManual
 
     public static string Restore => FirstBlock("backup.md", "## Restore");
 
+    public static string BackUpNow => FirstBlock("backup.md", "## Nightly backups").Split('\n')[0];
+
+    public static string LeaveOldMachine => FirstBlock("backup.md", "### Restore on another machine");
+
     public static string Upgrade => FirstBlock("upgrade.md", "## Full stop");
 
     public static string Rollback => FirstBlock("upgrade.md", "## Rollback");

@@ -43,11 +43,11 @@ public class RunningOneContainer
             {{Step("Upgrade")}}
             {{Step("Start")}}
             ready
-            centre after
+            add lost
             {{Step("Restore")}}
             ready
-            centre before
             centre after
+            centre lost
 
             # Another machine has only the backups, the secrets and erased.log.
             docker stop network-backend
@@ -74,7 +74,7 @@ public class RunningOneContainer
 
         Assert.True(await run.Ended(TimeSpan.FromMinutes(5)) == 0, run.Output + run.Errors);
         Assert.Equal(
-            ["before 201", "after 201", "after 200", "before 200", "after 404", "before 200", "moved 201"],
+            ["before 201", "after 201", "lost 201", "after 200", "lost 404", "before 200", "moved 201"],
             await File.ReadAllLinesAsync($"{folder}/responses")
         );
         Assert.All(run.Complaints.Split('\n'), warning =>

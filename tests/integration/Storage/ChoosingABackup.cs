@@ -1,0 +1,99 @@
+using NetworkBackend.Silo.Backups;
+using NetworkBackend.Silo.Storage;
+
+namespace NetworkBackend.Tests.Storage;
+
+/// <summary>The folder has last night's backup, and somebody has written since.</summary>
+[Trait("Size", "rest")]
+public sealed class ChoosingABackup : IAsyncLifetime
+{
+    private const string Nightly = "2026-03-01T02-15-00Z";
+
+    private readonly SteppingClock clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));
+    private readonly string folder = Databases.Folder();
+    private BackedUpInstallation server = null!;
+
+    public async Task InitializeAsync()
+    {
+        server = await BackedUpInstallation.Create(folder, clock);
+        await server.WriteEvent();
+        await server.RunNightlyJob();
+        await server.WriteEvent();
+        clock.Step(TimeSpan.FromHours(9));
+    }
+
+    public async Task DisposeAsync()
+    {
+        await server.DisposeAsync();
+        Directory.Delete(folder, recursive: true);
+    }
+
+    [Theory, InlineData("moving-day"), InlineData("0 før 1.2.0"), InlineData("by-hand/2026-03-01T11-15-00Z")]
+    public async Task a_named_backup_of_an_earlier_release_is_ordered_by_its_manifest(string name)
+    {
+        await server.BackUpAs(name);
+        File.Delete(Path.Combine(folder, name, BackupOrder.FileName));
+
+        Assert.Equal(Path.GetFileName(name), await server.ChooseForRestore());
+        Assert.Equal(Path.GetFileName(name), await server.ChooseForTrial());
+    }
+
+    [Fact]
+    public async Task a_named_backup_from_a_slow_clock_is_the_newest_or_without_its_order_makes_the_choice_unclear()
+    {
+        clock.Step(TimeSpan.FromDays(-9));
+        await server.BackUpAs("slow");
+        Assert.Equal("slow", await server.ChooseForRestore());
+
+        File.Delete(Path.Combine(folder, "slow", BackupOrder.FileName));
+        var refusal = await Assert.ThrowsAsync<StartRefusedException>(server.ChooseForRestore);
+
+        Assert.Matches($"(?s)clock.*Nothing was changed.*{Nightly}.*1 events.*slow.*2 events", refusal.Message);
+    }
+
+    [Fact]
+    public async Task a_restore_names_each_skipped_backup_and_a_trial_fails_on_damaged_files()
+    {
+        foreach (var name in new[] { "cut", "bare", "x.damaged", "y.part-0a1b2c3d" })
+        {
+            await server.BackUpAs(name);
+        }
+
+        Assert.Equal("bare", await server.ChooseForTrial());
+        await File.WriteAllTextAsync(Path.Combine(folder, "cut", DataFiles.Anchors), "another\n");
+        File.Delete(Path.Combine(folder, "bare", Manifest.Name));
+        server.Output.Clear();
+
+        Assert.Equal(Nightly, await server.ChooseForRestore());
+        Assert.Matches(
+            "y.part.*interrupted.*\n.*x.damaged.*not intact.*\n.*bare.*manifest.*\n.*cut.*changed or damaged",
+            string.Join('\n', server.Output)
+        );
+        await Assert.ThrowsAsync<StartRefusedException>(server.ChooseForTrial);
+    }
+
+    [Fact]
+    public async Task a_new_machine_skips_its_own_backup()
+    {
+        await using var newMachine = await BackedUpInstallation.Create(folder, clock);
+        await newMachine.WriteEvent();
+        var own = await newMachine.RunNightlyJob();
+
+        Assert.Equal(Nightly, await newMachine.ChooseForRestore());
+        Assert.Matches($"{own}.*new machine", Assert.Single(newMachine.Output));
+    }
+
+    [Fact]
+    public async Task an_abandoned_backup_is_restored_only_by_name()
+    {
+        await server.BackUpAs("abandoned");
+        await server.Restore(Nightly);
+
+        var refusal = await Assert.ThrowsAsync<StartRefusedException>(server.ChooseForRestore);
+        Assert.Matches($"(?s)earlier restore.*abandoned.*{Nightly}", refusal.Message);
+        Assert.Equal("abandoned", await server.ChooseForTrial());
+
+        await server.Restore("abandoned");
+        Assert.Equal("abandoned", await server.ChooseForRestore());
+    }
+}
