@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Backups.Choosing;
 

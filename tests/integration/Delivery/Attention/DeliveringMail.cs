@@ -5,7 +5,6 @@ using NetworkBackend.Api.Health;
 using NetworkBackend.Attention;
 using NetworkBackend.Calendars;
 using NetworkBackend.Monitoring;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
 using static NetworkBackend.Tests.Activities.Example;
