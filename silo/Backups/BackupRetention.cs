@@ -20,7 +20,10 @@ internal sealed class BackupRetention(IReadOnlyList<DirectoryInfo> newestFirst, 
     {
         var oldestFirst = newestFirst.Reverse().ToList();
         var overdue = oldestFirst.TakeWhile(it => AgeInDays(it) >= OverdueAfterDays);
-        var extras = oldestFirst.GroupBy(DayOf).SelectMany(day => day.Skip(1).SkipLast(1));
+        var betweenFirstAndLast = oldestFirst.GroupBy(DayOf).SelectMany(day => day.Skip(1).SkipLast(1));
+
+        // Days interleave if the clock was set back.
+        var extras = oldestFirst.Intersect(betweenFirstAndLast);
         return overdue.Union(extras).Union(oldestFirst).OrderBy(IsKeptForRollback);
     }
 

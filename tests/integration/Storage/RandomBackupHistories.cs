@@ -107,7 +107,8 @@ public sealed class RandomBackupHistories : IAsyncLifetime
 
         var name = await server.RunNightlyJob(Kept);
         expected.Add(new(name, Step.Extra, Today, events));
-        while (FindNextToDelete() is { } surplus)
+        var extras = expected.FindAll(IsBetweenFirstAndLast);
+        while (FindNextToDelete(extras) is { } surplus)
         {
             expected.Remove(surplus);
         }
@@ -120,7 +121,7 @@ public sealed class RandomBackupHistories : IAsyncLifetime
         }
     }
 
-    private ExpectedBackup? FindNextToDelete()
+    private ExpectedBackup? FindNextToDelete(List<ExpectedBackup> extras)
     {
         var regular = expected.FindAll(it => it.Cause != Step.Named);
         var ordinary = regular.FindAll(it => it.Cause != Step.Upgrade || AgeOf(it) > 7);
@@ -130,15 +131,15 @@ public sealed class RandomBackupHistories : IAsyncLifetime
             return null;
         }
 
-        return AgeOf(regular[0]) >= 30 ? regular[0] : ordinary.Find(IsBetween) ?? ordinary[0];
+        return AgeOf(regular[0]) >= 30 ? regular[0] : ordinary.Find(extras.Contains) ?? ordinary[0];
 
         int AgeOf(ExpectedBackup backup) => Math.Abs((Today - backup.Day).Days);
+    }
 
-        bool IsBetween(ExpectedBackup backup)
-        {
-            var sameDay = regular.FindAll(it => it.Day == backup.Day);
-            return backup != sameDay[0] && backup != sameDay[^1];
-        }
+    private bool IsBetweenFirstAndLast(ExpectedBackup backup)
+    {
+        var sameDay = expected.FindAll(it => it.Cause != Step.Named && it.Day == backup.Day);
+        return sameDay.IndexOf(backup) > 0 && backup != sameDay[^1];
     }
 
     private async Task AssertChoice()
