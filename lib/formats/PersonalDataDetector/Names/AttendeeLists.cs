@@ -11,7 +11,10 @@ internal static partial class AttendeeLists
 {
     private const string Label =
         "til ?stede(?:værende)?|til ?stades|delta[kg]er(?:e|ne|liste)|deltakar(?:ar|ane|liste)|fr[ae]mmøtte|oppmøtte"
-        + "|forfall|present|attendees|participants";
+        + "|d[ie]sse kom|forfall|present|attendees|participants";
+
+    /// <summary>These say either who came, or where and when to meet.</summary>
+    private const string AmbiguousLabel = "oppmøte|fr[ae]mmøte";
 
     /// <summary>Groups and roles, which stand above and beside the names of a list.</summary>
     private const string Group =
@@ -32,14 +35,16 @@ internal static partial class AttendeeLists
             previousEnd = clause.Index + clause.Length;
             if (list is null || !ContinuesList(list, clause.Value, beginsParagraph))
             {
-                if (FindLabel(clause.Value) is not { } label)
+                var label = FindLabel(clause.Value) ?? FindAmbiguousLabel(text, clause);
+                if (label is null)
                 {
                     // One bullet about another topic does not end the others.
                     list = isBullet && list?.HasBullets == true ? list : null;
                     continue;
                 }
 
-                list = new(AcceptsLowerCase: !label.Groups["inSentence"].Success, HeadingLevelOf(clause.Value));
+                var mayPrecedeProse = label.Groups["inSentence"].Success || label.Groups["ambiguous"].Success;
+                list = new(AcceptsLowerCase: !mayPrecedeProse, HeadingLevelOf(clause.Value));
                 start = label.Index + label.Length;
             }
 
@@ -69,6 +74,25 @@ internal static partial class AttendeeLists
 
         var rest = clause[(label.Index + label.Length)..];
         return rest.Contains(':') || !IsProse(rest) || MayNameSomebody(clause) ? label : null;
+    }
+
+    /// <summary>Null also if a place, a time or a judgement follows it, as in "Oppmøte: Gjøvik stasjon".</summary>
+    private static Match? FindAmbiguousLabel(string text, Match clause)
+    {
+        var label = AmbiguousLabelPattern().Match(clause.Value);
+        if (!label.Success)
+        {
+            return null;
+        }
+
+        var line = FirstLinePattern().Match(text, clause.Index + label.Index + label.Length).Value;
+        var firstEntry = EntryPattern().Match(HideSubLabelsAndOrigins(line)).Value;
+        var isPlace =
+            WordPattern().Matches(firstEntry).Any(it => NameWords.IsInstitutionWord(it.Value))
+            || MeetingPointPattern().IsMatch(firstEntry);
+        var isNoList = isPlace || TimePlaceOrJudgementPattern().IsMatch(line);
+        var hasGivenName = CapitalisedWordsPattern().Matches(line).Any(it => IsGivenName(it.Value));
+        return isNoList && !hasGivenName ? null : label;
     }
 
     private static bool ContinuesList(OpenList list, string clause, bool beginsParagraph)
@@ -164,6 +188,30 @@ internal static partial class AttendeeLists
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
     private static partial Regex LabelPattern();
+
+    /// <summary>Before a colon or a dash, or alone on its line.</summary>
+    [GeneratedRegex(
+        $@"\b(?<ambiguous>{AmbiguousLabel})(?:[^:,]{{0,30}}:(?!\d)|[*_ \\]{{1,5}}[|–—-])"
+            + $@"|^[\W\d_]{{0,9}}(?<ambiguous>{AmbiguousLabel})[\W\d_]*$",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex AmbiguousLabelPattern();
+
+    [GeneratedRegex(@"[\p{L}\d][^\r\n]{0,200}")]
+    private static partial Regex FirstLinePattern();
+
+    [GeneratedRegex(
+        @"(?:stasjon|terminal|plass|parkering|inngang|resepsjon|torg|gate|gata"
+            + @"|huset|bibliotek|kirke|kyrkje| kai| brygge)(?:e?[nt])?\b",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex MeetingPointPattern();
+
+    [GeneratedRegex(
+        @"^(?:\d\d?[.:]\d\d|kl|klokk[ae]n?|ved|på|i|hos|ut[ae]nfor|foran|framfor|godt|bra|stort|lavt|lågt|dårl[ie]g)\b",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex TimePlaceOrJudgementPattern();
 
     [GeneratedRegex(@"^\s*\\?(?:[-*+•·–]|\d+\\?[.)])\s")]
     private static partial Regex BulletPattern();

@@ -49,26 +49,11 @@ internal static class NameWords
             "Are Bo Dag Even Frank Håp Hell Jo June Ken Klara Liv Live Lill Max Mai May Moa Odd Per Rolf Rosa Rune Rut Siv Sol Stein Stella Storm Tale Tom Tone Une Unn Vera Vår Viljar Inge Sander Line Stig Hans Andre Finn Endre Vilja Gro Gry Inga Inna Brage Saga Said"
         );
 
-    public static FrozenSet<string> Surnames { get; } =
+    /// <summary>Prepositions and conjunctions, which often begin a sentence before a place, and are no names.</summary>
+    public static FrozenSet<string> SentenceOpeners { get; } =
         CreateSet(
-            """
-            Aas Abrahamsen Ahmed Ali Amundsen Andersen Andreassen Antonsen Arnesen Aune Bakke Bakken Berg Berge Berger Berntsen Birkeland Bjerke Bråten Brekke
-            Bruun Bø Bøe Børresen Christensen Dahl Dahle Dalen Danielsen Edvardsen Eide Eliassen Ellingsen Engebretsen Engen Eriksen Evensen Falk Fjeld Foss
-            Fossum Fredriksen Gabrielsen Gulbrandsen Gundersen Haga Hagen Halvorsen Hamre Hansen Hanssen Haug Hauge Haugen Haugland Hegge Helgesen Helland
-            Henriksen Hermansen Hoel Hoff Holen Holm Holmen Hovland Husby Håland Isaksen Iversen Jacobsen Jakobsen Jensen Jenssen Johannessen Johansen Johnsen
-            Jonassen Jørgensen Karlsen Khan Knudsen Knutsen Kristensen Kristiansen Kristoffersen Langeland Larsen Lie Lien Lorentzen Lund Lunde Lyng Løken Madsen
-            Martinsen Mathisen Mikkelsen Moe Moen Mohamed Monsen Myhre Myklebust Mæland Nguyen Nielsen Nilsen Nordby Nygaard Nygård Næss Nordmann Olsen Ottesen
-            Paulsen Pedersen Pettersen Rasmussen Ruud Rønning Rød Sandberg Sande Sandnes Sandvik Simonsen Sivertsen Skaar Solbakken Solberg Solheim Solli Sollie
-            Strand Strøm Stokke Sunde Svendsen Syversen Sæther Sætre Sørensen Sørlie Tangen Thomassen Thorsen Torgersen Tveit Tønnessen Ulriksen Vik Viken Vold
-            Wiik Wold Ødegaard Ødegård Aasen Ås Åsen
-            """
+            "I På Fra Frå Til Ved Hos Med Om Av For Etter Før Under Over Rundt Mot Og Men Når In At On From With"
         );
-
-    // csharpier-ignore
-    /// <summary>Endings of surnames derived from a father's or a farm's name.</summary>
-    public static IReadOnlyList<string> SurnameEndings { get; } =
-        ["sen", "sson", "dottir", "datter", "stad", "rud", "seth", "bakk", "bakken", "haugen", "moen", "lien", "gård", "gaard", "ødegård", "eng", "vold",
-            "bråten", "hagen", "berget"];
 
     public static FrozenSet<string> Particles { get; } = CreateSet("von van de der den af al el la ibn");
 

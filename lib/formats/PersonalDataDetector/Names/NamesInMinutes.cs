@@ -22,7 +22,7 @@ internal static partial class NamesInMinutes
     /// <summary>One line at a time, because the lines of a list would otherwise make one long name.</summary>
     private static IEnumerable<(int From, int To)> FindFullNames(Match line) =>
         from sentence in Sentences.Split(line.Value)
-        from name in PersonNames.FindIn(line.Value, sentence)
+        from name in PersonNames.FindAtStartOf(line.Value, sentence).Concat(PersonNames.FindIn(line.Value, sentence))
         where name.LastWordIndex > name.FirstWordIndex
         let first = sentence.Words[name.FirstWordIndex]
         let last = sentence.Words[name.LastWordIndex]

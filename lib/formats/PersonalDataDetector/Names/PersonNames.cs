@@ -2,9 +2,9 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 
 /// <summary>
 /// Finds names in a sentence by their capital letters: a common given name, alone or followed by more names, or two or
-/// more other capitalised words that are no organisation, place, law or street. At the start of a sentence the last of
-/// these must look like a surname. Does not recognise single rare names, single surnames, initials, or names in upper
-/// or lower case.
+/// more other capitalised words that are no organisation, place, law or street. The first word of a sentence counts
+/// only if it is a given name. Does not recognise single rare names, single surnames, initials, or names in upper or
+/// lower case.
 /// </summary>
 internal static class PersonNames
 {
@@ -26,6 +26,26 @@ internal static class PersonNames
 
                 first = last;
             }
+        }
+    }
+
+    /// <summary>
+    /// Two or more capitalised words that begin a sentence, whatever the first is. For texts that mostly tell what
+    /// people did, where that is worth more false alarms.
+    /// </summary>
+    public static IEnumerable<PersonName> FindAtStartOf(string text, Sentence sentence)
+    {
+        var words = sentence.Words;
+        if (!words[0].IsCapitalised || NameWords.SentenceOpeners.Contains(words[0].Text))
+        {
+            yield break;
+        }
+
+        var last = LastCapitalisedIndex(text, words, first: 0);
+        var isTitleAndFullName = last > 1 && NameWords.Titles.Contains(words[0].Text);
+        if (last > 0 && !isTitleAndFullName && !IsNonPersonName(text, words, first: 0, last))
+        {
+            yield return new(0, last, HasTitleOrOffice(text, words, first: 0, last));
         }
     }
 
@@ -66,10 +86,8 @@ internal static class PersonNames
             first++;
         }
 
-        var isName =
-            first == last
-                ? IsGivenName(words[first].Text) && !(first == 0 && NameWords.AlsoWords.Contains(words[first].Text))
-                : first > 0 || IsGivenName(words[first].Text) || IsSurname(words[last].Text);
+        var mayBeOrdinaryWord = first == 0 && NameWords.AlsoWords.Contains(words[first].Text);
+        var isName = first < last || (IsGivenName(words[first].Text) && !mayBeOrdinaryWord);
         return isName ? (first, last) : null;
     }
 
@@ -81,13 +99,6 @@ internal static class PersonNames
             && NameWords.Given.Contains(word[..hyphen])
             && char.IsUpper(word[hyphen + 1])
         );
-
-    private static bool IsSurname(string word)
-    {
-        var bare = word.EndsWith('s') && NameWords.Surnames.Contains(word[..^1]) ? word[..^1] : word;
-        return NameWords.Surnames.Contains(bare)
-            || (bare.Length > 4 && NameWords.SurnameEndings.Any(it => bare.EndsWith(it, StringComparison.Ordinal)));
-    }
 
     /// <summary>True for organisations, places, laws and streets, many of which are named after people.</summary>
     private static bool IsNonPersonName(string text, IReadOnlyList<Word> words, int first, int last) =>

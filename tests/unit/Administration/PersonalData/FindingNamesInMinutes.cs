@@ -50,13 +50,64 @@ public partial class FindingNamesInMinutes
         "### Til stades\n\n#### Brukarrådet\n\n- [Kjellaug]\n- [Vebjørn] (kom seint)\n\n#### Tilsette\n\n- [Anne Grete Flø]\n\n### Vedtak\n\n- Ope på laurdagar",
     ];
 
+    private static readonly string[] minutesWithNamesFromManyCountries =
+    [
+        "[Yonas Tesfay] ønsket velkommen. [Olena Kovalenko] fortalte om det første året i Norge.",
+        "Disse kom: [Hodan], [Mustafe], [Agnieszka] og [Thuy]\n\nVi laget vårruller.",
+        "Oppmøte:\n- [Rasa]\n- [Mindaugas]\n- [Senait]\n\nSak 1: Sommerturen",
+        "Oppmøte: Gjøvik stasjon\n\nToget var i rute. [Snefrid Hansen] hadde med kaffe til alle.",
+        "Med på turen:\n\n- [Nguyen Van Minh]\n- [Farzaneh Hosseini]\n- [Amund Olsen]\n- [Chinedu]",
+        "## Desse kom\n\n[Áile Somby]\n[Mikkel]\n[Oksana]\n\n## Saker\n\nMe snakka om ope hus.",
+        "[Sivakumar Rajaratnam] viste bilder. Etterpå spilte [Joaquín] gitar. På Sjusjøen var det sol.",
+        "1. [Małgorzata Wójcik] la fram regnskapet.\n2. [Özlem Yıldız] blir ny kasserer.",
+        "**Oppmøte:** [Bashir], [Iryna] og [Somchai]\n\nVi malte gangen.",
+        "Anonyme Alkoholikere låner stua på mandager. [Dragan Petrović] har nøkkelen.",
+        "Oppmøte kl. 10.00 ved Kiwi. Vi gikk til Frognerseteren. [Maricel] bakte boller.",
+        "[Khaled al-Masri] lagde middag. [Zainab Al-Hashimi] og [Li Wei] tok oppvasken.",
+        "Frammøte: 9 personar\n\n[Guðrún Jónsdóttir] leia samtalen. Temaet var einsemd.",
+        "«Det hjelper å komme hit», sa [Tigist]. [Jean-Baptiste Mukendi] var enig.",
+        "Kafé Varmestua stenger i påsken. Røde Kors holder åpent. [Shabana Akhtar] lager plakat.",
+        "Oppmøte\n\n[Arben Krasniqi], [Besa], [Tuula]\n\nVedtak: Vi kjøper ny sofa.",
+        "[Priya Nair] opened the meeting. [Seán O'Brien] read a poem. Next Tuesday we meet at six.",
+        "Godt oppmøte i dag! [Wahidullah] og [Ionuț] reparerte syklene. [Eyerusalem G.] tok bilder.",
+        "Disse kom på kurset:\n\n* [João da Silva]\n* [Min-jun]\n* [Fadumo]\n\nNeste gang er 4. mai.",
+        "**[Pieter van Dijk]:** Vi trenger flere frivillige.\n\n**[Nasra Warsame]:** Jeg kan spørre på skolen.",
+    ];
+
+    [Fact]
+    public void among_names_from_many_countries_only_the_known_ones_are_missed_or_false_alarms()
+    {
+        var texts = minutesWithNamesFromManyCountries;
+        var missed = texts.SelectMany(it => NamesIn(it).Where(name => !FindIn(it).Any(name.Overlaps)));
+        var alarms = texts.SelectMany(it => FindIn(it).Where(found => !NamesIn(it).Any(found.Overlaps)));
+        Assert.Equal(
+            "Chinedu, Joaquín, Maricel, Khaled al-Masri, Tigist, Wahidullah, Ionuț",
+            string.Join(", ", missed.Select(it => it.Text))
+        );
+        Assert.Equal(
+            "Anonyme Alkoholikere, Kafé Varmestua, Next Tuesday",
+            string.Join(", ", alarms.Select(it => it.Text))
+        );
+    }
+
+    [Theory]
+    [InlineData("Oppmøte: Gjøvik stasjon"), InlineData("Oppmøte: Moelv stasjon kl. 10:00")]
+    [InlineData("**Oppmøte:**\n\nRutebilstasjonen"), InlineData("Oppmøte kl. 10: Storgata 4")]
+    [InlineData("Oppmøte: utenfor Kiwi"), InlineData("Oppmøte: Godt"), InlineData("Oppmøte 10:00 Sjusjøen")]
+    [InlineData("Oppmøte: [Oddny], [Dawit]"), InlineData("## Oppmøte\n\n- [Oddny]\n- [Dawit]")]
+    [InlineData("Oppmøte: 2 personer ([Oddny] og [Dawit])"), InlineData("Oppmøte:\nFra Sagatun: [Dawit]")]
+    [InlineData("Oppmøte: [Dawit Nyhus], [Njål]"), InlineData("Oppmøte – [Dawit] og [Njål]")]
+    [InlineData("Disse kom: [Oddny] og [Dawit]"), InlineData("Desse kom\n[Njål]")]
+    public void a_list_of_those_who_came_is_told_apart_from_a_meeting_point(string marked) =>
+        Assert.Equal(NamesIn(marked), FindIn(marked));
+
     [Fact]
     public void only_the_known_names_are_missed()
     {
         var missed = minutes.SelectMany(it => NamesIn(it).Where(name => !FindIn(it).Any(name.Overlaps)));
 
         Assert.Equal(
-            "Ingrid, Gunnhild Rønningen, Hege, Tor, Ali, Odd, Lillian, Espen, Signe, Halvard",
+            "Ingrid, Hege, Tor, Ali, Odd, Lillian, Espen, Signe, Halvard",
             string.Join(", ", missed.Select(it => it.Text))
         );
     }
@@ -66,7 +117,10 @@ public partial class FindingNamesInMinutes
     {
         var alarms = minutes.SelectMany(it => FindIn(it).Where(found => !NamesIn(it).Any(found.Overlaps)));
 
-        Assert.Equal("Helse Førde, Sunnfjord, Mitt Liv, Økonomi", string.Join(", ", alarms.Select(it => it.Text)));
+        Assert.Equal(
+            "Helse Førde, Sunnfjord, Kurset Mitt Liv, Økonomi",
+            string.Join(", ", alarms.Select(it => it.Text))
+        );
     }
 
     [Theory]
