@@ -2,14 +2,14 @@ using NetworkBackend.Web.Desk.Activities.Schedules;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>The activity lasts from Tuesday 27 April 2027 at ten to Wednesday at two.</summary>
+/// <summary>The activity "Fagdag" lasts from Tuesday 27 April 2027 at ten to Wednesday at two.</summary>
 public class ReadingAProgramme
 {
     private static readonly DateTime starts = new(2027, 4, 27, 10, 0, 0);
     private static readonly DateTime ends = new(2027, 4, 28, 14, 0, 0);
 
     private static string[] Read(string text, TimeSpan moved = default) =>
-        ProgrammeParser.Parse(text, starts + moved, ends + moved, moved) is (var sessions, null)
+        ProgrammeParser.Parse(text, starts + moved, ends + moved, moved, "Fagdag") is (var sessions, null)
             ? [.. sessions.Select(it => $"{it.Starts:d.M. HH.mm}-{it.Ends:HH.mm} {it.Title}")]
             : [];
 
@@ -58,30 +58,69 @@ public class ReadingAProgramme
         Assert.Equal(["28.4. 09.00-11.00 Gruppearbeid"], Read(line));
 
     [Theory]
-    [InlineData("Program\n10.00–11.00 Kaffe"), InlineData("Fagdag om recovery 2027\n\n10.00–11.00 Kaffe")]
+    [InlineData("Program\n10.00–11.00 Kaffe"), InlineData("FAGDAG 2027\n\n10.00–11.00 Kaffe")]
     [InlineData("Fagdag\nTid\tTema\n10.00–11.00\tKaffe"), InlineData("Program for tirsdag:\n- 10.00–11.00 Kaffe")]
     [InlineData("•\t10.00–11.00 Kaffe"), InlineData("1. 10.00–11.00 Kaffe"), InlineData("* Kl. 10–11: Kaffe")]
     [InlineData("Dag 1 – tirsdag 27. april\nCa. 10.00–11.00 Kaffe"), InlineData("10.00 11.00 Kaffe")]
     public void headings_and_bullets_are_skipped(string text) => Assert.Equal(["27.4. 10.00-11.00 Kaffe"], Read(text));
 
     [Theory]
-    [InlineData("Program 2027"), InlineData("Høstsamling 12.10.2027"), InlineData("Program 2026/2027")]
-    [InlineData("Vårsamling\nSagatun, Hamar\nArrangør: Brukerrådet"), InlineData("Samling 27.04.–28.04.")]
-    [InlineData("27.–28. april 2027"), InlineData("27.04.2027 – 28.04.2027"), InlineData("10-årsjubileum")]
-    [InlineData("3. samling"), InlineData("Fagdag 27.04.27\nTirsdag 27. april, Storstua")]
-    public void a_heading_can_have_dates_and_several_lines(string heading) =>
+    [InlineData("Program 2027"), InlineData("Program 2026/2027"), InlineData("Program for fagdag")]
+    [InlineData("Fagdag 27.04.–28.04."), InlineData("Fagdag – program"), InlineData("Fagdag, tirsdag 27. april")]
+    [InlineData("27.–28. april 2027"), InlineData("27.04.2027 – 28.04.2027"), InlineData("Fagdag 27.04.27\nTirsdag")]
+    public void a_heading_of_the_title_and_dates_is_skipped(string heading) =>
         Assert.Equal(["27.4. 10.00-11.00 Kaffe"], Read($"{heading}\n10.00–11.00 Kaffe"));
 
+    [Theory]
+    [InlineData("Oppmøte ved stasjonen"), InlineData("Dørene åpner halv ti"), InlineData("Fagdag for pårørende")]
+    [InlineData("Tirsdag 27. april, Storstua"), InlineData("Program for barna"), InlineData("Start\tved stasjonen")]
+    [InlineData("Dag 2: Veien videre"), InlineData("3. samling"), InlineData("Fagdag 1000")]
+    public void other_text_before_a_days_first_session_is_reported(string line)
+    {
+        string[] programmes = [$"{line}\n10.00 Kaffe", $"10.00 Kaffe\nOnsdag\n{line}\n10.00 Tur"];
+        Assert.All(programmes, it =>
+            Assert.Equal(line, ProgrammeParser.Parse(it, starts, ends, default, "Fagdag").Wrong)
+        );
+    }
+
+    [Theory]
+    [InlineData("Foredrag\nved Kari Prøve", "Foredrag, ved Kari Prøve")]
+    [InlineData("Grupper:\n- Bolig\n- Arbeid", "Grupper: Bolig, Arbeid")]
+    [InlineData("Lunsj\n(ta med mat)\n\nPause", "Lunsj (ta med mat), Pause")]
+    [InlineData("Foredrag\n\tKari\tStua", "Foredrag, Kari, Stua")]
+    [InlineData("Kaffe\nProgram for barna", "Kaffe, Program for barna")]
+    public void an_untimed_line_joins_the_title_above(string lines, string title) =>
+        Assert.Equal([$"27.4. 10.00-11.00 {title}", "27.4. 11.00-12.00 Tur"], Read($"10.00 {lines}\n11–12 Tur"));
+
+    [Theory, InlineData("Andre dag", "11.00"), InlineData("Spor B", "10.00"), InlineData("Del 2, 28. april", "13.00")]
+    public void the_heading_of_another_day_or_track_does_not_join_the_title_above(string line, string time) =>
+        Assert.Equal(line, ProgrammeParser.Parse($"12.00 Lunsj\n{line}\n{time} Tur", starts, ends, default).Wrong);
+
     [Fact]
-    public void a_later_day_can_have_a_heading() =>
+    public void an_untimed_line_that_makes_the_title_too_long_is_reported() =>
         Assert.Equal(
-            ["27.4. 10.00-11.00 Kaffe", "28.4. 09.00-11.00 Tur"],
-            Read("10.00–11.00 Kaffe\nDag 2: Veien videre\n09.00–11.00 Tur")
+            "ved Kari",
+            ProgrammeParser.Parse($"10.00 {new string('a', 295)}\nved Kari", starts, ends, default).Wrong
         );
 
     [Theory]
+    [InlineData("13.00 - 15 minutter pause", "13.00-13.00 15 minutter pause")]
+    [InlineData("13.00–15 min pause", "13.00-13.00 15 min pause")]
+    [InlineData("Kl. 13 - 2 timer tur", "13.00-13.00 2 timer tur")]
+    [InlineData("13:00 — 3 korte innlegg", "13.00-13.00 3 korte innlegg")]
+    [InlineData("13.00 - 12-trinnsmøte", "13.00-13.00 12-trinnsmøte")]
+    [InlineData("13.30 - 15 Min historie", "13.30-15.00 Min historie")]
+    [InlineData("13.00 - 13.15 pause", "13.00-13.15 pause")]
+    [InlineData("10:00:00\tVelkommen", "10.00-10.00 Velkommen")]
+    [InlineData("10:00:00\t10:30:00\tVelkommen", "10.00-10.30 Velkommen")]
+    [InlineData("27.04.2027 10:00:00 - 10:30:00 Velkommen", "10.00-10.30 Velkommen")]
+    [InlineData("10.00.00 Velkommen", "10.00-10.00 Velkommen")]
+    public void seconds_and_numbers_in_titles_are_told_apart_from_the_end(string line, string session) =>
+        Assert.Equal([$"27.4. {session}"], Read(line));
+
+    [Theory]
     [InlineData("Kaffe\nForedrag", "Kaffe"), InlineData("10.00 Kaffe\nOnsdag tur", "Onsdag tur")]
-    [InlineData("Kaffe\nForedrag\nLunsj\nQuiz\n14.00 Slutt", "Quiz")]
+    [InlineData("Kaffe\nForedrag\nLunsj\nQuiz\n14.00 Slutt", "Kaffe")]
     public void sessions_without_times_are_reported_and_not_dropped_as_headings(string text, string line) =>
         Assert.Equal(line, ProgrammeParser.Parse(text, starts, ends, default).Wrong);
 
@@ -90,7 +129,7 @@ public class ReadingAProgramme
     [InlineData("Dag 1: Ankomst\nDag 2\n10.00 Avreise", "Dag 1: Ankomst")]
     [InlineData("Tirsdag\nAnkomst\nOnsdag\n10.00 Avreise", "Ankomst")]
     [InlineData("10.00 Kaffe\nOnsdag: Fjelltur\nTorsdag kl. 10 Avreise", "Onsdag: Fjelltur")]
-    [InlineData("Vårtur\n27. april – Ankomst\n28. april 10.00 Avreise", "27. april – Ankomst")]
+    [InlineData("Program\n27. april – Ankomst\n28. april 10.00 Avreise", "27. april – Ankomst")]
     [InlineData("Tuesday: Arrival\nTuesday 18:00 Dinner", "Tuesday: Arrival")]
     public void a_day_with_text_but_no_timed_session_is_reported(string text, string line) =>
         Assert.Equal(line, ProgrammeParser.Parse(text, starts, ends, default).Wrong);
@@ -167,7 +206,7 @@ public class ReadingAProgramme
     }
 
     [Theory]
-    [InlineData("Først kaffe"), InlineData("10 på topp"), InlineData("10.00–11.00"), InlineData("10.00–25.00 Kaffe")]
+    [InlineData("Kaffe kl. 9"), InlineData("10 på topp"), InlineData("10.00–11.00"), InlineData("10.00–25.00 Kaffe")]
     public void an_unreadable_programme_line_is_reported(string line) =>
         Assert.Equal(line, ProgrammeParser.Parse($"10.00–11.00 Velkommen\n{line}", starts, ends, default).Wrong);
 }

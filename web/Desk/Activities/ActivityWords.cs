@@ -116,9 +116,9 @@ internal static class ActivityWords
 
         /// <summary>What to do about a line of the programme that has no time.</summary>
         public string ProgrammeLineError(string line) => words[
-            $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen. Skriv datoer slik: 10. februar",
-            $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen. Skriv datoar slik: 10. februar",
-            $"We could not read ‘{line}’ in the programme. Put each item on its own line, using the 24-hour clock: 13:00–14:00 Welcome. Enter dates like this: 10 February."];
+            $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen. Skriv datoer slik: 10. februar. Flytt lang tekst, og tekst foran dagens første punkt, til teksten om aktiviteten.",
+            $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen. Skriv datoar slik: 10. februar. Flytt lang tekst, og tekst framfor det første punktet på dagen, til teksten om aktiviteten.",
+            $"We could not read ‘{line}’ in the programme. Put each item on its own line, using the 24-hour clock: 13:00–14:00 Welcome. Enter dates like this: 10 February. Move long text, and any text above a day’s first item, to the description."];
         public string LineOutsideTimesHint(string line) => words[
             $"Se på «{line}».", $"Sjå på «{line}».", $"Check ‘{line}’."];
         public string KeepSeats => words[

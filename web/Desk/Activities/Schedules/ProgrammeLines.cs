@@ -60,11 +60,12 @@ internal static class ProgrammeLines
         string text,
         ActivityView? before,
         DateTime starts,
-        DateTime ends
+        DateTime ends,
+        string activityTitle
     )
     {
         var days = before?.Starts is { } was ? starts.Date - NorwegianDates.ToLocal(was).Date : TimeSpan.Zero;
-        var (lines, wrong) = ProgrammeParser.Parse(text, starts, ends, days);
+        var (lines, wrong) = ProgrammeParser.Parse(text, starts, ends, days, activityTitle);
         return (MatchStoredSessions(lines, ShiftSessions(before?.Programme ?? [], days)), wrong);
     }
 

@@ -7,14 +7,14 @@ namespace NetworkBackend.Web.Desk.Activities.Schedules;
 /// <summary>
 /// Reads a programme as people write it, or paste it from Word, Excel or an e-mail: <c>Kl. 10–11: Velkommen</c>,
 /// <c>10:00 Velkommen</c>, and dates such as <c>Onsdag</c>, <c>28. april</c>, <c>28.4.</c> or <c>Dag 2</c>, on a line
-/// of their own or before a time. Bullets and headings are skipped, and further columns follow the title.
+/// of their own or before a time. Further columns, and lines without a time, follow the title above them.
 /// </summary>
+/// <remarks>
+/// It skips only what says nothing new: bullets, "Program", dates, a header row and the activity's title.
+/// </remarks>
 internal static partial class ProgrammeParser
 {
     private const int LongestTitle = 300;
-
-    /// <summary>More lines without a time are probably sessions, which must not be dropped unnoticed.</summary>
-    private const int MostHeadingLines = 3;
 
     /// <summary>How the weekdays begin in all three languages, from Sunday on.</summary>
     private static readonly string[][] weekdays =
@@ -36,66 +36,60 @@ internal static partial class ProgrammeParser
     /// <param name="moved">
     /// By how much the activity moved since the text was written. Dates that were right before it move, too.
     /// </param>
-    /// <returns>The sessions, and the first line that is none.</returns>
+    /// <param name="activityTitle">The title of the activity, which a pasted programme often begins with.</param>
+    /// <returns>The sessions, or the first line that has no place among them.</returns>
     public static (ImmutableArray<Session> Sessions, string? Wrong) Parse(
         string text,
         DateTime starts,
         DateTime ends,
-        TimeSpan moved
+        TimeSpan moved,
+        string activityTitle = ""
     )
     {
         List<(DateTime Starts, DateTime? Ends, string Title)> sessions = [];
         var day = starts.Date;
         var lines = text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-        List<string> headingLines = [];
-        var hasNamedDay = false;
-        string? dayHeading = null;
+        var dayHasSession = false;
+        string? joinedLine = null;
         foreach (var line in lines)
         {
-            var (namedDay, rest) = ReadLeadingDay(DecorationPattern().Replace(line, ""), day, starts, ends, moved);
-
-            // Text that is all that a day has is its programme, and no heading.
-            if (namedDay is not null && dayHeading is not null)
-            {
-                return ([], dayHeading);
-            }
-
+            var undecorated = DecorationPattern().Replace(line, "");
+            var content = dayHasSession ? undecorated : RemoveActivityTitle(undecorated, activityTitle, starts);
+            var (namedDay, rest) = ReadLeadingDay(content, day, starts, ends, moved);
             day = namedDay ?? day;
-            hasNamedDay |= namedDay is not null;
-            if (rest.Length == 0 || HeaderRowPattern().IsMatch(rest))
+            dayHasSession &= namedDay is null;
+            var isPeriod = sessions.Count == 0 && IsOnlyDates(rest, starts);
+            if (rest.Length == 0 || isPeriod || HeaderRowPattern().IsMatch(rest))
             {
                 continue;
             }
 
-            var mayBeHeading = sessions.Count == 0 || namedDay is not null;
-            if (mayBeHeading && headingLines.Count < MostHeadingLines && !HasTime(rest))
+            if (ReadSession(rest, day) is { } session)
             {
-                headingLines.Add(line);
-                dayHeading ??= hasNamedDay ? line : null;
-                continue;
-            }
+                // If the clock goes back after it, it was the heading of another day or track, such as "Andre dag".
+                if (dayHasSession && joinedLine is not null && session.Starts < sessions[^1].Starts)
+                {
+                    return ([], joinedLine);
+                }
 
-            if (
-                TimesAndTitlePattern().Match(rest) is not { Success: true } found
-                || ParseTime(found, "from") is not { } from
-                || (found.Groups["to"].Success && ParseTime(found, "to") is null)
-                || JoinCells(found.Groups["title"].Value) is not { Length: > 0 and <= LongestTitle } title
-            )
+                sessions.Add(session);
+                joinedLine = null;
+                dayHasSession = true;
+            }
+            else if (dayHasSession && !HasTimeOrDate(rest))
+            {
+                sessions[^1] = sessions[^1] with { Title = AppendToTitle(sessions[^1].Title, line) };
+                joinedLine = line;
+            }
+            else
             {
                 return ([], line);
             }
 
-            var to = ParseTime(found, "to");
-            var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
-            sessions.Add((day + from, to is null ? null : day + to + overnight, title));
-            headingLines.Clear();
-            dayHeading = null;
-        }
-
-        // A heading without a session below it is a session that lacks its time.
-        if (headingLines.Count > 0)
-        {
-            return ([], headingLines[0]);
+            if (sessions[^1].Title.Length > LongestTitle)
+            {
+                return ([], line);
+            }
         }
 
         // Without an end, a session lasts until the next one begins.
@@ -107,6 +101,47 @@ internal static partial class ProgrammeParser
                 .Select(it => (DateTime?)it.Starts)
                 .Min()
             ?? (ends.Date == from.Date && ends > from ? ends : from);
+    }
+
+    private static (DateTime Starts, DateTime? Ends, string Title)? ReadSession(string line, DateTime day)
+    {
+        var found = TimesAndTitlePattern().Match(line);
+        var to = ParseTime(found, "to");
+        if (ParseTime(found, "from") is not { } from || (found.Groups["to"].Success && to is null))
+        {
+            return null;
+        }
+
+        var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
+        return (day + from, day + to + overnight, JoinCells(found.Groups["title"].Value));
+    }
+
+    private static string AppendToTitle(string title, string line)
+    {
+        var addition = JoinCells(BulletPattern().Replace(line, ""));
+        var hasPunctuation = title is [.., ',' or ':' or ';' or '.' or '!' or '?'] || addition.StartsWith('(');
+        return hasPunctuation ? $"{title} {addition}" : $"{title}, {addition}";
+    }
+
+    /// <summary>The date of a line that has only the title and a date, or nothing. Other lines stay whole.</summary>
+    private static string RemoveActivityTitle(string line, string activityTitle, DateTime starts)
+    {
+        var title = DecorationPattern().Replace(activityTitle, "");
+        if (title.Length == 0 || !line.StartsWith(title, StringComparison.OrdinalIgnoreCase))
+        {
+            return line;
+        }
+
+        var rest = DecorationPattern().Replace(line[title.Length..].TrimStart(' ', '\t', ',', ':'), "");
+        return IsOnlyDates(LeadingDatePattern().Replace(rest, ""), starts) ? rest : line;
+    }
+
+    /// <summary>True for "27.–28. april 2027". Another number than the activity's year can be a time.</summary>
+    private static bool IsOnlyDates(string line, DateTime starts)
+    {
+        var year = starts.Year.ToString(CultureInfo.InvariantCulture);
+        var rest = DatesPattern().Replace(line, "").Replace(year, "", StringComparison.Ordinal);
+        return rest.All(it => char.IsWhiteSpace(it) || char.IsPunctuation(it));
     }
 
     /// <summary>The day that a line begins with, or the first day of a range, and the rest of the line.</summary>
@@ -135,8 +170,9 @@ internal static partial class ProgrammeParser
         return (day, line);
     }
 
-    /// <summary>A line with a time is meant as a session, and must not be skipped as a heading.</summary>
-    private static bool HasTime(string line) => BeginsOrHasTimePattern().IsMatch(DatesPattern().Replace(line, ""));
+    /// <summary>Such a line is meant as a session or a new day, and must not join the title above it.</summary>
+    private static bool HasTimeOrDate(string line) =>
+        BeginsOrHasTimePattern().IsMatch(line) || DatesPattern().IsMatch(line);
 
     private static string JoinCells(string row)
     {
@@ -211,9 +247,27 @@ internal static partial class ProgrammeParser
 
     private const string DayAndMonth = $"(?:{NorwegianDate}|{EnglishDate}|{NumericDate})";
 
+    private const string Bullet = @"[-*•·◦▪‣–—#\uF0B7\uF0A7]+\s*|o\t";
+
+    /// <summary>As spreadsheets add them to a time. Atomic, so that they never become the start of the title.</summary>
+    private const string Seconds = @"(?>(?:(?<=:\d\d):[0-5]\d\b|(?<=\.\d\d)\.00\b)?)";
+
+    /// <summary>
+    /// A dash and a number that begins the title: one with a unit, or one without minutes after a start that has them,
+    /// as in "13.00 - 3 korte innlegg". Before a capital letter it is the end, as in "10.30 - 12 Foredrag".
+    /// </summary>
+    private const string NumberOfTitle =
+        @"(?-i:\s*[-–—]\s*\d{1,3} ?(?:min|minut\w+|timers?|timars?|km)\b"
+        + @"|(?<=[.:]\d\d)\s+[-–—]\s+\d{1,3}(?:\.? |-)\p{Ll})";
+
+    [GeneratedRegex($"^(?:{Bullet})")]
+    private static partial Regex BulletPattern();
+
     /// <summary>A bullet, a list's number before a time, and the word "Program" with its year.</summary>
     [GeneratedRegex(
-        @"^(?:[-*•·◦▪‣–—#\uF0B7\uF0A7]+\s*|o\t|\d{1,2}[.)]\s+(?=(?:kl\.?\s*)?\d{1,2}[.:]\d\d\b(?!\.)))?(?:program(?:me)?\b(?:\s+for\b)?[\s:]*(?:20\d\d(?:[-–/](?:20)?\d\d)?(?!\S)\s*)?)?",
+        $"^(?:{Bullet}|"
+            + @"\d{1,2}[.)]\s+(?=(?:kl\.?\s*)?\d{1,2}[.:]\d\d\b(?!\.)))?"
+            + @"(?:program(?:me)?\b(?:\s+for\b)?[\s:]*(?:20\d\d(?:[-–/](?:20)?\d\d)?(?!\S)\s*)?)?",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex DecorationPattern();
@@ -233,9 +287,13 @@ internal static partial class ProgrammeParser
     )]
     private static partial Regex BeginsOrHasTimePattern();
 
-    /// <summary>The first row of a table, such as "Tid, Tema, Ved".</summary>
+    /// <summary>The first row of a table, such as "Tid, Tema, Ved", but not "Start, ved stasjonen".</summary>
     [GeneratedRegex(
-        @"^(?:tid(?:spunkt)?|klokke(?:slett)?|kl\.?|når|fr[aå]|start|dato|time|from|date)\s*\t\D*$",
+        @"^(?:tid(?:spunkt)?|klokke(?:slett)?|kl\.?|når|fr[aå]|start|dato|time|from|date):?\s*\t\s*"
+            + @"(?:tid\w*|klokke\w*|kl|fr[aå]|til|start|slutt|dag|tema|emne|tittel|innh[oa]ld|program\w*"
+            + @"|aktivitet\w*|post|punkt|sak|(?:hva|kva)(?: skjer)?|hvem|kven|sted|stad"
+            + @"|time|from|to|end|topic|title|session|activity|what)"
+            + @"[.:?]?(?: *[\t/]\D*)?$",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex HeaderRowPattern();
@@ -256,7 +314,12 @@ internal static partial class ProgrammeParser
     /// A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.
     /// </summary>
     [GeneratedRegex(
-        @"^(?:ca\.?\s*)?(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s+(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\.\s+(?=\p{L})|\s+)(?<title>.*\p{L}.*)$",
+        @"^(?:ca\.?\s*)?(?:(?:kl\.?|klokk[ae]n?)\s*)?"
+            + $@"(?:(?<from>\d\d?(?:[.:]?[0-5]\d)?){Seconds}(?!{NumberOfTitle})"
+            + @"(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d\d?(?:[.:]?[0-5]\d)?)|\s+(?<to>\d\d?[.:][0-5]\d))"
+            + @"|(?<from>\d\d?[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d\d?))"
+            + Seconds
+            + @"(?:\s*[:;,–—-]\s*|\.\s+(?=\p{L})|\s+)(?<title>.*\p{L}.*)$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
     private static partial Regex TimesAndTitlePattern();

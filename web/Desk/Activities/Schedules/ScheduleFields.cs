@@ -160,7 +160,8 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
             TypedProgrammeText,
             activity,
             starts,
-            End ?? ToLocalMinute(activity?.Ends) ?? starts
+            End ?? ToLocalMinute(activity?.Ends) ?? starts,
+            request.ReadLine("tittel", ActivityProfileLimits.Title)
         );
     }
 
