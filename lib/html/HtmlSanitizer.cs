@@ -71,6 +71,10 @@ internal static class HtmlSanitizer
     /// <summary>Renders Markdown as plain text, with one line for each visible line.</summary>
     public static string RenderMarkdownAsPlainText(string written) => PlainTextRenderer.Render(RenderMarkdown(written));
 
+    /// <summary>The same for excerpts: it ends with "…" before the first line with struck-out words.</summary>
+    public static string RenderMarkdownUntilStruckOut(string written) =>
+        PlainTextRenderer.RenderUntilStruckOut(RenderMarkdown(written));
+
     /// <summary>
     /// Renders text that is no Markdown. Only its web and e-mail addresses change: they become links.
     /// </summary>

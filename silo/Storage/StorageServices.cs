@@ -48,6 +48,7 @@ internal static class StorageServices
             .AddSingleton<IReadModel, ReadModel>()
             .AddSingleton<ISearchIndex, LimitedSearchIndex>()
             .AddSingleton<SearchTermsRebuild>()
+            .AddSingleton<LegacySummaryRepair>()
             .AddSingleton<ReadModelRebuild>()
             .AddSingleton<LegacyFeedOutbox>()
             .AddSingleton<LegacyJointFeedRepair>()

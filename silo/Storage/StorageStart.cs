@@ -19,7 +19,8 @@ internal sealed class StorageStart(
     SearchTermsRebuild terms,
     ReadModelRebuild rebuild,
     LegacyFeedOutbox news,
-    LegacyJointFeedRepair joint
+    LegacyJointFeedRepair joint,
+    LegacySummaryRepair summaries
 )
 {
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -43,6 +44,7 @@ internal sealed class StorageStart(
             await rebuild.RebuildIfDue(cancellation, progress);
             await news.DeliverAll(cancellation);
             await joint.RemoveUnsharedUpdates(cancellation);
+            await summaries.RunIfDue();
             ready.TrySetResult();
             return new StorageStartResult(version, fresh);
         });
@@ -68,6 +70,7 @@ internal sealed class StorageStart(
             var rebuilt = await rebuild.RebuildIfDue(cancellation, progress) > 0;
             await news.DeliverAll(cancellation);
             await joint.RemoveUnsharedUpdates(cancellation);
+            await summaries.RunIfDue();
             return (applied.ToImmutableArray(), rebuilt);
         });
 

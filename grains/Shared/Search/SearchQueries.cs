@@ -202,7 +202,7 @@ internal sealed class SearchQueries(
                 }
 
                 return kept.TryGetValue((StreamOf(row), documentText.Hash), out var text)
-                    ? (documentText.Language, text.Title, Text: StoredTextFactory.ToPlainText(text.Text).Trim())
+                    ? (documentText.Language, text.Title, Text: StoredTextFactory.ToExcerptText(text.Text).Trim())
                     : (documentText.Language, Title: "", Text: "");
             })
             .ToArray();

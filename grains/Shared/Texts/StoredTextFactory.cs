@@ -27,7 +27,7 @@ internal static partial class StoredTextFactory
     {
         var plain = ToPlainText(body);
         var summary =
-            body.Length > MostSummarised || UnpunctuatedLinePattern().IsMatch(body)
+            body.Length > MostSummarised || UnpunctuatedLinePattern().IsMatch(body) || MayHaveStruckOutWords(body)
                 ? Summarise(body)
                 : TruncateSummary(plain);
         return new(Hash(title, body), title, summary, body)
@@ -64,7 +64,7 @@ internal static partial class StoredTextFactory
     /// </summary>
     public static string Summarise(string body) =>
         TruncateSummary(
-            ToPlainText(
+            ToExcerptText(
                 UnpunctuatedLinePattern()
                     .Replace(
                         body.Length > MostSummarised ? body[..GraphemeBoundaryBefore(body, MostSummarised)] : body,
@@ -89,6 +89,12 @@ internal static partial class StoredTextFactory
     /// <summary>The text without its Markdown, as readers see it.</summary>
     public static string ToPlainText(string written) => HtmlSanitizer.RenderMarkdownAsPlainText(written);
 
+    /// <summary>The part of the plain text from which an excerpt can be cut without saying something else.</summary>
+    public static string ToExcerptText(string written) => HtmlSanitizer.RenderMarkdownUntilStruckOut(written);
+
+    /// <summary>A quick check, which spares most texts a second rendering.</summary>
+    public static bool MayHaveStruckOutWords(string written) => StrikeMarkPattern().IsMatch(written);
+
     /// <summary>The last boundary between characters, as readers see them, at or before an index.</summary>
     private static int GraphemeBoundaryBefore(string text, int index)
     {
@@ -109,6 +115,9 @@ internal static partial class StoredTextFactory
         RegexOptions.Multiline
     )]
     private static partial Regex UnpunctuatedLinePattern();
+
+    [GeneratedRegex(@"~~|<(?:del|s)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex StrikeMarkPattern();
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex WhiteSpacePattern();

@@ -26,9 +26,27 @@ internal sealed class PlainTextRenderer
     /// </summary>
     private int _item = -1;
 
+    private int _lineStart;
+
+    /// <summary>Where the first line with struck-out words begins; null if there is none.</summary>
+    private int? _firstStruckOutLine;
+
     private PlainTextRenderer() { }
 
-    public static string Render(string safeHtml)
+    public static string Render(string safeHtml) => Read(safeHtml)._text.ToString();
+
+    /// <summary>
+    /// Ends with "…" before the first line with struck-out words. Without them, a remark such as "cancelled" would seem
+    /// to be about the line above.
+    /// </summary>
+    public static string RenderUntilStruckOut(string safeHtml)
+    {
+        var renderer = Read(safeHtml);
+        var text = renderer._text.ToString();
+        return renderer._firstStruckOutLine is { } end ? $"{text[..end]}…" : text;
+    }
+
+    private static PlainTextRenderer Read(string safeHtml)
     {
         PlainTextRenderer renderer = new();
         for (var at = 0; at < safeHtml.Length; )
@@ -58,7 +76,7 @@ internal sealed class PlainTextRenderer
             at = end;
         }
 
-        return renderer._text.ToString();
+        return renderer;
     }
 
     private void ApplyTag(ReadOnlySpan<char> tag)
@@ -121,13 +139,24 @@ internal sealed class PlainTextRenderer
         {
             _text.Append(_text.Length == 0 || _text[^1] == '\n' ? words.TrimStart('\n') : words);
         }
+        else if (!string.IsNullOrWhiteSpace(words))
+        {
+            _firstStruckOutLine ??= _lineStart;
+        }
     }
 
     private void EndLine()
     {
-        if (_text.Length > 0 && _text.Length != _item && _text[^1] != '\n')
+        if (_text.Length == 0 || _text.Length == _item)
+        {
+            return;
+        }
+
+        if (_text[^1] != '\n')
         {
             _text.Append('\n');
         }
+
+        _lineStart = _text.Length;
     }
 }

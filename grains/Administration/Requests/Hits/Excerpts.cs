@@ -14,9 +14,10 @@ internal static class Excerpts
 
     public static IEnumerable<MarkedText> CutAroundMatches(TextSearchTerm term, string passage)
     {
-        // The plain text lacks the addresses of links, which can have the name too.
+        // The plain text lacks struck-out words and the addresses of links, which can have the name too.
         var plain = StoredTextFactory.ToPlainText(passage);
-        var text = JoinLinesWithDots(term.OccursIn(plain) ? plain : passage);
+        var isPlainEnough = term.OccursIn(plain) && !StoredTextFactory.MayHaveStruckOutWords(passage);
+        var text = JoinLinesWithDots(isPlainEnough ? plain : passage);
         List<TextMark> together = [];
         foreach (var mark in term.MatchesIn(text))
         {

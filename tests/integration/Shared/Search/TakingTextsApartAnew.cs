@@ -1,5 +1,6 @@
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Silo.Storage.Schema;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Updates;
 
@@ -33,6 +34,33 @@ public class TakingTextsApartAnew
             Assert.Equal(newest, await Terms(silo));
             Assert.Equal(0, await silo.Get<SearchTermsRebuild>().RunIfDue(none));
         }
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_stored_summary_without_its_struck_out_words_is_corrected_at_the_next_start(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using (var silo = await SiloHost.Start(database))
+        {
+            UpdateContent content = new([new("nb", "Overstrøket", "Kafé.\n\n~~Bowling~~ AVLYST")], [], [], []);
+            var update = silo.Grains.Update(new("upd-struckoutone"));
+            await update.Draft(new(Caller.System, "struck", ""), new(new("kbt"), content, Invite: []), none).Succeeds();
+            var migration = MigrationScript.LoadEmbedded("sqlite").Single(it => it.Name == "struck-out-summaries");
+            await silo.Get<IDatabase>()
+                .RunInTransaction(async session =>
+                {
+                    await session.RunScript("UPDATE content SET summary = 'Kafé. AVLYST' WHERE title = 'Overstrøket'");
+                    await session.RunScript(migration.Sql);
+                    await session.Commit();
+                    return true;
+                });
+        }
+
+        await using var upgraded = await SiloHost.Start(database);
+        var summaries = await upgraded
+            .Get<IReadModel>()
+            .Query($"SELECT summary FROM content WHERE title = 'Overstrøket'", row => row.Text("summary"), none);
+        Assert.Equal("Kafé. …", Assert.Single(summaries));
     }
 
     /// <summary>As the older program left it, the index included.</summary>

@@ -53,6 +53,20 @@ public class WritingAText
     public void the_summary_is_the_body_as_plain_text(string body, string summary) =>
         Assert.Equal(summary, StoredTextFactory.Summarise(body));
 
+    [Theory]
+    [InlineData("- 5. januar: Kafé\n- ~~12. januar: Bowling~~ AVLYST\n- 19. januar: Kino", "5. januar: Kafé. …")]
+    [InlineData("Velkommen!\n\nVi møtes ~~ikke~~ på tirsdag.", "Velkommen! …")]
+    [InlineData("1. Kafé\n\n2. ~~Bowling~~ avlyst\n\n3. Kino", "1. Kafé …")]
+    [InlineData("| Mandag | Kafé |\n|---|---|\n| Tirsdag | ~~Tur~~ |\n| Onsdag | Kino |", "Mandag Kafé …")]
+    [InlineData("<p>Kafé<br><S>Tur</S> utsatt</p>", "Kafé …")]
+    [InlineData("~~Tur på fredag~~ AVLYST\n\nKafé som vanlig.", "…")]
+    [InlineData("Det kom ~20 stykker. Skriv `~~slik~~`.", "Det kom ~20 stykker. Skriv ~~slik~~.")]
+    public void a_summary_ends_before_the_first_line_with_struck_out_words(string body, string summary)
+    {
+        Assert.Equal(summary, StoredTextFactory.Summarise(body));
+        Assert.Equal(summary, StoredTextFactory.ToSearchable("Program", body).Summary);
+    }
+
     [Fact]
     public void a_summary_of_280_characters_is_not_cut() =>
         Assert.Equal(280, StoredTextFactory.Summarise(new string('a', 280)).Length);
