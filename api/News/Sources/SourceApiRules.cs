@@ -129,7 +129,7 @@ internal static class SourceApiRules
 
             | `code` in `dropped` | reason |
             |---|---|
-            | `item.empty` `item.placeholder` | the item is empty, or only says that its content is unavailable |
+            | `item.empty` `item.placeholder` | the item is empty, is behind a password, or only says that its content is unavailable |
             | `item.repeated` | the item occurs twice in the feed, and only the first is imported |
             | `item.said_here` | the centre has already published the same news here |
             | `item.from_another_source` | the item was already imported from another source of the centre. Its changes come from that source until the source is stopped or removed |

@@ -87,6 +87,10 @@ public sealed partial record IncomingItem(
     /// <summary>When its source was first read at its present address; null if the source has never moved.</summary>
     [Id(1)]
     public DateTimeOffset? SourceMoved { get; init; }
+
+    /// <summary>True if its website asks for a password. It then creates no update.</summary>
+    [Id(2)]
+    public bool IsProtected { get; init; }
 }
 
 /// <summary>What identifies a post on its own website.</summary>
@@ -119,6 +123,9 @@ public enum TakenAs
 
     /// <summary>Ignored: another source of the centre already provides it.</summary>
     Elsewhere,
+
+    /// <summary>Ignored: it is behind a password.</summary>
+    Protected,
 }
 
 /// <summary>A proposal to merge two updates that may be duplicates.</summary>

@@ -50,6 +50,12 @@ internal sealed partial class IntakeGrain(
             return await ImportIntoKnownUpdate(update, item, recognised.NewKeys, cancellation);
         }
 
+        // Only here: if a post gets its password later, the notice must replace the text that was imported.
+        if (item.IsProtected)
+        {
+            return TakenAs.Protected;
+        }
+
         // If the first key belongs to another item, the id is derived from all keys.
         var id = DeriveUpdateId(
             recognised.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}"

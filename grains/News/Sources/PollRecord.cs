@@ -57,12 +57,12 @@ internal sealed record PollRecord
     public ImmutableArray<DroppedItem> Dropped { get; init; } = [];
 
     /// <summary>
-    /// Adds the results of the import. Duplicates of other sources are listed, and compared again at the next poll,
+    /// Adds the results of the import. Duplicates and protected posts are listed, and compared again at the next poll,
     /// because that may change.
     /// </summary>
     public PollRecord WithImportResults(IEnumerable<(IncomingItem Item, TakenAs As)> outcomes)
     {
-        var notTaken = outcomes.Where(it => it.As is TakenAs.Twin or TakenAs.Elsewhere).ToList();
+        var notTaken = outcomes.Where(it => it.As is TakenAs.Twin or TakenAs.Elsewhere or TakenAs.Protected).ToList();
         var dropped = notTaken.Select(it => new DroppedItem(it.Item.Link, CodeOf(it.As)));
         return this with
         {
@@ -71,7 +71,12 @@ internal sealed record PollRecord
         };
 
         static string CodeOf(TakenAs outcome) =>
-            outcome == TakenAs.Twin ? DropCodes.SaidHere : DropCodes.FromAnotherSource;
+            outcome switch
+            {
+                TakenAs.Twin => DropCodes.SaidHere,
+                TakenAs.Protected => DropCodes.Placeholder,
+                _ => DropCodes.FromAnotherSource,
+            };
     }
 }
 

@@ -66,6 +66,7 @@ internal sealed record SourceDocumentChanges(
             .ToImmutableArray();
         var pictures = found
             .Where(it => !isFirst && !last.ContainsKey(it.Key) && !it.Value.Item.PictureUrls.IsEmpty)
+            .Where(it => !it.Value.Item.IsProtected)
             .ToImmutableDictionary(it => it.Key, it => it.Value.Item.PictureUrls);
         return new(changed, isWhole ? known : before.Items?.SetItems(known), repeated.ToImmutable(), pictures);
 
@@ -97,6 +98,7 @@ internal sealed record SourceDocumentChanges(
         )
         {
             Media = item.MediaLinks,
+            IsProtected = item.IsProtected,
         };
 
     private static string TitleAndTextOf(CleanItem item) =>

@@ -30,6 +30,9 @@ internal sealed record CleanItem(
 {
     /// <summary>Its sound and films, as in podcasts.</summary>
     public ImmutableArray<MediaLink> MediaLinks { get; init; } = [];
+
+    /// <summary>True if its website asks for a password, and the text is only the notice of that.</summary>
+    public bool IsProtected { get; init; }
 }
 
 /// <summary>An item that is not imported.</summary>

@@ -98,10 +98,16 @@ internal static partial class FeedCleaner
             )
             {
                 MediaLinks = media,
+                IsProtected = IsBehindPassword(item, text.Plain),
             },
             null
         );
     }
+
+    /// <summary>WordPress sends its form for the password, or only a notice in a feed of excerpts.</summary>
+    private static bool IsBehindPassword(FeedItem item, string plain) =>
+        PasswordFieldPattern().IsMatch($"{item.ContentHtml}{item.SummaryHtml}")
+        || (ProtectedTitlePattern().IsMatch(item.Title ?? "") && ProtectedNoticePattern().IsMatch(plain));
 
     /// <summary>The sound and films of a podcast, at most as many as an update can have.</summary>
     private static ImmutableArray<MediaLink> MediaLinksOf(FeedItem item)
@@ -140,4 +146,17 @@ internal static partial class FeedCleaner
         RegexOptions.IgnoreCase
     )]
     private static partial Regex SocialMediaPostUrlPattern();
+
+    [GeneratedRegex("""<input\b[^<>]*\bname\s*=\s*["']?post_password\b""", RegexOptions.IgnoreCase)]
+    private static partial Regex PasswordFieldPattern();
+
+    [GeneratedRegex("^(?:passord)?(?:beskyttet|verna|protected):", RegexOptions.IgnoreCase)]
+    private static partial Regex ProtectedTitlePattern();
+
+    /// <summary>A short text that says both that it is protected, and that it lacks an excerpt or a password.</summary>
+    [GeneratedRegex(
+        "^(?=.{0,200}$)(?=.*(?:beskyttet|verna|protected)).*(?:utdrag|samm?[ae]ndrag|excerpt|passw?ord)",
+        RegexOptions.IgnoreCase | RegexOptions.Singleline
+    )]
+    private static partial Regex ProtectedNoticePattern();
 }

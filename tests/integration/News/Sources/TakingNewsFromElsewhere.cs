@@ -375,6 +375,25 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
+    public async Task a_post_is_imported_only_without_a_password_and_loses_its_text_when_it_gets_one()
+    {
+        const string Form = "<form><p>Skriv passordet.</p><input name='post_password' type='password'></form>";
+        var locked = Feed(Item("1", "Beskyttet: Julebord", Form));
+        var source = await Registered(locked);
+        var health = await Polled(source);
+        Assert.Empty(await Listed());
+        Assert.Equal("item.placeholder", health.Json.GetProperty("dropped")[0].GetProperty("code").GetString());
+
+        Serve(Feed(Item("1", "Julebord", Story)));
+        await Polled(source);
+        var id = Assert.Single(await Listed());
+        Serve(locked);
+        await Polled(source);
+
+        Assert.NotEqual(Story, Body(await Editor.Get($"/v1/updates/{id}")));
+    }
+
+    [Fact]
     public async Task a_held_sources_item_becomes_a_draft_that_staff_can_publish()
     {
         var source = await Registered(Feed(Item("1", "Kafé", Story)), held: true);

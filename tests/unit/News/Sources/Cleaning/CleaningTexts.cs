@@ -225,6 +225,17 @@ public class CleaningTexts
             ""
         );
 
+    [Theory]
+    [InlineData("Julebord", "<form><input type=\"password\" name=\"post_password\"></form>", true)]
+    [InlineData("Julebord", "<p>Låst.</p><INPUT NAME=post_password>", true)]
+    [InlineData("Beskyttet: Julebord", "Innlegget er beskyttet, og har ikke utdrag.", true)]
+    [InlineData("Verna: Julebord", "Dette er verna med passord.", true)]
+    [InlineData("Protected: Party", "A protected post has no excerpt.", true)]
+    [InlineData("Beskyttet: en film om bolig", "Vi viser filmen Beskyttet på fredag.", false)]
+    [InlineData("Datakurs", "Feltet post_password er beskyttet med passord.", false)]
+    public void a_post_behind_a_password_is_recognised(string title, string html, bool isProtected) =>
+        Assert.Equal(isProtected, GivenFeeds.Cleaned(html, title).IsProtected);
+
     [Fact]
     public void empty_and_placeholder_items_are_dropped()
     {
