@@ -5,6 +5,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Pasting;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Pictures;
+using NetworkBackend.Web.Desk.Requests;
 using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Words;
@@ -88,6 +89,7 @@ internal sealed class DeskPages(
             Grains = grains,
             PageUrl = LanguageLinkAddress(page, request.Context),
             DropsFormFromHistory = page.DropsFormFromHistory,
+            IsOpenedFromHit = request.Query.ContainsKey(TextHitPaths.FromHit),
         };
         request = request with { Context = context };
         if (!HasRequiredRole(page, request) || !HasValidOrganisation(page, request))

@@ -19,6 +19,8 @@ internal static class RecommendationWords
             "Tenesta svara. Svaret er ført inn av",
             "The service’s response was recorded by"];
         public string Earlier => words["Det som sto før", "Det som stod før", "Earlier responses"];
+        public string NoLongerShown => words[
+            "Teksten vises ikke lenger.", "Teksten blir ikkje vist lenger.", "This text is no longer shown."];
         public string Erased => words["Teksten er slettet.", "Teksten er sletta.", "The text has been erased."];
         public string TheService => words["tjenesten", "tenesta", "the service"];
 

@@ -44,8 +44,8 @@ internal static class ProceedingsApiRules
             | who reads | current text | earlier versions |
             |---|---|---|
             | organisers | always | all |
-            | participants | from the beginning of the activity | the same as everybody |
-            | everybody | once the activity is `reported` | the version that was current when it was reported, and later ones |
+            | participants | from the beginning of the activity; a text that was first saved at the desk only once it is `reported` | the same as everybody |
+            | everybody | once the activity is `reported` | the version that was current when it was reported or last saved at the desk, and later ones |
             """
         );
 

@@ -79,7 +79,7 @@ internal sealed record RecommendationSeenRequest
 /// <param name="By">
 /// The organisation that recorded it. If the report's owner recorded an answer, the service has nobody here who could.
 /// </param>
-/// <param name="Text">The text; null if it was erased.</param>
+/// <param name="Text">The text; null if it was erased, or is no longer public.</param>
 /// <param name="Answer">What the service will do; null for other steps.</param>
 /// <param name="Again">The day on which both look again; null if there is none.</param>
 internal sealed record RecommendationStepResponse(

@@ -39,7 +39,8 @@ internal static class ChangeApiRules
 
             You can read the parts in any order, in parallel and more than once. A part omits data that was withdrawn after
             the export began, and always has the current opening hours and texts of offerings. Its hash can therefore differ
-            from the listed `sha256`. The same holds for imported and mirrored updates, which always have their current revision.
+            from the listed `sha256`. The same holds for imported and mirrored updates, which always have their current revision,
+            and for anything that was edited at the desk after the export began, which has its current content.
             """
         );
 

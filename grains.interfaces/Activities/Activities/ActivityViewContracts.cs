@@ -288,7 +288,8 @@ public sealed partial record ActivityStanding(
     public bool IsReported => State == ActivityState.Reported;
 
     /// <summary>
-    /// True if the caller may see unpublished minutes: organisers, and participants from the start time on.
+    /// True if the caller may see unpublished minutes that a program began: organisers, and participants from the start
+    /// time on.
     /// </summary>
     public bool SeesAll => IsOrganiser || (Seat is not null && HasBegun);
 }

@@ -4,8 +4,8 @@ namespace NetworkBackend.Proceedings;
 
 /// <summary>
 /// The minutes and materials of an activity: the questions of its group work, the notes of each table, and the minutes.
-/// Keyed by <see cref="ActivityId"/>. For organisers and participants; public once the activity is reported. Other
-/// callers cannot tell whether a text exists.
+/// Keyed by <see cref="ActivityId"/>. For organisers, and for participants unless a text was begun at the desk; public
+/// once the activity is reported. Other callers cannot tell whether a text exists.
 /// </summary>
 [Alias("proceedings"), GrainKey<ActivityId>('a')]
 public interface IProceedingsGrain : IGrainWithStringKey
@@ -30,7 +30,7 @@ public interface IProceedingsGrain : IGrainWithStringKey
 
     /// <summary>
     /// Returns one version of a text; the newest by default. Outside the organisers, only the version that the report
-    /// published and later ones exist, and before the report only the newest.
+    /// published or the desk last saved, and later ones, exist, and before the report only the newest.
     /// </summary>
     [Alias("get")]
     Task<Outcome<PartView>> Get(Caller by, PartId part, int? version, CancellationToken cancellation);

@@ -16,7 +16,7 @@ public interface IRequestsGrain : IGrainWithStringKey
     /// <param name="command">Its id must not be derived from the words, because it is stored.</param>
     /// <param name="words">The name, address or number.</param>
     /// <param name="cancellation">Cancels the wait.</param>
-    [Alias("find")]
+    [Alias("find"), ResponseTimeout("00:01:00")]
     Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation);
 
     /// <summary>Returns everything about somebody. Ids of others are left out.</summary>

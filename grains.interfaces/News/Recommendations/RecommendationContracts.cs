@@ -60,7 +60,7 @@ public sealed partial record RecommendationAnswer(
 /// <param name="Step">What happened.</param>
 /// <param name="At">When.</param>
 /// <param name="By">The organisation that recorded it.</param>
-/// <param name="Text">The text; null if it was erased.</param>
+/// <param name="Text">The text; null if it was erased, or is no longer public.</param>
 /// <param name="Answer">What the service will do, if it answered.</param>
 /// <param name="Again">When both look again, if they agreed on a date.</param>
 [GenerateSerializer, Immutable, Alias("recommendation-entry")]

@@ -132,6 +132,10 @@ public sealed partial record UpdateView(
     /// </summary>
     [Id(21)]
     public bool HasPrivateHistory { get; init; }
+
+    /// <summary>The oldest revision that the public can read; null if it reads none. Only in full views.</summary>
+    [Id(41)]
+    public int? FirstPublicRevision { get; init; }
 }
 
 /// <summary>An update in a list, with summaries instead of full texts.</summary>

@@ -106,6 +106,10 @@ public sealed partial record Command(Caller By, string Id, string Fingerprint, l
     [Id(0)]
     public bool IsExpiry { get; init; }
 
+    /// <summary>True if staff gave it at the desk. If it edits a text, earlier versions are no longer public.</summary>
+    [Id(1)]
+    public bool IsFromDesk { get; init; }
+
     /// <summary>A further command that this one causes. It is repeated with it, and expects no version.</summary>
     public Command Step(string name) => this with { Id = $"{Id}:{name}", Expected = null };
 }

@@ -10,6 +10,9 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Redactions { get; init; }
 
+    /// <summary>The number of edits that were made at the desk.</summary>
+    public int DeskEdits { get; init; }
+
     private ActivityShape CurrentShape =>
         (Halt, Format) switch
         {
@@ -67,4 +70,6 @@ internal sealed partial record Activity
         ?? ShownSessionFields.All.CheckEach(facts.Programme, Facts?.Programme ?? [])
         ?? NewActivityFields.Meeting.Check(facts.Meeting, Facts?.Meeting)
         ?? NewActivityFields.Welcome.Check(facts.Welcome, Facts?.Welcome);
+
+    private int DeskEditsAfter(IEdit edit) => edit.AtDesk is true ? DeskEdits + 1 : DeskEdits;
 }

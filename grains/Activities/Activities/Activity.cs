@@ -289,6 +289,7 @@ internal sealed partial record Activity
                 {
                     Facts = changed.Facts,
                     Rules = changed.Rules,
+                    DeskEdits = DeskEditsAfter(changed),
                     Sequence = IsPublic && ChangesTimeOrPlace(changed.Facts) ? Sequence + 1 : Sequence,
                     InvitedMembers = OrganiserList.MemberConsentsAfterEdit(changed.Facts.Profile),
                     TimesUnlisted =
@@ -389,6 +390,7 @@ internal sealed partial record Activity
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
                     Unanswered = reshaped.Unanswered,
+                    DeskEdits = DeskEditsAfter(reshaped),
                     Shapes = IsPublic
                         ? Shapes.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash))
                         : Shapes,
@@ -404,6 +406,7 @@ internal sealed partial record Activity
             ActivityReasonCorrected corrected => WithNextRevision(corrected.At) with
             {
                 ReasonHash = corrected.ReasonHash,
+                DeskEdits = DeskEditsAfter(corrected),
                 Shapes = Shapes is [.. var earlier, var last]
                     ? [.. earlier, last with { ReasonHash = corrected.ReasonHash }]
                     : Shapes,

@@ -23,6 +23,7 @@ internal sealed class ActivityAnnouncer(
     )
     {
         var activity = journal.LastCommit.State;
+        var command = CommandFor(id, journal, $"{version}");
         var text = await ComposeText(journal.Stream, activity, await DaysInDoubt(id, activity));
         Announcement wanted = new(activity.Owner, text)
         {
@@ -43,9 +44,8 @@ internal sealed class ActivityAnnouncer(
         foreach (var earlier in ActivityAnnouncement.IdsFor(id, activity).SkipLast(1))
         {
             await SendAnnouncementToUpdate(
-                id,
+                command,
                 earlier,
-                $"{version}",
                 wanted with
                 {
                     State = UpdateState.Withdrawn,
@@ -57,12 +57,7 @@ internal sealed class ActivityAnnouncer(
 
         if (activity.IsListed)
         {
-            await SendAnnouncementToUpdate(
-                id,
-                ActivityAnnouncement.IdFor(id, activity.TimesUnlisted),
-                $"{version}",
-                wanted
-            );
+            await SendAnnouncementToUpdate(command, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), wanted);
         }
     }
 
@@ -79,19 +74,15 @@ internal sealed class ActivityAnnouncer(
             return;
         }
 
+        // Names change without a new version of the activity, and a repetition changes nothing.
+        var command = CommandFor(id, journal, $"{Guid.NewGuid():N}");
         var inDoubt = await DaysInDoubt(id, activity);
         Announcement wanted = new(activity.Owner, await ComposeText(journal.Stream, activity, inDoubt))
         {
             ReplacesEdits = haveDaysChanged && inDoubt.Length > 0,
         };
 
-        // Names change without a new version of the activity, and a repetition changes nothing.
-        await SendAnnouncementToUpdate(
-            id,
-            ActivityAnnouncement.IdFor(id, activity.TimesUnlisted),
-            $"{Guid.NewGuid():N}",
-            wanted
-        );
+        await SendAnnouncementToUpdate(command, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), wanted);
     }
 
     private static async Task<SourceLabels> LoadDroppedLabels(IJournal<Activity, ActivityEvent> journal)
@@ -105,11 +96,16 @@ internal sealed class ActivityAnnouncer(
         return labels.Except(AnnounceActivityMessage.LabelsOf(journal.LastCommit.State));
     }
 
-    private Task SendAnnouncementToUpdate(ActivityId id, UpdateId update, string occasion, Announcement wanted)
+    /// <summary>The text is always the newest, so it can bring a desk edit whose own message still waits.</summary>
+    private static Command CommandFor(ActivityId id, IJournal<Activity, ActivityEvent> journal, string occasion)
     {
-        var command = AnnouncementLog.CommandForSource(id.Value, $"{occasion}:{update}");
-        return grains.Update(update).Follow(command, wanted, CancellationToken.None);
+        var waiting = journal.UndeliveredMessages.Values.Select(JournalJson.Read<AnnounceActivityMessage>);
+        var command = AnnouncementLog.CommandForSource(id.Value, occasion);
+        return command with { IsFromDesk = waiting.Any(it => it.IsFromDesk) };
     }
+
+    private Task SendAnnouncementToUpdate(Command command, UpdateId update, Announcement wanted) =>
+        grains.Update(update).Follow(command.Step(update.Value), wanted, CancellationToken.None);
 
     /// <summary>A withdrawal from an earlier announcement also holds for the next one.</summary>
     private async Task<Announcement> InheritWithdrawals(Announcement wanted, UpdateId earlier)

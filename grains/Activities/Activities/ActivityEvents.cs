@@ -71,7 +71,12 @@ internal sealed record ActivityProposed(
 ) : ActivityEvent;
 
 /// <summary>The description was changed. The time can change here only until the activity is public.</summary>
-internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent;
+internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent, IEdit
+{
+    public bool? AtDesk { get; init; }
+
+    public IEdit MadeAtDesk() => this with { AtDesk = true };
+}
 
 internal sealed record OrganisersInvited(ImmutableArray<OrganisationId> Centres) : ActivityEvent;
 
@@ -166,7 +171,7 @@ internal sealed record ActivityReshaped(
     Unanswered Unanswered,
     string ReasonHash,
     DateTimeOffset At
-) : ActivityEvent
+) : ActivityEvent, IEdit
 {
     /// <summary>
     /// The organisers that get a task about it: all but the one that made the change. Null if there are none, or if
@@ -192,6 +197,10 @@ internal sealed record ActivityReshaped(
     /// <summary>Who made the change; null for the operator, and before release 0.11.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OrganisationId? By { get; init; }
+
+    public bool? AtDesk { get; init; }
+
+    public IEdit MadeAtDesk() => this with { AtDesk = true };
 }
 
 /// <summary>Coming days differ after an edit, or after a change to the host centre or the offering.</summary>
@@ -243,7 +252,12 @@ internal sealed record RepeatsConverted(ImmutableArray<ConvertedRepeat> Repeats,
 internal sealed record ConvertedRepeat(RegistrationId Registration, RegistrationState State);
 
 /// <summary>The last format or schedule change got another reason. Nobody is notified.</summary>
-internal sealed record ActivityReasonCorrected(string ReasonHash, DateTimeOffset At) : ActivityEvent;
+internal sealed record ActivityReasonCorrected(string ReasonHash, DateTimeOffset At) : ActivityEvent, IEdit
+{
+    public bool? AtDesk { get; init; }
+
+    public IEdit MadeAtDesk() => this with { AtDesk = true };
+}
 
 /// <summary>An organiser saw that another one changed the format or schedule, and stays.</summary>
 internal sealed record ReshapingSeen(OrganisationId Centre) : ActivityEvent;

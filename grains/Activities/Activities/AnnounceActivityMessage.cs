@@ -18,6 +18,10 @@ internal sealed record AnnounceActivityMessage(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ErasesEarlier { get; init; }
 
+    /// <summary>True if the activity was edited at the desk.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromDesk { get; init; }
+
     /// <summary>The labels that the activity has given up; null in messages from before 0.7.0.</summary>
     public SourceLabels? Dropped { get; init; }
 
@@ -49,6 +53,7 @@ internal sealed record AnnounceActivityMessage(
         )
         {
             ErasesEarlier = erases,
+            IsFromDesk = after.DeskEdits > before.DeskEdits,
             Dropped = LabelsOf(before).Except(LabelsOf(after)),
         };
         var isSame =

@@ -17,10 +17,14 @@ internal sealed record ActivityProceedings
         ImmutableDictionary<RegistrationId, int>.Empty;
 
     /// <summary>
-    /// The last version of each text that was written before the report: the one that became public with it. Texts that
-    /// were written later are public in all versions, and missing here.
+    /// The version of each text that became public with the report, or that was last saved at the desk. Texts that only
+    /// programs wrote after the report are public in all versions, and missing here.
     /// </summary>
-    public ImmutableDictionary<PartId, int> BeforeReport { get; init; } = ImmutableDictionary<PartId, int>.Empty;
+    [JsonPropertyName("beforeReport")]
+    public ImmutableDictionary<PartId, int> FirstPublicVersions { get; init; } = ImmutableDictionary<PartId, int>.Empty;
+
+    /// <summary>The texts that were first saved at the desk.</summary>
+    public ImmutableArray<PartId> BegunAtDesk { get; init; } = [];
 
     /// <summary>The erased versions.</summary>
     public ImmutableArray<PartRedacted> Redactions { get; init; } = [];
@@ -37,27 +41,31 @@ internal sealed record ActivityProceedings
 
     /// <summary>A text that the caller may see. To others it does not exist.</summary>
     public (ProceedingsPart? Part, Refusal? Refusal) FindVisible(PartId id, ActivityStanding standing) =>
-        FindPart(id) is { } part && MaySeeProceedings(standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
+        FindPart(id) is { } part && MaySee(id, standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
 
     /// <summary>
-    /// The first version of a text that the caller may see. What was corrected before the report is for organisers
-    /// only; participants see the current version until then.
+    /// The first version of a text that the caller may see. What was corrected before the report or at the desk is for
+    /// organisers only; participants see at most the current version until the report.
     /// </summary>
     public int FirstVisibleVersion(ProceedingsPart part, ActivityStanding standing) =>
         standing switch
         {
             { IsOrganiser: true } => 1,
-            { IsReported: true } => BeforeReport.GetValueOrDefault(part.Id, 1),
+            { IsReported: true } => FirstPublicVersions.GetValueOrDefault(part.Id, 1),
             _ => part.Version,
         };
+
+    /// <summary>The desk calls a text a draft until the report is published, so staff keep raw notes in it.</summary>
+    public bool IsForOrganisersOnly(PartId id, ActivityStanding standing) =>
+        !standing.IsReported && BegunAtDesk.Contains(id);
 
     /// <summary>The erasure of a version; null if it was not erased.</summary>
     public PartRedacted? RedactionOf(PartId id, int version) =>
         Redactions.FirstOrDefault(it => it.Part == id && it.Versions.Contains(version));
 
-    /// <summary>The questions and their tables' answers, for callers who may see them; otherwise empty.</summary>
+    /// <summary>The questions and their tables' answers, as far as the caller may see them.</summary>
     public IEnumerable<ProceedingsPart> VisibleGroupWork(ActivityStanding standing) =>
-        MaySeeProceedings(standing) ? Parts.Where(it => it.Id != PartId.Minutes) : [];
+        Parts.Where(it => it.Id != PartId.Minutes && MaySee(it.Id, standing));
 
     /// <summary>A text that the caller may quote elsewhere.</summary>
     public (ProceedingsPart? Part, Refusal? Refusal) FindQuotable(PartId id, ActivityStanding standing) =>
@@ -187,9 +195,12 @@ internal sealed record ActivityProceedings
                         .OrderBy(part => part.SortKey),
                 ],
                 Agreed = written.Part.Id == PartId.Minutes ? 0 : Agreed,
-                BeforeReport = written.IsPublic
-                    ? BeforeReport
-                    : BeforeReport.SetItem(written.Part.Id, written.Part.Version),
+                FirstPublicVersions = written is { IsPublic: true, AtDesk: not true }
+                    ? FirstPublicVersions
+                    : FirstPublicVersions.SetItem(written.Part.Id, written.Part.Version),
+                BegunAtDesk = written is { AtDesk: true, Part.Version: 1 }
+                    ? BegunAtDesk.Add(written.Part.Id)
+                    : BegunAtDesk,
             },
             MinutesAgreed agreed => this with
             {
@@ -200,5 +211,6 @@ internal sealed record ActivityProceedings
             _ => this,
         };
 
-    private static bool MaySeeProceedings(ActivityStanding standing) => standing.SeesAll || standing.IsReported;
+    private bool MaySee(PartId id, ActivityStanding standing) =>
+        IsForOrganisersOnly(id, standing) ? standing.IsOrganiser : standing.SeesAll || standing.IsReported;
 }

@@ -95,7 +95,13 @@ internal sealed class ProceedingsGrain(
         }
 
         var (found, refusal) = Committed.FindVisible(part, standing.Value);
-        return refusal is not null ? refusal : await LoadView(found!, version, standing.Value, cancellation);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var view = await LoadView(found!, version, standing.Value, cancellation);
+        return view.Select(it => it with { IsForOrganisersOnly = Committed.IsForOrganisersOnly(part, standing.Value) });
     }
 
     public async Task<Outcome<ImmutableArray<PartVersion>>> Versions(

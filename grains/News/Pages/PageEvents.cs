@@ -18,6 +18,11 @@ internal sealed record PageWritten(
     DateTimeOffset At,
     OrganisationId? Centre = null,
     ImmutableArray<FileId>? Files = null
-) : PageEvent;
+) : PageEvent, IEdit
+{
+    public bool? AtDesk { get; init; }
+
+    public IEdit MadeAtDesk() => this with { AtDesk = true };
+}
 
 internal sealed record PageRemoved : PageEvent;

@@ -18,12 +18,23 @@ internal sealed record RecommendationsChanged(
     ImmutableArray<ListedRecommendation> Items,
     DateTimeOffset At,
     bool IsPublic
-) : RecommendationEvent;
+) : RecommendationEvent, IEdit
+{
+    public bool? AtDesk { get; init; }
+
+    public IEdit MadeAtDesk() => this with { AtDesk = true };
+}
 
 /// <param name="Entry">The answer.</param>
 /// <param name="IsPublic">True if everybody may read the report.</param>
 internal sealed record RecommendationAnswered(int Number, RecommendationHistoryEntry Entry, bool IsPublic)
-    : RecommendationEvent;
+    : RecommendationEvent,
+        IEdit
+{
+    public bool? AtDesk { get; init; }
+
+    public IEdit MadeAtDesk() => this with { AtDesk = true };
+}
 
 /// <inheritdoc cref="RecommendationAnswered"/>
 internal sealed record RecommendationSeen(int Number, RecommendationHistoryEntry Entry, bool IsPublic)

@@ -21,7 +21,7 @@ internal sealed class RecommendationsExport(
                     it.Stream,
                     new UpdateId(it.Id),
                     it.Version,
-                    it.StateAtPosition,
+                    it.StateAtPosition.AsSeenBy(Caller.Public),
                     cancellation
                 ),
             it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0),

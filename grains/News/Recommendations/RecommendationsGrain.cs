@@ -28,7 +28,8 @@ internal sealed class RecommendationsGrain(
             return RecommendationRefusals.NotFound;
         }
 
-        return await BuildView(store, Journal.Stream, Id, current.Version, current.State, cancellation);
+        var visible = report.Value!.Full ? current.State : current.State.AsSeenBy(by);
+        return await BuildView(store, Journal.Stream, Id, current.Version, visible, cancellation);
     }
 
     public async Task<Outcome<RecommendationsView>> Write(
@@ -225,7 +226,9 @@ internal sealed class RecommendationsGrain(
     )
     {
         var outcome = await OptimisticWrite.RetryWhileOutdated(TryRecord);
-        return await outcome.Then(it => BuildView(store, Journal.Stream, Id, it.Version, it.State, cancellation));
+        return await outcome.Then(it =>
+            BuildView(store, Journal.Stream, Id, it.Version, it.State.AsSeenBy(command.By), cancellation)
+        );
 
         async Task<WriteAttempt<Versioned<ReportRecommendations>>> TryRecord()
         {

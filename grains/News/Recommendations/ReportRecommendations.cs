@@ -25,6 +25,33 @@ internal sealed record Recommendation(
     /// <summary>When both look again.</summary>
     [JsonIgnore]
     public DateOnly? FollowUpDate => Entries[^1].Again;
+
+    /// <summary>The index of the last wording that was saved at the desk. Earlier ones are not public.</summary>
+    public int FirstPublicWording { get; init; }
+
+    /// <summary>The same for answers. Observations add to each other, so all of them stay public.</summary>
+    public int FirstPublicAnswer { get; init; }
+
+    /// <summary>Without the texts that are no longer public, unless the caller's organisation is involved.</summary>
+    public Recommendation AsSeenBy(Caller by)
+    {
+        var involved = Entries.Select(it => (OrganisationId?)it.By).Append(Service).OfType<OrganisationId>();
+        if (by.MayReadUpdates() && involved.Any(by.MayReadFor))
+        {
+            return this;
+        }
+
+        var entries = Entries.Select((entry, index) => IsPublic(index) ? entry : entry with { Hash = null });
+        return this with { Entries = [.. entries] };
+    }
+
+    private bool IsPublic(int index) =>
+        Entries[index].Step switch
+        {
+            RecommendationStep.Written => index >= FirstPublicWording,
+            RecommendationStep.Answered => index >= FirstPublicAnswer,
+            _ => true,
+        };
 }
 
 /// <summary>What the decisions have to know about the report.</summary>
@@ -278,6 +305,9 @@ internal sealed record ReportRecommendations
 
     public Recommendation? Find(int number) => Items.FirstOrDefault(it => it.Number == number);
 
+    /// <inheritdoc cref="Recommendation.AsSeenBy"/>
+    public ReportRecommendations AsSeenBy(Caller by) => this with { Items = [.. Items.Select(it => it.AsSeenBy(by))] };
+
     public ReportRecommendations With(RecommendationEvent change) =>
         change switch
         {
@@ -287,8 +317,12 @@ internal sealed record ReportRecommendations
                 Last = Math.Max(Last, changed.Items.Select(item => item.Number).DefaultIfEmpty().Max()),
                 Items = [.. changed.Items.Select(item => RecommendationAfter(item, changed))],
             },
-            RecommendationAnswered answered => With(answered.Number, answered.Entry),
-            RecommendationSeen seen => With(seen.Number, seen.Entry),
+            RecommendationAnswered answered => With(
+                answered.Number,
+                answered.Entry,
+                hidesEarlierAnswers: answered.AtDesk is true
+            ),
+            RecommendationSeen seen => With(seen.Number, seen.Entry, hidesEarlierAnswers: false),
             RecommendationsRedacted redacted => this with
             {
                 Items = [.. Items.Select(it => RecommendationAfter(it, redacted))],
@@ -311,14 +345,26 @@ internal sealed record ReportRecommendations
         }
 
         RecommendationHistoryEntry written = new(RecommendationStep.Written, change.At, change.Owner, listed.Hash);
-        return new(listed.Number, listed.Service, [.. before?.Entries ?? [], written]);
+        before ??= new(listed.Number, listed.Service, Entries: []);
+        return before with
+        {
+            Service = listed.Service,
+            Entries = before.Entries.Add(written),
+            FirstPublicWording = change.AtDesk is true ? before.Entries.Length : before.FirstPublicWording,
+        };
     }
 
-    private ReportRecommendations With(int number, RecommendationHistoryEntry entry) =>
-        this with
-        {
-            Items = [.. Items.Select(it => it.Number == number ? it with { Entries = it.Entries.Add(entry) } : it)],
-        };
+    private ReportRecommendations With(int number, RecommendationHistoryEntry entry, bool hidesEarlierAnswers)
+    {
+        return this with { Items = [.. Items.Select(it => it.Number == number ? WithEntry(it) : it)] };
+
+        Recommendation WithEntry(Recommendation item) =>
+            item with
+            {
+                Entries = item.Entries.Add(entry),
+                FirstPublicAnswer = hidesEarlierAnswers ? item.Entries.Length : item.FirstPublicAnswer,
+            };
+    }
 
     /// <summary>Records a step, unless it repeats the last one.</summary>
     private Decision<RecommendationEvent> RecordStepUnlessRepeated(

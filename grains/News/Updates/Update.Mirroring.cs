@@ -46,8 +46,15 @@ internal sealed partial record Update
     public bool HidesEarlierRevisionsFromPublic => FirstPublished is not null || External is not null;
 
     /// <summary>The oldest revision that a caller who sees the update may read.</summary>
-    public int OldestRevisionReadableBy(Caller by) =>
-        HidesEarlierRevisionsFromPublic && !HasInsiderAccess(by) ? Revision : 1;
+    public int OldestRevisionReadableBy(Caller by)
+    {
+        if (HasInsiderAccess(by))
+        {
+            return 1;
+        }
+
+        return HidesEarlierRevisionsFromPublic ? Revision : FirstPublicRevision;
+    }
 
     /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
     public static Refusal? CheckCanMirror(Caller by, OrganisationId owner)

@@ -19,6 +19,9 @@ internal sealed partial record Update
     public OrganisationId Owner { get; init; }
     public int Revision { get; init; }
 
+    /// <summary>The revision of the last edit at the desk. The public cannot read earlier ones.</summary>
+    public int FirstPublicRevision { get; init; } = 1;
+
     [JsonPropertyName("said")]
     public ContentHashes Hashes { get; init; } = new(Texts: [], Topics: [], Tags: [], Networks: []);
 
@@ -207,6 +210,7 @@ internal sealed partial record Update
             {
                 Revision = revised.Revision,
                 Revised = revised.At,
+                FirstPublicRevision = revised.AtDesk is true ? revised.Revision : FirstPublicRevision,
             },
             CentresInvited invited => this with
             {

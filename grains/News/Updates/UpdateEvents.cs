@@ -174,10 +174,14 @@ internal sealed record UpdateRevised(
     bool AtSource = false,
     ImportedFrom? Imported = null,
     UpdateChangeKind? Kind = null
-) : UpdateEvent
+) : UpdateEvent, IEdit
 {
     /// <inheritdoc cref="UpdateEdited.OnlyLabels"/>
     public bool? OnlyLabels { get; init; }
+
+    public bool? AtDesk { get; init; }
+
+    public IEdit MadeAtDesk() => this with { AtDesk = true };
 }
 
 internal sealed record CentresInvited(ImmutableArray<OrganisationId> Centres, bool? AreMembers = null) : UpdateEvent;

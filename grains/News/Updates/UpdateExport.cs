@@ -14,7 +14,7 @@ internal sealed class UpdateExport(
             it => it is { State: UpdateState.Published, IsForMembers: false },
             async past =>
             {
-                // Anybody can ask for an export at an earlier position.
+                // A correction on the website that it was copied from also hides the earlier revisions.
                 var isSuperseded =
                     past.StateAtPosition.Revision < past.CurrentState.OldestRevisionReadableBy(Caller.Public);
                 var view = await UpdateViews.Create(

@@ -20,12 +20,23 @@ internal sealed partial class UpdateGrain
             CommentHash: comment?.Hash,
             AnsweringCentreIfClosedDown: await GrainFactory.ClosedAmong([answer.Centre], command.By, cancellation)
         );
-        var extras = AppendExtras.None with { Texts = comment is null ? [] : [comment] };
-        return await RecordAndView(command, (it, viewer) => it.Answer(viewer, answer, context), extras, cancellation);
+        return await RecordAndEraseReplacedComment(
+            command,
+            (it, viewer) => it.Answer(viewer, answer, context),
+            answer.Centre,
+            comment,
+            cancellation
+        );
     }
 
     public Task<Outcome<UpdateView>> TakeBack(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        RecordAndView(command, (it, viewer) => it.TakeBack(viewer, centre), AppendExtras.None, cancellation);
+        RecordAndEraseReplacedComment(
+            command,
+            (it, viewer) => it.TakeBack(viewer, centre),
+            centre,
+            newComment: null,
+            cancellation
+        );
 
     public Task<Outcome<UpdateView>> Read(Command command, OrganisationId centre, CancellationToken cancellation) =>
         RecordAndView(command, (it, viewer) => it.Read(viewer, centre), AppendExtras.None, cancellation);
@@ -71,6 +82,46 @@ internal sealed partial class UpdateGrain
             && update.Value.Unconfirmed.FirstOrDefault(it => it.Centre == centre) is { } accepted
             ? await history.ContentOfWriting(accepted.Writing, cancellation)
             : update.Select(it => it.Content);
+    }
+
+    /// <summary>No page shows a replaced comment, so nobody could find or erase it later.</summary>
+    private async Task<Outcome<UpdateView>> RecordAndEraseReplacedComment(
+        Command command,
+        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
+        OrganisationId centre,
+        StoredText? newComment,
+        CancellationToken cancellation
+    )
+    {
+        var viewer = await LoadViewer(command.By, cancellation);
+        var outcome = await RecordAndErase(
+            command,
+            it => decide(it, viewer),
+            (before, events) => Task.FromResult(Plan(before, events)),
+            BasisOfPlan,
+            cancellation
+        );
+        return await ToViewOutcome(command, outcome, cancellation);
+
+        // Not the whole state, so that centres which answer at the same time do not make each other start again.
+        object BasisOfPlan(Update update)
+        {
+            var decision = decide(update, viewer);
+            var comment = update.Comments.LastOrDefault(it => it.Centre == centre);
+            return (comment, decision.Refusal?.Code, decision.Events.Length);
+        }
+
+        ErasurePlan<UpdateEvent> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            var replaced = before.Comments.Except(before.With(events).Comments);
+            ImmutableArray<string> hashes = [.. replaced.Select(it => it.Hash)];
+            history.EvictTexts(hashes);
+            ImmutableArray<UpdateEvent> redactions = hashes.IsEmpty
+                ? []
+                : [TextsRedacted.ForComments(hashes, Clock.Now())];
+            var extras = ErasedTexts.ErasureAppendExtras(Journal.Stream, hashes);
+            return new(redactions, extras with { Texts = newComment is null ? [] : [newComment] });
+        }
     }
 
     /// <summary>The number of the text that the update had at a version; null without a version.</summary>

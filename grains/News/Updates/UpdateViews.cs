@@ -59,6 +59,10 @@ internal static class UpdateViews
             DeclinedEarlierText = isForOwner ? update.DeclinedEarlierText : [],
             IsMirrored = isFull && update.External is not null,
             HasPrivateHistory = isFull && update.HidesEarlierRevisionsFromPublic,
+            FirstPublicRevision =
+                isFull && update is { State: UpdateState.Published, IsForMembers: false }
+                    ? update.OldestRevisionReadableBy(Caller.Public)
+                    : null,
             Unread = isFull ? update.CentresWithUnreadChanges : [],
             Answered = isForOwner ? update.Answered : [],
             UnreadAnswers = isForOwner ? update.UnreadAnswers : [],

@@ -16,7 +16,11 @@ internal sealed record HistoricalState<TState>(
     TState StateAtPosition,
     TState CurrentState,
     int EventsLengthInCharacters
-);
+)
+{
+    /// <summary>True if it was edited at the desk after the position, which hides its texts of that time.</summary>
+    public bool IsSuperseded { get; init; }
+}
 
 /// <summary>
 /// Replays the journal to get the state of all resources of a type at a position. The journal is append-only, so the
@@ -88,7 +92,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
                     );
                 }
 
-                var state = definition.With(past.CurrentState, EventJson<TEvent>.Read(recorded.Type, recorded.Payload));
+                var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
+                var state = definition.With(past.CurrentState, change);
                 if (recorded.Position <= range.Position)
                 {
                     past = past with
@@ -101,7 +106,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
                 }
                 else
                 {
-                    past = past with { CurrentState = state };
+                    var isSuperseded = past.IsSuperseded || change is IEdit { AtDesk: true };
+                    past = past with { CurrentState = state, IsSuperseded = isSuperseded };
                 }
             }
 
@@ -156,7 +162,9 @@ internal sealed class HistoricalStates<TState, TEvent>(
             size += past.EventsLengthInCharacters;
             if (isPublic(past.StateAtPosition) && isPublic(past.CurrentState))
             {
-                var seen = await view(past);
+                // Anybody can ask for an export at an earlier position.
+                var shown = past.IsSuperseded ? past with { StateAtPosition = past.CurrentState } : past;
+                var seen = await view(shown);
                 items.Add(seen);
                 size += sizeOfTexts(seen);
             }

@@ -147,6 +147,9 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
             ? Digests.ShortHash(who, length: 16)
             : "";
 
+    /// <summary>True if a hit of the search for a person has led here. Folds that can have the name are open.</summary>
+    public bool IsOpenedFromHit { get; init; }
+
     /// <summary>True if the browser must drop the submitted form from its history.</summary>
     public bool DropsFormFromHistory { get; init; }
 

@@ -333,7 +333,7 @@ public sealed record DeskRequest(
     /// <param name="step">Distinguishes several commands of one form.</param>
     /// <param name="expected">The expected version, if it matters.</param>
     public Command CreateCommand(string step = "", long? expected = null) =>
-        new(By, $"{SubmissionDigest()}{step}", "desk", expected);
+        new(By, $"{SubmissionDigest()}{step}", "desk", expected) { IsFromDesk = true };
 
     /// <summary>Returns an id for a resource that the form creates. The same form always gives the same id.</summary>
     public TId DeriveId<TId>(string prefix, string step = "")

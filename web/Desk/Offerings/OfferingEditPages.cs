@@ -117,8 +117,27 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         after.Facts.Times.Exceptions.Except(before.Facts.Times.Exceptions).Any(it => it.OnClosedDays == false);
 
     /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
+    private async Task<DeskResponse> EraseReason(
+        DeskRequest request,
+        OfferingView saved,
+        CancellationToken cancellation
+    )
+    {
+        var facts = saved.Facts with { Times = OtherDaysForm.EraseChosenReason(request, saved.Facts.Times) };
+        var command = request.CreateCommand(expected: saved.Version);
+        var corrected = await grains.Offering(saved.Id).Correct(command, facts, cancellation);
+        return corrected.Succeeded
+            ? DeskResponse.Redirect(request.Context.Links.Offering(saved.Id), OfferingMessages.ReasonErased)
+            : await Show(request.WithError(corrected.Refusal), cancellation);
+    }
+
     private async Task<DeskResponse> ChangeDate(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
+        if (request.HasField(OtherDaysForm.EraseReason))
+        {
+            return await EraseReason(request, saved, cancellation);
+        }
+
         var answer = request.ReadText("svar");
         var reason = request.ReadLineOrNull("grunn");
         var hasOnlyReason = request.HasField("grunn") && HoursForm.IsTimeRangeEmpty(request, "kl-fra", "kl-til");

@@ -174,4 +174,7 @@ internal sealed class OfferingMessages : IDeskMessages
             "Det blir ingen datoar av dette. Sjå på dagane, og på første og siste gong.",
             "No dates fall within this period. Check the days, the start date and the end date."),
     ];
+
+    public static DeskMessage ReasonErased { get; } =
+        new("dagens-grunn-slettet", "Grunnen er slettet.", "Grunnen er sletta.", "Reason erased.");
 }

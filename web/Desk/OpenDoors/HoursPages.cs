@@ -54,7 +54,11 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     /// </summary>
     private async Task<DeskResponse> SaveExceptionDays(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.HasField(OtherDaysForm.Remove) || request.HasField(OtherDaysForm.Widen))
+        if (
+            request.HasField(OtherDaysForm.Remove)
+            || request.HasField(OtherDaysForm.EraseReason)
+            || request.HasField(OtherDaysForm.Widen)
+        )
         {
             return await editor.CreateMergeAndSaveHandler<ProfilePage, CentreModel>(
                 ProfilePages.LoadCentreModel,

@@ -17,6 +17,9 @@ internal static class OtherDaysForm
     public const string Others = "andre-dager";
 
     /// <summary>A day can have a break.</summary>
+    /// <summary>The name of the button that erases the reason of days that are over.</summary>
+    public const string EraseReason = "slett-grunn";
+
     private static readonly (string Starts, string Ends)[] timeFields =
     [
         ("kl-fra", "kl-til"),
@@ -72,6 +75,11 @@ internal static class OtherDaysForm
     /// </summary>
     public static WeeklyTimes RemoveOrWidenChosenException(DeskRequest request, WeeklyTimes week)
     {
+        if (request.HasField(EraseReason))
+        {
+            return EraseChosenReason(request, week);
+        }
+
         var chosen = week.Exceptions.FirstOrDefault(one =>
             KeyOf(one) == request.ReadText(request.HasField(Remove) ? Remove : Widen)
         );
@@ -83,6 +91,14 @@ internal static class OtherDaysForm
         return request.HasField(Remove)
             ? week.Without(exception.Date, exception.Until)
             : week.With(exception with { OnClosedDays = true });
+    }
+
+    /// <summary>The times without the reason whose button was pressed. The days stay as they were.</summary>
+    public static WeeklyTimes EraseChosenReason(DeskRequest request, WeeklyTimes week)
+    {
+        var chosen = request.ReadText(EraseReason);
+        var exceptions = week.Exceptions.Select(it => KeyOf(it) == chosen ? it with { Reason = null } : it);
+        return week with { Exceptions = [.. exceptions] };
     }
 
     /// <summary>Identifies an exception by its days.</summary>

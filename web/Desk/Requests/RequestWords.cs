@@ -55,6 +55,10 @@ internal static class RequestWords
                 "Det dere ikke får lese, som skjulte svar i en evaluering og tekst som kolleger ikke har lagret.",
                 "Det de ikkje får lese, som skjulte svar i ei evaluering og tekst som kollegaer ikkje har lagra.",
                 "Anything you do not have access to, such as hidden evaluation answers and colleagues’ unsaved text."],
+            words[
+                "Det andre deltakere har skrevet i påmeldingen sin, som «Kommer med Kari». Se gjennom deltakerlistene selv.",
+                "Det andre deltakarar har skrive i påmeldinga si, som «Kjem med Kari». Sjå gjennom deltakarlistene sjølv.",
+                "Notes in other people’s sign-ups, such as ‘Coming with Kari’. Check the participant lists yourself."],
         ];
         public string NoTextsForOperator => words[
             "Navn i tekster. Dem finner du med det samme søket hos hvert senter.",

@@ -21,12 +21,19 @@ namespace NetworkBackend.Web.Desk.Requests;
 /// <summary>The addresses of the pages on which a text that names somebody is corrected or erased.</summary>
 internal static class TextHitPaths
 {
+    /// <summary>The query parameter that sets <see cref="DeskContext.IsOpenedFromHit"/>.</summary>
+    public const string FromHit = "treff";
+
     extension(DeskLinks links)
     {
-        public string ErasurePagePathOf(TextHit hit) =>
+        public string ErasurePagePathOf(TextHit hit) => $"{links.PageOf(hit)}?{FromHit}=ja";
+
+        private string PageOf(TextHit hit) =>
             hit.Kind switch
             {
                 TextHitKind.Update when hit.IsEarlierVersion => links.Update(new(hit.Item)).Versions,
+                TextHitKind.ImportedAddress => links.Update(new(hit.Item)).Remove,
+                TextHitKind.RemovedUpdate => links.Update(new(hit.Item)).RemovedPage,
                 TextHitKind.Recommendation => links.Update(new(hit.Item)).Recommendations,
                 TextHitKind.Picture => links.ErasePicture(new(hit.Item)),
                 TextHitKind.Page or TextHitKind.PageFile => links.SitePage(new(hit.Item)),
@@ -38,7 +45,6 @@ internal static class TextHitPaths
                 TextHitKind.Network => links.Network(new(hit.Item)).Edit,
                 TextHitKind.HelpWords => links.HelpWords,
                 TextHitKind.RemovalReason => PageWithRemovalReason(links, hit.Item),
-                _ when ActivityId.TryFrom(hit.Item, out var activity) => links.Activity(activity).EditFormPath,
                 _ => PageOfItem(links, hit.Item),
             };
     }

@@ -8,6 +8,9 @@ internal static class ErasingWords
     extension(DeskWords words)
     {
         public string CorrectReason => words["Rett grunnen", "Rett grunnen", "Edit reason"];
+        public string ReasonsOfPastDays => words[
+            "Grunner for dager som er over", "Grunnar for dagar som er over", "Reasons given for past days"];
+        public string EraseReasonOfDay => words["Slett grunnen", "Slett grunnen", "Erase reason"];
         public string EraseTexts => words["Slett tekstene", "Slett tekstane", "Erase all text"];
         public string EraseEarlierVersions => words[
             "Slett tidligere versjoner", "Slett tidlegare versjonar", "Erase earlier versions"];
@@ -20,22 +23,32 @@ internal static class ErasingWords
             "Slett òg det som stod før, for godt",
             "Permanently erase earlier versions"];
 
-        /// <summary>What that does to an item.</summary>
-        public string EraseOldOfUpdate => words[
-            "Uten dette kan alle fortsatt lese det som har vært publisert. Med dette blir tidligere tekster, bilder og filer i saken borte, også for dere.",
-            "Utan dette kan alle framleis lese det som har vore publisert. Med dette blir tidlegare tekstar, bilde og filer i saka borte, òg for dykk.",
-            "Otherwise, anyone can still read what was published before. Erasing removes the earlier text, photos and files for everyone, including you."];
+        /// <summary>Why editing is not always enough.</summary>
+        public string EraseWhenAsked => words[
+            "Slett for godt når noen ber om det. Ellers kan det komme tilbake fra en sikkerhetskopi.",
+            "Slett for godt når nokon ber om det. Elles kan det kome tilbake frå ein tryggingskopi.",
+            "Always erase when someone asks you to. Otherwise, restoring a backup could bring it back."];
+        public string EditingHidesText => words[
+            "Tekst som dere tar ut her, er ikke lenger offentlig. Filer som dere bytter ut eller fjerner, er offentlige til dere sletter dem.",
+            "Tekst som de tek ut her, er ikkje lenger offentleg. Filer som de byter ut eller fjernar, er offentlege til de slettar dei.",
+            "Text that you edit out here is no longer public. Files that you replace or remove stay public until you erase them."];
 
-        /// <summary>What that does to minutes and notes.</summary>
+        /// <summary>What the checkbox does to a published update.</summary>
+        public string EraseOldOfUpdate => words[
+            $"{words.EditingHidesText} Med krysset blir tidligere tekster, bilder og filer borte, også for dere.",
+            $"{words.EditingHidesText} Med krysset blir tidlegare tekstar, bilde og filer borte, òg for dykk.",
+            $"{words.EditingHidesText} Erasing removes earlier text, photos and files for you too."];
+
+        /// <summary>What it does to minutes and notes.</summary>
         public string EraseOldOfText => words[
             "Da blir alle tidligere versjoner av denne teksten borte, også for dere, og ingen kan hente dem fram igjen.",
             "Då blir alle tidlegare versjonar av denne teksten borte, òg for dykk, og ingen kan hente dei fram att.",
             "All earlier versions of this text will be erased for everyone, including you. This cannot be undone."];
 
         public string EarlierVersionsLead => words[
-            "Alle kan lese tidligere versjoner av en sak som er publisert. Åpne en versjon for å ta den tilbake eller slette den.",
-            "Alle kan lese tidlegare versjonar av ei sak som er publisert. Opne ein versjon for å ta han tilbake eller slette han.",
-            "Anyone can read earlier versions of a published update. Open a version to restore or erase it."];
+            "Alle kan lese versjoner som er merket «Offentlig», og alle filene en offentlig sak har hatt. Åpne en versjon for å ta den tilbake eller slette den.",
+            "Alle kan lese versjonar som er merkte «Offentleg», og alle filene ei offentleg sak har hatt. Opne ein versjon for å ta han tilbake eller slette han.",
+            "Anyone can read the versions marked ‘Public’, and every file a public update has had. Open a version to restore or erase it."];
         public string PrivateVersionsLead => words[
             "Saken kommer fra en annen nettside, så tidligere versjoner er ikke offentlige. De er lagret her til dere sletter dem.",
             "Saka kjem frå ei anna nettside, så tidlegare versjonar er ikkje offentlege. Dei er lagra her til de slettar dei.",

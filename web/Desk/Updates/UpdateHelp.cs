@@ -79,10 +79,7 @@ internal static class UpdateHelp
                     $"Velg **{words.NewContent}** når meningen er en annen. Da blir de spurt igjen.",
                     $"Vel **{words.NewContent}** når meininga er ei anna. Då blir dei spurde igjen.",
                     $"Choose **{words.NewContent}** if the meaning changes. They will be invited again."],
-                words[
-                    $"Alle kan fortsatt lese det som sto før. Skal det bort, krysser dere av for **{words.EraseOld}**.",
-                    $"Alle kan framleis lese det som stod før. Skal det bort, kryssar de av for **{words.EraseOld}**.",
-                    $"Earlier versions stay public. To remove them, tick **{words.EraseOld}**."]),
+                words.EditingHidesText),
             new(words["Ta bort en sak", "Ta bort ei sak", "Remove an update"],
                 words[
                     $"**{words.TakeBack}** fjerner den fra nettstedet. Andre nettsteder kan vise den i opptil ett døgn.",
@@ -94,9 +91,9 @@ internal static class UpdateHelp
                     $"**{words.DeleteDraft}** removes a draft. You have 30 days to change your mind and press **{words.Restore}**."]),
             new(words["Slette noe om en person", "Slette noko om ein person", "Erase personal details"],
                 words[
-                    $"Alle kan lese det som har stått før. Kryss derfor av for **{words.EraseOld}** når du retter.",
-                    $"Alle kan lese det som har stått før. Kryss difor av for **{words.EraseOld}** når du rettar.",
-                    $"Earlier versions stay public, so tick **{words.EraseOld}** when you remove the details."],
+                    $"Kryss av for **{words.EraseOld}** når du retter. {words.EraseWhenAsked}",
+                    $"Kryss av for **{words.EraseOld}** når du rettar. {words.EraseWhenAsked}",
+                    $"Tick **{words.EraseOld}** when you remove the details. {words.EraseWhenAsked}"],
                 words[
                     $"Tar du bort hele saken, krysser du av for **{words.EraseTextToo}**.",
                     $"Tek du bort heile saka, kryssar du av for **{words.EraseTextToo}**.",

@@ -150,8 +150,12 @@ internal static class UpdateHits
         {
             _ when source is not null => (TextHitKind.Announcement, source),
             { MergedInto: { } original } => (TextHitKind.MergedUpdate, original.Value),
-            { State: UpdateState.Published } => (TextHitKind.Update, update.Id.Value),
             { State: UpdateState.Withdrawn or UpdateState.Deleted } => (TextHitKind.RemovedUpdate, update.Id.Value),
+            { Imported.Link: { } link } when search.Term.OccursIn(link) => (
+                TextHitKind.ImportedAddress,
+                update.Id.Value
+            ),
+            { State: UpdateState.Published } => (TextHitKind.Update, update.Id.Value),
             _ => (TextHitKind.Draft, update.Id.Value),
         };
         return new(kind, item, TitleOf(update), Excerpts: []);
@@ -179,7 +183,7 @@ internal static class UpdateHits
             .. (content.Media.IsDefault ? [] : content.Media).Select(it => it.Url),
         ];
 
-    /// <summary>The parts of a version. Replaced comments are on no page, and the reasons for erasures stay.</summary>
+    /// <summary>The parts of a version. Comments are no part of one, and the reasons for erasures stay.</summary>
     private static IEnumerable<string> PassagesIn(StoredText row)
     {
         if (row.Title.Length == 0)

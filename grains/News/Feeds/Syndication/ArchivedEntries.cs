@@ -15,8 +15,8 @@ namespace NetworkBackend.Feeds.Syndication;
 /// <para>When an update is withdrawn, the archive in which it first appeared and all later archives get new URLs. The
 /// documents at the new URLs omit that update. The old URLs return <c>410</c>.</para>
 /// <para>Rendering an uncached archive takes a few hundred small queries.</para>
-/// <para>In two cases, a text disappears from an archive although the archive's URL stays the same: when staff erase an
-/// earlier revision, and when an imported or mirrored post is corrected. A feed reader that has already fetched the
+/// <para>A text disappears from an archive whose URL stays the same when staff erase an earlier revision or edit the
+/// update at the desk, and when an imported or mirrored post is corrected. A feed reader that has already fetched the
 /// archive may keep the old text forever.</para>
 /// <para>Rejected alternative: Archives that cover a fixed range of entries, and show their current texts. Every
 /// revision of an old update would change an archive.</para>

@@ -3,6 +3,8 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Updates;
+using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Requests;
 
@@ -22,7 +24,7 @@ public class FindingANameInTexts(RunningGateway gateway)
         var update = await Publish(centre, $"Da <b> kom, sang {Name} for oss.");
         using var leader = await Visitor.For(gateway, centre, "leader");
         var hit = Assert.Single(await Search(leader, centre));
-        Assert.Equal(($"/desk/{centre}/saker/{update}", "Offentlig"), (LinkOf(hit), StateOf(hit)));
+        Assert.Equal(($"/desk/{centre}/saker/{update}?treff=ja", "Offentlig"), (LinkOf(hit), StateOf(hit)));
         Assert.Equal(["Torunn", "Vikesland"], hit.QuerySelectorAll("mark").Select(it => it.TextContent));
         Assert.Contains("for oss.", hit.TextContent, StringComparison.Ordinal);
         Assert.Null(hit.QuerySelector("b"));
@@ -162,6 +164,133 @@ public class FindingANameInTexts(RunningGateway gateway)
         await leader.Open(LinkOf(Assert.Single(await Search(leader, centre))));
 
         Assert.NotNull(leader.Page.QuerySelector($"input[value='Hos {Name}']"));
+    }
+
+    [Fact]
+    public async Task each_hit_opens_the_folds_around_the_name_and_the_box_that_erases()
+    {
+        var centre = await gateway.Centre();
+        await Publish(centre, Name);
+        var activity = $"/v1/activities/{await ActivityWithMinutes(centre)}";
+        await gateway.Operator.Post($"{activity}/confirm", null, IfMatch.Any).IsStatus(200);
+        var cancellation = new { to = "cancelled", reason = $"{Name} er bortreist" };
+        await gateway.Operator.Post($"{activity}/shape", cancellation, IfMatch.Any).IsStatus(200);
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Open($"/desk/{centre}/senteret");
+        await leader.Press("Lagre", ("om", $"Spør etter {Name}."));
+
+        var links = (await Search(leader, centre)).Select(LinkOf).Distinct().ToArray();
+
+        Assert.Equal(4, links.Length);
+        foreach (var link in links)
+        {
+            await leader.Open(link);
+            var inputs = leader.Page.QuerySelectorAll("input:not([type=hidden]), textarea");
+            var visible = inputs.Where(it => it.Closest("details:not([open])") is null).ToArray();
+            Assert.Contains(visible, it => it.OuterHtml.Contains(Name, StringComparison.Ordinal));
+            Assert.Contains(visible, it => it.GetAttribute("name") == "slett-gammelt");
+        }
+    }
+
+    [Fact]
+    public async Task a_name_in_an_imported_address_leads_to_erasing_the_whole_update()
+    {
+        var centre = await gateway.Centre();
+        const string Link = "https://example.org/torunn-vikesland-fant-hap/";
+        ImportedNews news = new(
+            new(centre),
+            new("src-mmmmmmmmmmmm"),
+            new("nb", "Håp", "En gjest forteller."),
+            Link,
+            Published: null,
+            IsHeld: false
+        );
+        await Grains.Update(new("upd-namedaddress")).Import(ByEditorOf(centre), news, default).Succeeds();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        var hit = Assert.Single(await Search(leader, centre));
+        leader.Shows("Slett hele saken for godt");
+        await leader.Open(LinkOf(hit));
+        await leader.Press("Trekk saken tilbake", ("grunn", "Et navn"), ("slett", "on"));
+
+        Assert.Empty(await Search(leader, centre));
+    }
+
+    [Fact]
+    public async Task the_reason_for_a_past_day_is_erased_by_following_its_hit_and_the_day_stays()
+    {
+        var centre = await gateway.Centre();
+        var day = DateOnly.FromDateTime(TestClock.Now.UtcDateTime).AddDays(-5);
+        var week = WeeklyTimes.None with
+        {
+            Exceptions = [new(day, Until: null, Times: [], Reason: $"{Name} er borte")],
+        };
+        var hours = Grains.Hours(new(centre));
+        await hours.Put(ByEditorOf(centre), new(week, NetworkBackend.OpenDoors.Visits.WalkIn), default).Succeeds();
+        var created = await gateway.Operator.Post("/v1/offerings", ExampleItems.Of("offerings", centre)).IsStatus(201);
+        var offering = Grains.Offering(new(created.Text("id")));
+        var facts = (await offering.Get(Caller.Public, default)).Value!.Facts;
+        await offering.Change(ByEditorOf(centre), facts with { Times = week }, default).Succeeds();
+        using var leader = await Visitor.For(gateway, centre, "leader");
+
+        var hits = await Search(leader, centre);
+        Assert.Equal(2, hits.Length);
+        foreach (var link in hits.Select(LinkOf))
+        {
+            await leader.Open(link);
+            Assert.NotNull(leader.Page.QuerySelector("details[open] [name=slett-grunn]"));
+            await leader.Press("Slett grunnen");
+        }
+
+        Assert.Empty(await Search(leader, centre));
+        Assert.Single((await hours.Get(default)).Value!.Hours.Week.Exceptions);
+        Assert.Single((await offering.Get(Caller.Public, default)).Value!.Facts.Times.Exceptions);
+    }
+
+    [Theory, InlineData(null), InlineData("Nå er det greit.")]
+    public async Task a_later_answer_erases_the_words_of_the_earlier_one(string? laterWords)
+    {
+        var invited = await gateway.Centre();
+        var draft = ExampleItems.Update(await gateway.Centre(), inviteCentres: [invited]);
+        var id = (await gateway.Operator.Post("/v1/updates", draft).IsStatus(201)).Text("id");
+        var update = Grains.Update(new(id));
+        InvitationAnswer no = new(new(invited), ConsentAnswer.Decline) { Comment = $"Spør {Name} først." };
+        await update.Answer(ByEditorOf(invited), no, default).Succeeds();
+
+        var yes = no with { Answer = ConsentAnswer.Accept, Comment = laterWords };
+        var command = ByEditorOf(invited);
+        await update.Answer(command, yes, default).Succeeds();
+        await update.Answer(command, yes, default).Succeeds();
+
+        var stored = await gateway
+            .Services.GetRequiredService<IReadModel>()
+            .Query(
+                $"SELECT body FROM content WHERE stream = {$"update/u:{id}"} AND body NOT IN ('', 'Tekst.')",
+                row => row.Text("body"),
+                default
+            );
+        Assert.Equal(laterWords, stored.SingleOrDefault());
+    }
+
+    [Fact]
+    public async Task the_stored_data_names_no_centre_that_declined_to_organise()
+    {
+        var centre = await gateway.Centre();
+        var declining = await gateway.Centre();
+        var id = await ActivityWithMinutes(centre, declining);
+        foreach (var step in new[] { $"organisers/{declining}/leave", "confirm", "open" })
+        {
+            await gateway.Operator.Post($"/v1/activities/{id}/{step}", null, IfMatch.Any).IsStatus(200);
+        }
+
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Open($"/desk/{centre}/aktiviteter/{id}/folk");
+        await leader.Press("Legg til", ("navn", Name));
+        await Search(leader, centre);
+        await leader.Press("Vis alt");
+
+        leader.Shows((await gateway.Public.Get($"/v1/centres/{centre}")).Text("name"));
+        leader.ShowsNo((await gateway.Public.Get($"/v1/centres/{declining}")).Text("name"));
     }
 
     private static async Task<IElement[]> Search(Visitor leader, string centre, string typed = Name)

@@ -49,6 +49,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
         {
             TextHitKind.Update when hit.IsEarlierVersion => EraseEarlierVersions(new(hit.Item)),
             TextHitKind.Update or TextHitKind.Draft or TextHitKind.UpdateFile => CorrectUpdate(new(hit.Item)),
+            TextHitKind.ImportedAddress => grains.Update(new(hit.Item)).Erase(By, Why, default).Succeeds(),
             TextHitKind.RemovedUpdate => EraseRemovedUpdate(new(hit.Item)),
             TextHitKind.InvitationAnswer => EraseAnswers(new(hit.Item)),
             TextHitKind.Recommendation => CorrectRecommendations(new(hit.Item)),
@@ -84,13 +85,6 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectUpdate(UpdateId id)
     {
         var update = await Done(grains.Update(id).Get(_leader, default));
-        if (update.Imported is not null)
-        {
-            // No form changes the link to the original post.
-            await grains.Update(id).Erase(By, Why, default).Succeeds();
-            return;
-        }
-
         UpdateChange change = new(
             Corrected(update.Content.Texts),
             Topics: null,

@@ -6,6 +6,7 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Reports;
@@ -21,25 +22,43 @@ public sealed record ProceedingsFormModel(
     PartView? StoredPart,
     ImmutableArray<PartSummary> GroupWorkParts,
     Form<PartText> Form
-) : IFormModel<PartText>;
+) : IReportFormModel
+{
+    /// <summary>True for the organisers' editors.</summary>
+    public bool MayWrite { get; init; }
+}
 
 /// <summary>The pages of minutes and group work.</summary>
-internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
+internal sealed class ProceedingsPages(
+    IGrainFactory grains,
+    PageRenderer renderer,
+    FormEditor editor,
+    ReportWriter reports
+) : IDeskSection
 {
     private const string Minutes = "tekst";
+
+    private static readonly ImmutableArray<string> buttons =
+    [
+        ActivityButtons.DraftUpdate,
+        ActivityButtons.MarkHeld,
+        ActivityButtons.SaveCount,
+        ActivityButtons.PublishReport,
+    ];
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("minutesPage", "GET", ActivityLinks.Route.Minutes, Role.Reader, Show),
         new("notesPage", "GET", ActivityLinks.Route.GroupNotes("{del}"), Role.Reader, Show),
-        new("saveNotes", "POST", ActivityLinks.Route.GroupNotes("{del}"), Role.Editor, Save) { AllowedButtonValues = [ActivityButtons.DraftUpdate] },
+        new("saveNotes", "POST", ActivityLinks.Route.GroupNotes("{del}"), Role.Editor, Save)
+            { AllowedButtonValues = buttons },
     ];
 
     private DeskHandler Show => renderer.CreateShowPageHandler<TextsPage, ProceedingsFormModel>(LoadFormModel);
 
     private DeskHandler Save =>
-        editor.CreateMergeAndSaveHandler<TextsPage, ProceedingsFormModel>(LoadFormModel, SaveAndOptionallyDraftNews);
+        editor.CreateMergeAndSaveHandler<TextsPage, ProceedingsFormModel>(LoadFormModel, SaveReportOrText);
 
     /// <summary>Returns a text's name in URLs, e.g. <c>1-2</c> for the second table of the first question.</summary>
     public static string FormatPartIdForUrl(PartId part) =>
@@ -78,23 +97,36 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         }
 
         var part = ParsePartIdFromUrl(request.RouteValues.GetValueOrDefault("del") ?? Minutes);
-        var words = request.Context.Words;
         var text = (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value;
-        var usualTitle = part switch
+        var groupWork = await grains.Proceedings(id).GroupWork(request.By, cancellation);
+        var form =
+            part == PartId.Minutes
+                ? await ReportForm.Load(request, activity, cancellation)
+                : BuildGroupWorkForm(activity, part, text, request.Context.Words);
+        var standing = await grains.Activity(id).Standing(request.By, cancellation);
+        return new(activity, part, text, groupWork.OrEmpty(), form)
         {
-            { Table: { } table } => $"{words.Table} {table}",
-            { Question: null } => words.Minutes,
-            _ => "",
+            MayWrite = standing.Value is { NotArranging: null },
         };
+    }
+
+    private static Form<PartText> BuildGroupWorkForm(
+        ActivityView activity,
+        PartId part,
+        PartView? text,
+        DeskWords words
+    )
+    {
+        var usualTitle = part.Table is { } table ? $"{words.Table} {table}" : "";
         Form<PartText> form = new(new PartText(text?.Part.Title ?? usualTitle, text?.Text ?? ""))
         {
             StoredVersion = text?.Part.Version ?? 0,
             VersionFieldName = "fra-versjon",
-            VersionHistoryKey = new(PartVersions.Name, id.Value, FormatPartIdForUrl(part)),
+            VersionHistoryKey = new(PartVersions.Name, activity.Id.Value, FormatPartIdForUrl(part)),
             IsPublic = activity.State == ActivityState.Reported,
             AsksAboutPersonNames = true,
         };
-        form.AddText(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
+        return form.AddText(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
             .AddText(PartTextFields.Text, words.Text, "tekst-tekst", it =>
                 it with
                 {
@@ -102,13 +134,28 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
                     TextLanguage = activity.Profile.Language,
                 }
             );
-        return new(
-            activity,
-            part,
-            text,
-            (await grains.Proceedings(id).GroupWork(request.By, cancellation)).OrEmpty(),
-            form
-        );
+    }
+
+    private async Task<Outcome<DeskResponse>> SaveReportOrText(
+        SubmittedEdit edit,
+        ProceedingsFormModel found,
+        CancellationToken cancellation
+    )
+    {
+        var request = edit.MergedRequest;
+        var isMinutes = found.EditedPartId == PartId.Minutes;
+        var hasCount = isMinutes && ReportForm.IsDue(found.Activity, request.Context.Site.Now);
+        var changesCount = hasCount && HeadCountFields.IsChanged(request, found.Activity);
+
+        // Making an update saves only the text, and a typed head count would be lost.
+        if (changesCount && request.PressedButton == ActivityButtons.DraftUpdate)
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.SaveCountFirst);
+        }
+
+        return changesCount || (isMinutes && ReportForm.EndsActivity(request))
+            ? await reports.Save(edit, found, cancellation)
+            : await SaveAndOptionallyDraftNews(edit, found, cancellation);
     }
 
     /// <summary>Saves the text, and begins a news item with it if the form asks for that.</summary>

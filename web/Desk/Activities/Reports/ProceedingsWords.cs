@@ -10,14 +10,17 @@ internal static class ProceedingsWords
     {
         public string AfterTheActivity => words["Etter aktiviteten", "Etter aktiviteten", "After the activity"];
         public string ReportingMeans => words[
-            "Alle kan lese rapporten, med gruppearbeid og resultatet av evalueringen. Skriv ikke navn på deltakere. Bilder legger du i en sak etterpå.",
-            "Alle kan lese rapporten, med gruppearbeid og resultatet av evalueringa. Skriv ikkje namn på deltakarar. Bilete legg du i ei sak etterpå.",
-            "Anyone can read the report, including any group work and evaluation results. Do not name participants. You can share photos in an update afterwards."];
+            "Rapporten tar med gruppearbeid og resultatet av evalueringen. Bilder legger du i en sak etterpå.",
+            "Rapporten tek med gruppearbeid og resultatet av evalueringa. Bilete legg du i ei sak etterpå.",
+            "The report includes any group work and evaluation results. You can share photos in an update afterwards."];
         public string PublishedReport => words["Rapporten", "Rapporten", "Published report"];
-        public string PublishedReportMeans => words[
-            "Alle kan lese dette på nettstedet. Skriv ikke navn på deltakere.",
-            "Alle kan lese dette på nettstaden. Skriv ikkje namn på deltakarar.",
-            "Anyone can read this on the site. Do not name participants."];
+        public string HeadingOfMinutes => words["Overskrift", "Overskrift", "Heading"];
+        public string HeadingAndVersions => words[
+            "Overskrift og tidligere versjoner", "Overskrift og tidlegare versjonar", "Heading and earlier versions"];
+        public string SaveCountFirst => words[
+            "Du har endret antallet. Lagre det før du lager en sak.",
+            "Du har endra talet. Lagre det før du lagar ei sak.",
+            "You have changed the attendance. Save it before you create an update."];
         public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many people came?"];
         public string HeadCountLabel(AttendanceMode mode) => mode == AttendanceMode.Physical
             ? words["Hvor mange møtte opp?", "Kor mange møtte opp?", "How many people came in person?"]
@@ -49,14 +52,18 @@ internal static class ProceedingsWords
             "Lag et spørsmål, og skriv ned hva hvert bord sier. Det virker på telefon.",
             "Lag eit spørsmål, og skriv ned kva kvart bord seier. Det verkar på telefon.",
             "Add a question, then record the comments from each table."];
+        public string OrganisersReadThis => words[
+            "Bare arrangørene kan lese utkastet. Når rapporten er publisert, kan alle lese det.",
+            "Berre arrangørane kan lese utkastet. Når rapporten er publisert, kan alle lese det.",
+            "Only the organisers can read this draft. Anyone can read it once the report is published."];
         public string ParticipantsReadThis => words[
             "Når aktiviteten har begynt, kan alle som har plass, lese det dere lagrer her. Alle andre kan lese det når rapporten er publisert.",
             "Når aktiviteten har byrja, kan alle som har plass, lese det de lagrar her. Alle andre kan lese det når rapporten er publisert.",
             "Participants can read this once the activity has started. It becomes public when the report is published."];
         public string EverybodyReadsThis => words[
-            "Rapporten er publisert. Alle kan lese det dere lagrer her.",
-            "Rapporten er publisert. Alle kan lese det de lagrar her.",
-            "The report has been published, so anyone can read what you save here."];
+            "Alle kan lese det dere lagrer her. Det dere tar ut, kan bare arrangørene lese, til dere sletter det.",
+            "Alle kan lese det de lagrar her. Det de tek ut, kan berre arrangørane lese, til de slettar det.",
+            "Anyone can read what you save here. Only the organisers can read what you edit out, until you erase it."];
         public string NameNoParticipants => words[
             "Skriv ikke navn på deltakere.", "Skriv ikkje namn på deltakarar.", "Do not name participants."];
         public string NewQuestion => words["Nytt spørsmål", "Nytt spørsmål", "Add question"];

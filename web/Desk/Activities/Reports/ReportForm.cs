@@ -11,6 +11,7 @@ namespace NetworkBackend.Web.Desk.Activities.Reports;
 internal static class ReportForm
 {
     public const string Text = "tekst-tekst";
+    public const string Title = "tittel-tekst";
 
     /// <summary>True from the start of the last day on, unless the activity is postponed or cancelled.</summary>
     public static bool IsDue(ActivityView activity, DateTimeOffset now) =>
@@ -50,34 +51,33 @@ internal static class ReportForm
             IsPublic = isPublic,
             IsPublicAfterRequest = _ => isPublic || publishes,
             AsksAboutPersonNames = true,
-            AlsoPublishedTexts = publishes
-                ? await ReadTitleAndGroupWorkTexts(request, activity.Id, minutes, cancellation)
-                : [],
+            AlsoPublishedTexts = publishes ? await ReadGroupWorkTexts(request, activity.Id, cancellation) : [],
         };
-        return form.AddFields(activity.Pools.Select(pool => HeadCountFields.ToField(activity, pool.Mode, words)))
+        var pools = IsDue(activity, request.Context.Site.Now) ? activity.Pools : [];
+        return form.AddFields(pools.Select(pool => HeadCountFields.ToField(activity, pool.Mode, words)))
             .AddText(PartTextFields.Text, words.WhatHappened, Text, it =>
                 it with
                 {
                     Type = InputType.Editor,
                     TextLanguage = activity.Profile.Language,
                 }
+            )
+            .AddText(PartTextFields.Title, words.HeadingOfMinutes, Title, it =>
+                it with
+                {
+                    FoldTitle = words.HeadingAndVersions,
+                }
             );
     }
 
-    /// <summary>The title of the minutes and the group work, which have pages of their own.</summary>
-    private static async Task<ImmutableArray<PublicText>> ReadTitleAndGroupWorkTexts(
+    /// <summary>The group work, which has pages of its own.</summary>
+    private static async Task<ImmutableArray<PublicText>> ReadGroupWorkTexts(
         DeskRequest request,
         ActivityId id,
-        PartView? minutes,
         CancellationToken cancellation
     )
     {
         var parts = await request.Context.Grains.Proceedings(id).ReadGroupWork(request.By, cancellation);
-        if (minutes is not null)
-        {
-            parts = parts.Insert(0, minutes with { Text = "" });
-        }
-
         var links = request.Context.Links.Activity(id);
         return
         [

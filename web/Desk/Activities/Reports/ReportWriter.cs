@@ -8,8 +8,17 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Reports;
 
+/// <summary>A page with the form of a report.</summary>
+internal interface IReportFormModel : IFormModel<PartText>
+{
+    ActivityView Activity { get; }
+}
+
 /// <summary>The organisers' page, when the form of its report is the one that was sent.</summary>
-public sealed record ReportFormModel(ActivityFormModel ActivityPageModel, Form<PartText> Form) : IFormModel<PartText>;
+public sealed record ReportFormModel(ActivityFormModel ActivityPageModel, Form<PartText> Form) : IReportFormModel
+{
+    public ActivityView Activity => ActivityPageModel.Activity!;
+}
 
 /// <summary>Saves the minutes, marks the activity as held with its head count, and publishes the report.</summary>
 /// <remarks>
@@ -19,12 +28,12 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
 {
     public async Task<Outcome<DeskResponse>> Save(
         SubmittedEdit edit,
-        ReportFormModel model,
+        IReportFormModel model,
         CancellationToken cancellation
     )
     {
         var request = edit.MergedRequest;
-        var activity = model.ActivityPageModel.Activity!;
+        var activity = model.Activity;
         if (!HeadCountFields.AreCountsValid(request))
         {
             return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
@@ -47,7 +56,9 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         }
 
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SuccessMessageFor(request, activity));
+        var links = request.Context.Links.Activity(activity.Id);
+        var page = model is ProceedingsFormModel ? links.Minutes : links.Path;
+        return DeskResponse.Redirect(page, SuccessMessageFor(request, activity));
     }
 
     /// <summary>A draft must not end a running activity, which would tell the public that it is over.</summary>
@@ -64,18 +75,20 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             _ => ActivityMessages.ReportSaved,
         };
 
-    private async Task<Refusal?> SaveMinutes(SubmittedEdit edit, ReportFormModel model, CancellationToken cancellation)
+    private async Task<Refusal?> SaveMinutes(SubmittedEdit edit, IReportFormModel model, CancellationToken cancellation)
     {
         var request = edit.MergedRequest;
         var hasConflicts = !request.Context.MergeConflicts.IsEmpty;
-        if (!hasConflicts && !request.ErasesEarlierVersions && !model.Form[ReportForm.Text].IsChangedIn(request))
+        var isChanged =
+            model.Form[ReportForm.Text].IsChangedIn(request) || model.Form[ReportForm.Title].IsChangedIn(request);
+        if (!hasConflicts && !request.ErasesEarlierVersions && !isChanged)
         {
             return null;
         }
 
         var text = model.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
         var written = await grains
-            .Proceedings(model.ActivityPageModel.Activity!.Id)
+            .Proceedings(model.Activity.Id)
             .Write(request.CreateCommand(), PartId.Minutes, (int)edit.ExpectedVersion, text, cancellation);
         return written.Refusal;
     }

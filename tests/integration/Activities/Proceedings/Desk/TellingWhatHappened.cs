@@ -296,6 +296,34 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
+    public async Task an_untimed_first_line_is_refused_by_name_and_the_form_keeps_the_programme()
+    {
+        const string Programme = "Høstsamling\nTa med matpakke\n12.00 Avgang";
+        await Publish(daysAgo: -3);
+
+        await staff.Press("Lagre", ("program", Programme));
+
+        staff.Shows("«Ta med matpakke»");
+        var input = staff.Page.QuerySelector("[name=program]")!;
+        Assert.Equal(Programme, input.TextContent.Trim());
+        Assert.Null(input.Closest("details:not([open])"));
+    }
+
+    [Fact]
+    public async Task making_an_update_does_not_drop_a_typed_head_count()
+    {
+        await Publish();
+        await staff.Open($"{AtDesk}/referat");
+        await staff.Press("Lagre utkastet", ("tekst-tekst", "Vi snakket om håp."));
+
+        await staff.Press("Lag en sak av teksten", ("kom", "9"));
+
+        staff.Shows("Du har endret antallet");
+        await staff.Press("Publiser rapporten");
+        await SmallNetwork.Expect(gateway, "Vi talte 9 ", isListed: true, $"/aktiviteter/{id}");
+    }
+
+    [Fact]
     public async Task a_session_outside_the_activity_is_named_in_the_refusal()
     {
         await Publish(daysAgo: -3);

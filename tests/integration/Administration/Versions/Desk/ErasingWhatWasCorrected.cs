@@ -186,6 +186,6 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
 
     private async Task<string> Earlier(string update, int revision) =>
         System.Text.Encoding.UTF8.GetString(
-            (await gateway.Public.Get($"/v1/updates/{update}/revisions/{revision}")).IsStatus(200).Body
+            (await gateway.Operator.Get($"/v1/updates/{update}/revisions/{revision}")).IsStatus(200).Body
         );
 }
