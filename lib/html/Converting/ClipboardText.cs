@@ -97,7 +97,8 @@ internal static partial class ClipboardText
     [GeneratedRegex(@"\]\(<([^\s()<>\\]+)>\)")]
     private static partial Regex LinkTargetPattern();
 
-    [GeneratedRegex(@"<(https?://[^\s()<>\\]+)>")]
+    /// <summary>Not directly before a footnote's number or a word, which would become part of the link.</summary>
+    [GeneratedRegex(@"<(https?://[^\s()<>\\]+)>(?![^\s\w]*\w)")]
     private static partial Regex AutolinkPattern();
 
     [GeneratedRegex(@"^([ >]*[0-9]{1,9})\) ")]

@@ -33,6 +33,10 @@ public sealed partial class EditableText
     /// <summary>Each part as it looks, as sanitised HTML.</summary>
     public IEnumerable<string> Html => parts.Select(it => it.Html);
 
+    internal string Written => written;
+
+    internal ImmutableArray<(Range Place, string Html)> Parts => parts;
+
     /// <param name="written">The text as it is stored, with line feeds.</param>
     public static EditableText Of(string written) => new(written);
 

@@ -58,6 +58,37 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
+    public async Task a_text_pasted_over_the_whole_old_one_keeps_its_own_structure()
+    {
+        await using var context = await site.Browser.NewContextAsync(
+            new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] }
+        );
+        var page = await OpenItem(context);
+        var field = page.Locator("textarea[data-editor]");
+        var text = page.Locator(".written");
+        await Copy(
+            page,
+            "<p>Vi støtter det.</p><p>Helt.</p><h1>Krav</h1><ol><li>Tid</li></ol>",
+            "Vi støtter det.\nHelt.\nKrav\nTid"
+        );
+        await ShowPlainText(page);
+        string[] oldTexts = ["## Før\n\nTekst.", "- En\n  - To", "> Sitat", "## Før\n\n|a|b|\n|-|-|\n|c|d|"];
+
+        foreach (var old in oldTexts)
+        {
+            await field.FillAsync(old);
+            await Press(page, "Vis slik det blir");
+            await text.ClickAsync();
+            await text.PressAsync("Control+A");
+            await text.PressAsync("Control+V");
+            await Assertions.Expect(text.Locator("ol > li")).ToHaveCountAsync(1);
+            await Press(page, "Vis som ren tekst");
+
+            await Assertions.Expect(field).ToHaveValueAsync("Vi støtter det.\n\nHelt.\n\n## Krav\n\n1. Tid");
+        }
+    }
+
+    [BrowserFact]
     public async Task both_editors_warn_about_pasted_tracked_changes_and_advise_on_a_dropped_file()
     {
         await using var context = await site.Browser.NewContextAsync(

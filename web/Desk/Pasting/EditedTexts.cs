@@ -67,6 +67,18 @@ public static partial class EditedTexts
     public static string RenderEditableHtml(string? text) =>
         string.Concat(EditableText.Of((text ?? "").ReplaceLineEndings("\n")).Html.Select(AddPartNumber));
 
+    /// <summary>Gives a pasted text the heading levels and marks of the whole text that it replaces.</summary>
+    public static string MatchReplacedText(string pasted, string replaced)
+    {
+        if (replaced.Length is 0 or > LongestConverted || pasted.Length > LongestConverted)
+        {
+            return pasted;
+        }
+
+        OriginalMarkup markup = new(EditableText.Of(replaced.ReplaceLineEndings("\n")));
+        return markup.RestoreIn(markup.RestoreHeadingLevels(pasted));
+    }
+
     private static string? ApplyEditedParts(string written, string json)
     {
         if (written.Length > LongestConverted || json.Length > LongestParts)
@@ -74,13 +86,19 @@ public static partial class EditedTexts
             return null;
         }
 
-        var text = ParseEditedParts(json) switch
+        if (ParseEditedParts(json) is not { } parts)
         {
-            null => written,
-            { Length: > MostParts } => null,
-            var parts => EditableText.Of(written.ReplaceLineEndings("\n")).With(parts, LongestConverted),
-        };
-        return text?.Length > LongestConverted ? null : text;
+            return written;
+        }
+
+        if (parts.Length > MostParts)
+        {
+            return null;
+        }
+
+        var original = EditableText.Of(written.ReplaceLineEndings("\n"));
+        var text = original.With(parts, LongestConverted);
+        return text.Length > LongestConverted ? null : new OriginalMarkup(original).RestoreIn(text);
     }
 
     private static string AddPartNumber(string html, int number)

@@ -71,7 +71,9 @@ internal sealed class PastingPages : IDeskSection
     {
         if (!request.SubmittedFields.ContainsKey("tekst"))
         {
-            return ClipboardText.ToMarkdown(request.ReadText("html", Longest));
+            var pasted = ClipboardText.ToMarkdown(request.ReadText("html", Longest));
+            var replaced = request.ReadText("erstatter", Longest);
+            return pasted is null ? null : EditedTexts.MatchReplacedText(pasted, replaced);
         }
 
         var text = request.ReadText("tekst", Longest);

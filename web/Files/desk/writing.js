@@ -37,13 +37,30 @@ async function convert(fields) {
 const withoutFiles = (html) => html.replace(/\ssrc="(data|file|blob):[^"]*"/gi, '');
 
 /**
+ * Turns the block at the cursor into a plain paragraph if it is empty. Pasted paragraphs would otherwise take its form.
+ * @param {HTMLElement} text
+ */
+function resetEmptyBlock(text) {
+  if (!text.textContent?.trim()) {
+    // A deleted table leaves an empty line behind.
+    run('selectAll');
+    run('delete');
+  }
+  const block = [...text.children].find((it) => it.contains(selected().anchorNode)) ?? text;
+  if (block.textContent?.trim()) return;
+  for (const _ of block.querySelectorAll('li, blockquote > *')) run('outdent');
+  run('formatBlock', 'p');
+}
+
+/**
  * Inserts what was copied in another program: at once as plain text, and with its headings, lists and links when the server has cleaned it.
  * @param {ClipboardEvent} event
  * @param {HTMLElement} into
  * @param {string} as `html` for a text as it looks.
+ * @param {string} stored The Markdown that the page was opened with.
  * @returns {Promise<'cleaned' | 'plain' | 'other'>} `plain` if a text had to stay as it was first inserted.
  */
-async function paste(event, into, as) {
+async function paste(event, into, as, stored) {
   const [html, copied] = ['text/html', 'text/plain'].map((it) => event.clipboardData?.getData(it) ?? '');
   const address = addressIn(copied);
   if (as && address && !selected().isCollapsed) {
@@ -60,11 +77,16 @@ async function paste(event, into, as) {
     const { anchorNode, anchorOffset, focusNode, focusOffset } = selected();
     return [document.activeElement, into.innerHTML, anchorNode, anchorOffset, focusNode, focusOffset];
   };
-  if (field ? field.selectionStart < field.selectionEnd : !selected().isCollapsed) run('delete');
+  const replaces = field ? field.selectionStart < field.selectionEnd : !selected().isCollapsed;
+  if (replaces) run('delete');
+  const isWhole = !(field ? field.value : into.textContent)?.trim();
+  const bringsOwnBlocks = plain.includes('\n') || (replaces && isWhole);
+  if (!field && bringsOwnBlocks) resetEmptyBlock(into);
   const start = field ? field.selectionStart : lengthBefore(into);
   run('insertText', plain);
   const before = state();
-  const clean = await convert({ ...(html ? { html: withoutFiles(html) } : { tekst: plain, limt: 'ja' }), som: as });
+  const fields = { som: as, erstatter: isWhole ? stored : '' };
+  const clean = await convert(html ? { ...fields, html: withoutFiles(html) } : { ...fields, tekst: plain, limt: 'ja' });
   // Everything up to the cursor is replaced, so the plain text stays if somebody has typed or tapped meanwhile.
   if (!clean || state().some((it, index) => it !== before[index])) return plain ? 'plain' : 'other';
   if (field) field.setSelectionRange(start, field.selectionEnd);
@@ -175,7 +197,7 @@ function edit(field) {
    */
   const pasteAndReport = async (event, into) => {
     const html = withoutFiles(event.clipboardData?.getData('text/html') ?? '');
-    const result = await paste(event, into, into === text ? 'html' : '');
+    const result = await paste(event, into, into === text ? 'html' : '', field.defaultValue);
     if (!html) return;
     const notes = [];
     if (result === 'plain') notes.push(notCleaned);
