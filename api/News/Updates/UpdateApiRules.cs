@@ -197,7 +197,8 @@ internal static class UpdateApiRules
             [UpdateOperations.ReadAnswers],
             """
             This marks the invited centres' answers as read if `{centre}` is the owner. For any other centre, it marks the
-            owner's corrections as read. This clears the centre's task `update.answered` or `update.corrected`.
+            owner's corrections or withdrawal as read. This clears the centre's task `update.answered`,
+            `update.corrected` or `update.withdrawal`.
             """
         );
 
@@ -220,6 +221,15 @@ internal static class UpdateApiRules
             - The same update cannot use a redacted text again.
             - Programs that follow [`/v1/changes`](/docs/manual/api/changes) get `update.redacted`, and must delete their
               copy of the revision.
+            """
+        );
+
+    public static ApiRule WithdrawingNotifiesCoPublishers =>
+        new(
+            [UpdateOperations.WithdrawUpdate],
+            """
+            The co-publishers of a published update get the task `update.withdrawal`. Its e-mail has neither the title
+            nor the reason.
             """
         );
 

@@ -10,6 +10,12 @@ public sealed class TaskPhrases(string language)
     /// <summary>Stands in for the deadline of a task that cannot wait.</summary>
     public string DueAtOnce => this["Med en gang", "Med ein gong", "Right away"];
 
+    /// <summary>What the co-publishers of a withdrawn update should do.</summary>
+    public string RemoveSharedCopies => this[
+        "Har dere delt teksten eller bildene andre steder, bør dere fjerne dem der også.",
+        "Har de delt teksten eller bilda andre stader, bør de fjerne dei der òg.",
+        "If you have shared its text or photos elsewhere, please remove them there too."];
+
     /// <summary>Comes before the new time of an oral hearing.</summary>
     public string HearingIsAt => this["Høringen er", "Høyringa er", "The hearing is on"];
 
@@ -301,6 +307,10 @@ public sealed class TaskPhrases(string language)
             "Rettet sak med navnet deres",
             "Retta sak med namnet dykkar",
             "An update you co-publish has been corrected"],
+        WaitingTypes.Withdrawal => this[
+            "En sak dere sto bak, er trukket tilbake",
+            "Ei sak de stod bak, er trekt tilbake",
+            "An update you co-published has been withdrawn"],
         WaitingTypes.Draft => this[
             "Utkast til en sak. Publiser det, eller slett det",
             "Utkast til ei sak. Publiser det, eller slett det",

@@ -233,6 +233,9 @@ public static class WaitingTypes
     /// <summary>See what was corrected in an update that the centre co-publishes.</summary>
     public const string Corrected = "update.corrected";
 
+    /// <summary>Note that an update that the centre co-published is withdrawn, and remove shared copies.</summary>
+    public const string Withdrawal = "update.withdrawal";
+
     /// <summary>Accept or decline to co-organise an activity.</summary>
     public const string Invitation = "activity.invited";
 

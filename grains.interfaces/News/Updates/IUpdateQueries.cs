@@ -16,7 +16,7 @@ namespace NetworkBackend.Updates;
 /// <param name="From">Published at or after this time; for unpublished updates, created.</param>
 /// <param name="To">Published before this time; for unpublished updates, created.</param>
 /// <param name="AskedCentre">Awaiting a response from this centre: a new invitation, or new content to accept.</param>
-/// <param name="UnreadBy">With answers or corrections that this centre has not read.</param>
+/// <param name="UnreadBy">With answers, corrections or a withdrawal that this centre has not read.</param>
 [GenerateSerializer, Immutable, Alias("update-filter")]
 public sealed partial record UpdateFilter(
     OrganisationId? Owner,

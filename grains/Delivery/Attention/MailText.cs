@@ -75,8 +75,10 @@ internal sealed class MailText(
     {
         yield return _phrases.Heading(task);
 
+        // An update can be withdrawn because its title names somebody, and an e-mail cannot be erased.
+        var isWithdrawal = task.Type == WaitingTypes.Withdrawal;
         var title = CollapseWhitespace(task.TitleIn(to.Language));
-        if (!to.IsPublicAddress && title.Length > 0)
+        if (!to.IsPublicAddress && !isWithdrawal && title.Length > 0)
         {
             yield return _say[$"«{title}»", $"‘{title}’"];
         }
@@ -89,6 +91,11 @@ internal sealed class MailText(
         if (DeadlineLine(task) is { } when)
         {
             yield return when;
+        }
+
+        if (isWithdrawal)
+        {
+            yield return _phrases.RemoveSharedCopies;
         }
 
         yield return LinkLabel(task);

@@ -27,8 +27,8 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         var answered = await Task.WhenAll(
             unread.Where(it => it.Update.Owner == centre).Select(it => AnsweredTask(staff, it, cancellation))
         );
-        var corrected = unread.Where(it => it.Update.Owner != centre).Select(CorrectedTask);
-        List<WaitingTask> tasks = [.. invitations.Select(it => InvitationTask(it, centre)), .. answered, .. corrected];
+        var notices = unread.Where(it => it.Update.Owner != centre).Select(CoPublisherNotice);
+        List<WaitingTask> tasks = [.. invitations.Select(it => InvitationTask(it, centre)), .. answered, .. notices];
         foreach (var draft in await ReadDraftsToPublish(staff, centre, cancellation))
         {
             var unreadAnswers = answered.FirstOrDefault(it => it.Update == draft.Update.Id);
@@ -51,13 +51,16 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         };
     }
 
-    private static WaitingTask CorrectedTask(UpdateSummary summary) =>
-        TaskOf(WaitingTypes.Corrected, summary) with
+    private static WaitingTask CoPublisherNotice(UpdateSummary summary)
+    {
+        var type = summary.Update.State == UpdateState.Withdrawn ? WaitingTypes.Withdrawal : WaitingTypes.Corrected;
+        return TaskOf(type, summary) with
         {
             Deadline = null,
             AskedBy = summary.Update.Owner,
             Version = summary.Update.Version,
         };
+    }
 
     private static WaitingTask DraftTask(UpdateSummary draft, WaitingTask? unreadAnswers)
     {

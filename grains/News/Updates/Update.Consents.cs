@@ -47,22 +47,35 @@ internal sealed partial record Update
     /// <summary>What centres wrote with their last answer.</summary>
     public ImmutableArray<AnswerComment> Comments { get; init; } = [];
 
+    /// <summary>The co-publishers that have not yet read that the update was withdrawn.</summary>
+    public ImmutableArray<OrganisationId> WithdrawalUnreadBy { get; init; } = [];
+
     /// <summary>The centres that co-publish the update, without the owner.</summary>
     [JsonIgnore]
     public IEnumerable<OrganisationId> AcceptedCentres => Others.AcceptedIds;
+
+    /// <summary>The co-publishers, and the centres that accepted earlier content and are being asked again.</summary>
+    private IEnumerable<OrganisationId> ConsentingCentres =>
+        Others.Where(it => it.Consent == ConsentState.Accepted || it.IsAskedAgain).Select(it => it.Id);
 
     /// <summary>True if another centre co-publishes the update or is invited to.</summary>
     [JsonIgnore]
     public bool IsJoint => Others.AcceptedOrInvitedIds.Any();
 
     /// <summary>
-    /// The centres that have something to read: the owner about answers, co-publishers about corrections.
+    /// The centres that have something to read: the owner about answers, co-publishers about corrections and the
+    /// withdrawal.
     /// </summary>
     [JsonIgnore]
     public ImmutableArray<OrganisationId> CentresWithUnreadChanges
     {
         get
         {
+            if (State == UpdateState.Withdrawn)
+            {
+                return WithdrawalUnreadBy;
+            }
+
             if (State is not (UpdateState.Inviting or UpdateState.Published))
             {
                 return [];
@@ -270,13 +283,12 @@ internal sealed partial record Update
         }
 
         var isNew = kind == UpdateChangeKind.NewContent;
-        var consenting = Others.Where(it => it.Consent == ConsentState.Accepted || it.IsAskedAgain);
         return written with
         {
             LastChange = written.Writings,
             DeclinedEarlierText = [.. Others.Select(it => it.Id).Except(Others.AcceptedOrInvitedIds)],
             LastNewContent = isNew ? written.Writings : LastNewContent,
-            Unconfirmed = [.. consenting.Select(it => LastConsentOf(it.Id) with { IsRead = false })],
+            Unconfirmed = [.. ConsentingCentres.Select(it => LastConsentOf(it) with { IsRead = false })],
             Others = isNew ? [.. Others.Select(ReinviteIfAccepted)] : Others,
         };
     }
@@ -338,6 +350,10 @@ internal sealed partial record Update
         }
 
         var unconfirmed = Unconfirmed.Select(it => it.Centre == read.Centre ? it with { IsRead = true } : it);
-        return this with { Unconfirmed = [.. unconfirmed] };
+        return this with
+        {
+            Unconfirmed = [.. unconfirmed],
+            WithdrawalUnreadBy = WithdrawalUnreadBy.Remove(read.Centre),
+        };
     }
 }

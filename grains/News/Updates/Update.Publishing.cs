@@ -89,8 +89,11 @@ internal sealed partial record Update
             (_, UpdateState.Withdrawn) => Decision.AlreadySo,
             _ when string.IsNullOrWhiteSpace(reason) => UpdateRefusals.NoReason,
             _ when CommandTextFields.WithdrawalReason.Check(reason) is { } tooLong => tooLong,
-            _ => new UpdateWithdrawn(reasonHash, now),
+            _ => new UpdateWithdrawn(reasonHash, now, IsNews: IsWithdrawalNews(reason) ? true : null),
         };
+
+    private bool IsWithdrawalNews(string reason) =>
+        State == UpdateState.Published && ConsentingCentres.Any() && !WithdrawalReasons.IsAutomatic(reason);
 
     /// <summary>Gives a withdrawn update another reason. The time stays.</summary>
     public Decision<UpdateEvent> CorrectWithdrawalReason(UpdateViewer viewer, string reason, string reasonHash)

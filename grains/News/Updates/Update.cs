@@ -261,6 +261,7 @@ internal sealed partial record Update
                 State = UpdateState.Withdrawn,
                 Withdrawn = withdrawn.At,
                 ReasonHash = withdrawn.ReasonHash,
+                WithdrawalUnreadBy = withdrawn.IsNews is true ? [.. ConsentingCentres] : [],
             },
             DraftDeleted deleted => this with
             {

@@ -250,8 +250,12 @@ internal sealed record ReplacedAttachments(
 );
 
 /// <summary>The update was withdrawn. The reason is personal text, so the event holds only its hash.</summary>
-/// <remarks>With <c>AtSource</c>, its source did so. A program that mirrors it can undo that.</remarks>
-internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, bool? AtSource = null) : UpdateEvent;
+/// <remarks>
+/// With <c>AtSource</c>, its source did so. A program that mirrors it can undo that. With <c>IsNews</c>, the
+/// co-publishers are notified.
+/// </remarks>
+internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, bool? AtSource = null, bool? IsNews = null)
+    : UpdateEvent;
 
 /// <summary>
 /// An imported update was merged into one with the same content, and only points to that from now on.

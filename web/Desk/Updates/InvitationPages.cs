@@ -88,7 +88,9 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         }
     }
 
-    /// <summary>The task stays if a further answer has come meanwhile, so that nobody dismisses a no unseen.</summary>
+    /// <summary>
+    /// The task stays if a further answer or the withdrawal has come meanwhile, so that nobody dismisses it unseen.
+    /// </summary>
     private static async Task MarkShownAnswersAsRead(
         DeskRequest request,
         IUpdateGrain update,
@@ -98,7 +100,8 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         var latestShown = request.ReadNumber("siste-svar");
         var found = await update.Get(request.By, cancellation);
         var unread = found.Value?.UnreadAnswers ?? [];
-        if (!unread.Any(it => it.Number > latestShown))
+        var isWithdrawn = found.Value?.State == UpdateState.Withdrawn;
+        if (!isWithdrawn && !unread.Any(it => it.Number > latestShown))
         {
             await update.Read(request.CreateCommand(), request.Organisation, cancellation);
         }

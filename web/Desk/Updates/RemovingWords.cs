@@ -26,6 +26,18 @@ internal static class RemovingWords
         /// <summary>Above a withdrawn update; the day follows.</summary>
         public string TakenBackOn => words[
             "Saken ble trukket tilbake", "Saka vart trekt tilbake", "This update was withdrawn on"];
+        public string ReadWhyWithdrawn => words["Les hvorfor", "Les kvifor", "Read why"];
+        public string WasPublishedBy(string owner, string day) => words[
+            $"{owner} publiserte den {day}.", $"{owner} publiserte henne {day}.", $"{owner} published it on {day}."];
+        public string ErasedUpdateHeading => words["Slettet sak", "Sletta sak", "Erased update"];
+        public string AskWhichUpdateWasErased(string owner) => words[
+            $"Teksten og bildene er slettet. Spør {owner} hvis dere ikke vet hvilken sak det gjelder.",
+            $"Teksten og bilda er sletta. Spør {owner} om de ikkje veit kva sak det gjeld.",
+            $"Its text and photos have been erased. Ask {owner} if you are not sure which update this was."];
+        public string CoPublishersAreNotified => words[
+            "De som står bak saken sammen med dere, får beskjed. Ring dem også hvis det haster.",
+            "Dei som står bak saka saman med dykk, får melding. Ring dei òg om det hastar.",
+            "Your co-publishers will be notified. If it is urgent, call them too."];
         public string CopyUpdate => words["Lag ny sak av denne", "Lag ny sak av denne", "Copy to a new update"];
         public string CopyingMeans => words[
             "Den nye saken blir et utkast med samme tekst og bilde.",

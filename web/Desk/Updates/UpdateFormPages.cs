@@ -109,7 +109,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         )
         {
             var explanation = found.Value.IsEmptied ? UpdateMessages.Emptied : null;
-            return found.Value.Content.Texts.IsEmpty
+
+            // Co-publishers must learn of a withdrawal even if the texts were erased with it.
+            var hasWithdrawalNotice = found.Value is { State: UpdateState.Withdrawn, Published: not null };
+            return found.Value.Content.Texts.IsEmpty && !hasWithdrawalNotice
                 ? DeskResponse.Redirect(request.Context.Links.Updates, explanation)
                 : await ShowOthersUpdate(request, found.Value, cancellation);
         }
@@ -355,7 +358,8 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         await MarkAnswersAsRead(request, update, cancellation);
         var grain = grains.Update(update.Id);
-        var hasChanged = update.Unconfirmed.Any(it => it.Centre == request.Organisation);
+        var hasChanged =
+            update.State != UpdateState.Withdrawn && update.Unconfirmed.Any(it => it.Centre == request.Organisation);
         var accepted = hasChanged
             ? (await grain.AcceptedBy(request.By, request.Organisation, cancellation)).Value
             : null;

@@ -28,6 +28,50 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
 
     public Task DisposeAsync() => Task.CompletedTask;
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task a_withdrawal_is_mailed_to_co_publishers_without_title_or_reason(bool erases)
+    {
+        const string request = "Står dere bak dette? – fra Fyret";
+        const string notice = "En sak dere sto bak, er trukket tilbake";
+        var update = await fyret.Publishes(Others);
+        await Answer(varden, update, "accept");
+        await Answer(brua, update, "accept");
+        var mailedBefore = varden.MailText.Length;
+        var correction = new
+        {
+            title = "Ny lov",
+            body = "Rettet.",
+            newContent = false,
+        };
+        await fyret.Key.Put($"/v1/updates/{update}/texts/nb", correction, IfMatch.Any).IsStatus(200);
+        using var partner = await Visitor.For(gateway, varden.Id);
+        await partner.Open($"/desk/{varden.Id}");
+        using var owner = await Visitor.For(gateway, fyret.Id);
+        await owner.Open($"/desk/{fyret.Id}/saker/{update}/fjern");
+
+        await owner.Press(
+            "Trekk saken tilbake",
+            ("grunn", "Gunnvor vil ikke på nett."),
+            ("slett", erases ? "on" : null)
+        );
+        await fyret.WaitForMail();
+
+        Assert.All([varden, brua], it => it.WasMailed([request, $"{notice} – fra Fyret"]));
+        nausta.WasMailed([request]);
+        fyret.WasMailed([]);
+        Assert.DoesNotMatch("Ny lov", varden.MailText[mailedBefore..]);
+        AssertPrivacyAndTelephone();
+
+        // This button still belongs to the notice about the correction.
+        await partner.Press("Greit");
+        partner.Shows(notice);
+        await partner.Follow("Les hvorfor");
+        partner.Shows("Gunnvor vil ikke på nett.");
+        partner.Shows(erases ? "Teksten og bildene er slettet" : "Ny lov");
+        await partner.Open($"/desk/{varden.Id}");
+        partner.ShowsNo(notice);
+    }
+
     [Fact]
     public async Task a_joint_update_mails_each_request_no_and_comment_but_no_plain_yes_or_own_draft()
     {

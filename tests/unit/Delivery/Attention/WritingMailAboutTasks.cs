@@ -23,7 +23,7 @@ public class WritingMailAboutTasks
     [Theory, InlineData("nb", "fra"), InlineData("nn", "frå"), InlineData("en", "from")]
     public void every_task_subject_has_the_desks_heading_and_the_sender_but_no_title(string language, string from)
     {
-        foreach (var task in EveryTask)
+        foreach (var task in EveryTask.Where(it => it.Type != WaitingTypes.Withdrawal))
         {
             var heading = new TaskPhrases(language).Heading(task);
 
@@ -48,6 +48,15 @@ public class WritingMailAboutTasks
 
         Assert.DoesNotContain("Navngitt", subject + text, StringComparison.Ordinal);
         Assert.Contains(advice, text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void mail_about_a_withdrawal_has_advice_instead_of_the_title()
+    {
+        var (subject, text) = Write(leader, request with { Type = WaitingTypes.Withdrawal });
+
+        Assert.DoesNotContain("Navngitt", subject + text, StringComparison.Ordinal);
+        Assert.Contains("bør dere fjerne dem", text, StringComparison.Ordinal);
     }
 
     [Fact]
