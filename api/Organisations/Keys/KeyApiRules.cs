@@ -35,6 +35,16 @@ internal static class KeyApiRules
             """
         );
 
+    public static ApiRule RotatingBeforeRevoking =>
+        new(
+            [KeyOperations.RevokeKey],
+            """
+            If a program's key has leaked, rotate it first, and then revoke only the old key. A separately issued key
+            shares no idempotency keys with it. Without `registrations.read`, it does not know the old key's
+            registrations either, so a list that is sent again registers everybody again, even people who were erased.
+            """
+        );
+
     public static ApiRule AuthenticationErrorCodes =>
         new(
             [KeyOperations.GetCurrentKey],

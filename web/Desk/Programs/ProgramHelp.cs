@@ -46,9 +46,9 @@ internal static class ProgramHelp
                     $"Vel **{words.Change}** ved programmet. {words.RotatingMeans}",
                     $"Choose **{words.Change}** next to the app. {words.RotatingMeans}"],
                 words[
-                    "Har andre fått tak i nøkkelen? Bytt den, og sperr den gamle. Sperr også nøkler dere ikke har laget selv.",
-                    "Har andre fått tak i nøkkelen? Byt han, og sperr den gamle. Sperr òg nøklar de ikkje har laga sjølve.",
-                    "If the key has been compromised, replace it and revoke the old one. You should also revoke any keys you do not recognise."]),
+                    $"{words.StepsForLeakedKey} Sperr også nøkler dere ikke har laget selv.",
+                    $"{words.StepsForLeakedKey} Sperr òg nøklar de ikkje har laga sjølve.",
+                    $"{words.StepsForLeakedKey} You should also revoke any keys you do not recognise."]),
         ];
     }
 }

@@ -126,6 +126,17 @@ internal static class ProgramWords
             "Sperrer du nøkkelen, slutter den å virke med en gang. Det programmet har lagt inn, blir stående.",
             "Sperrar du nøkkelen, sluttar han å verke med ein gong. Det programmet har lagt inn, blir ståande.",
             "If you revoke the key, it stops working immediately. Anything the app has added is kept."];
+        public string StepsForLeakedKey => words[
+            "Har andre fått tak i nøkkelen? Bytt den først, og sperr så bare den gamle.",
+            "Har andre fått tak i nøkkelen? Byt han først, og sperr så berre den gamle.",
+            "If the key has been compromised, replace it first, then revoke only the old one."];
+        public string NewKeyForgets => words[
+            "Lager du en helt ny nøkkel i stedet for å bytte, husker den ikke hva programmet har sendt før. "
+                + "Da kan saker og påmeldinger komme dobbelt, og slettede navn kan komme tilbake.",
+            "Lagar du ein heilt ny nøkkel i staden for å byte, hugsar han ikkje kva programmet har sendt før. "
+                + "Då kan saker og påmeldingar kome dobbelt, og sletta namn kan kome tilbake.",
+            "Unlike a replacement, a brand-new key does not remember what the app has already sent. "
+                + "Updates and sign-ups may then be duplicated, and erased names may come back."];
         public string WebhookIsRetried => words[
             "Vi fortsetter å prøve.",
             "Vi held fram med å prøve.",
