@@ -20,6 +20,10 @@ public sealed record RegistrationChange : ParticipantDetails;
 /// <param name="Mode"><c>physical</c> or <c>digital</c>.</param>
 public sealed record NewRegistration(string Mode) : ParticipantDetails
 {
+    /// <summary>Leaves <see cref="Mode"/> null. Only a hybrid activity needs one.</summary>
+    public NewRegistration()
+        : this(Mode: null!) { } // A nullable type would cause warnings in programs that read the property.
+
     /// <summary>Your own id for the person, so that nobody is registered twice.</summary>
     public string? ExternalId { get; init; }
 

@@ -1,5 +1,5 @@
 import type { CallOptions, Transport, WriteOptions } from "./transport.js";
-import type { NewRegistration, Registration, RegistrationChange, RegistrationResult } from "./types.js";
+import type { Registration, RegistrationChange, RegistrationRequest, RegistrationResult } from "./types.js";
 import { path } from "./urls.js";
 
 const all = (activity: string) => path`/v1/activities/${activity}/registrations`;
@@ -10,14 +10,14 @@ export class Registrations {
   constructor(private readonly transport: Transport) {}
 
   /** Gives a person a seat, or a place on the waiting list. */
-  create(activity: string, person: NewRegistration, options?: WriteOptions): Promise<Registration> {
+  create(activity: string, person: RegistrationRequest, options?: WriteOptions): Promise<Registration> {
     return this.transport.json("POST", all(activity), { ...options, body: person });
   }
 
   /** Registers up to 100 people. A row that is refused throws nothing: check the `status` of each result. */
   async createMany(
     activity: string,
-    registrations: NewRegistration[],
+    registrations: RegistrationRequest[],
     options?: WriteOptions,
   ): Promise<RegistrationResult[]> {
     const request = { ...options, body: { registrations } };

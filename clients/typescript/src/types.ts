@@ -381,6 +381,9 @@ export interface NewRegistration extends RegistrationChange {
   namesake?: boolean;
 }
 
+/** A new registration whose `mode` is optional. Only a hybrid activity needs one. */
+export type RegistrationRequest = Omit<NewRegistration, "mode"> & Partial<Pick<NewRegistration, "mode">>;
+
 export interface Registration extends RegistrationChange {
   id: string;
   state: Open<"registered" | "waitlisted" | "offered" | "cancelled" | "attended">;

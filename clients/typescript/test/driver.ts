@@ -39,8 +39,8 @@ async function drafts() {
 }
 
 async function registrations(activity: string) {
-  const { id } = await client.registrations.create(activity, { mode: "physical", name: "Deltaker En" });
-  const [second] = await client.registrations.createMany(activity, [{ mode: "physical", name: "Deltaker To" }]);
+  const { id } = await client.registrations.create(activity, { name: "Deltaker En" });
+  const [second] = await client.registrations.createMany(activity, [{ name: "Deltaker To" }]);
   assert.equal(second?.registration?.state, "registered");
   assert.equal((await all(client.registrations.list(activity))).length, 2);
   await client.registrations.change(activity, id, { note: "Kommer sent." });

@@ -138,10 +138,8 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
     private async Task CallRegistrations(string activity)
     {
         var registrations = _client.Registrations;
-        var id = (await registrations.CreateAsync(activity, new("physical") { Name = "Deltaker En" })).Id;
-        var second = Assert.Single(
-            await registrations.CreateManyAsync(activity, [new("physical") { Name = "Deltaker To" }])
-        );
+        var id = (await registrations.CreateAsync(activity, new() { Name = "Deltaker En" })).Id;
+        var second = Assert.Single(await registrations.CreateManyAsync(activity, [new() { Name = "Deltaker To" }]));
         Assert.Equal("registered", second.Registration?.State);
         Assert.Equal(2, await registrations.ListAsync(activity).CountAsync());
         await registrations.ChangeAsync(activity, id, new() { Note = "Kommer sent." });
