@@ -33,7 +33,7 @@ public sealed record AgendaItem(string Title, string PracticalDetails, string Pa
         ];
         string?[] text =
         [
-            entry.LocationText,
+            entry.LocationAndLastDay,
             entry.ChangeReason?.TrimEnd('.'),
             .. occurrence.IsCancelled ? [] : toJoin,
         ];

@@ -16,6 +16,12 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
     /// <summary>Where to go.</summary>
     public string? LocationText { get; init; }
 
+    /// <summary>The last day of something that lasts several, e.g. "til 8. januar".</summary>
+    public string? LastDayText { get; init; }
+
+    /// <summary>For lists that show the entry under its first day.</summary>
+    public string? LocationAndLastDay => JoinNonEmpty(LocationText, LastDayText);
+
     /// <summary>Why it is cancelled, in doubt or at another time.</summary>
     public string? ChangeReason { get; init; }
 
@@ -48,11 +54,11 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
             activity.Format == ActivityFormat.Digital
                 ? at.Words.WhereYouAre
                 : ParticipationWords.DescribePlace(activity, at, here),
-            activity.Format == ActivityFormat.Hybrid ? at.Words.AlsoOnline : null,
-            occurrence is { Precision: not TimePrecision.Rough, LastsDays: true }
-                ? $"{at.Words.Until} {NorwegianDates.FormatDate(occurrence.LastMoment, at.Words, at.Now)}"
-                : null
+            activity.Format == ActivityFormat.Hybrid ? at.Words.AlsoOnline : null
         );
+        var lastDay = occurrence is { Precision: not TimePrecision.Rough, LastsDays: true }
+            ? $"{at.Words.Until} {NorwegianDates.FormatDate(occurrence.LastMoment, at.Words, at.Now)}"
+            : null;
         return new(
             at.Links.PathOf(activity.Id, activity.Profile.Title),
             activity.Profile.Title,
@@ -61,6 +67,7 @@ public sealed record DayEntry(string PagePath, string Title, string TitleLanguag
         {
             ApproximatePeriod = occurrence.Precision == TimePrecision.Exact ? null : activity.Period ?? "",
             LocationText = where,
+            LastDayText = lastDay,
             ChangeReason = note,
             HowToJoin = say,
         };

@@ -82,6 +82,21 @@ public class InCalendars(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task the_location_of_a_trip_in_the_agenda_calendar_has_no_date()
+    {
+        var centre = await gateway.Centre();
+        var trip = ExampleItems.Activity(centre, "2099-01-06T10:00", "2099-01-08T15:00", place: "Fjellstua");
+        var proposed = await gateway.Operator.Post("/v1/activities", trip).IsStatus(201);
+        await gateway.Operator.Post($"{proposed.Header("Location")}/confirm", null, IfMatch.Any).IsStatus(200);
+
+        var calendar = await gateway.Public.Get($"/calendars/agenda.ics?centre={centre}");
+        var feed = await gateway.Public.Get($"/feeds/activities.rss?centre={centre}");
+
+        Assert.Contains("LOCATION;LANGUAGE=nb:Fjellstua\r\n", Encoding.UTF8.GetString(calendar.Body));
+        Assert.Contains("Fjellstua, til 8.", Encoding.UTF8.GetString(feed.Body));
+    }
+
+    [Fact]
     public async Task a_personal_appointment_file_reveals_no_title_description_or_url()
     {
         var there = await Propose(await Centre());
