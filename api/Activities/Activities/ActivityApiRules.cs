@@ -309,6 +309,10 @@ internal static class ActivityApiRules
             Organisers can register people from publication until the retention period ends, also while sign-up is not
             open and after the activity, unless it is postponed or cancelled. They can cancel a registration that they
             added after the last day began; it then leaves the counts.
+
+            A key without `registrations.read` gets `409 registration.not_open` unless the activity is `open` or `full`.
+            Neither `signUpUntil` nor the activity's start stops an organiser's key, so a public form should check
+            `join` in the [agenda](/docs/agenda#listAgenda).
             """
         );
 
@@ -452,6 +456,15 @@ internal static class ActivityApiRules
             if the activity has a commissioner.
 
             Until the last day of a course has begun, this request only records `attended`, and the course runs on.
+            """
+        );
+
+    public static ApiRule ReportingPublishesMinutes =>
+        new(
+            [ActivityOperations.ReportActivity],
+            """
+            Everybody can then read the minutes, the group work and the report, without a key. The API does not ask
+            about names in them, as the desk does, so remove those first.
             """
         );
 

@@ -39,7 +39,9 @@ internal static class ActivityOperations
     public static Operation HoldActivity { get; } = Operation.CreateConditionalWrite(
         "holdActivity", "Records that an activity took place.", "activities.write").WithAccess(editorsOfOrganisers);
     public static Operation ReportActivity { get; } = Operation.CreateConditionalWrite(
-        "reportActivity", "Marks an activity as reported.", "activities.write").WithAccess(editorsOfOrganisers);
+        "reportActivity",
+        "Marks an activity as reported, which makes its minutes and group work public.",
+        "activities.write").WithAccess(editorsOfOrganisers);
     public static Operation ReshapeActivity { get; } = Operation.CreateConditionalWrite(
         "reshapeActivity",
         "Moves, postpones or cancels an activity, or changes its format or size. All registrations are kept.",

@@ -112,7 +112,10 @@ internal sealed class AgendaEndpoints : IEndpoints
 internal static class AgendaOperations
 {
     public static Operation ListAgenda { get; } =
-        Operation.CreateRead("listAgenda", "Lists what is on from one day to another, and whether it takes place.") with
+        Operation.CreateRead(
+            "listAgenda",
+            "Lists what is on, and whether it takes place. Covers one week unless `to` is given."
+        ) with
         {
             Cost = RequestCosts.Page,
             MayBeMissing = true,

@@ -31,6 +31,15 @@ internal static class ProceedingsApiRules
             """
         );
 
+    public static ApiRule WrittenTextsBecomePublic =>
+        new(
+            [ProceedingsOperations.PutMinutes, ProceedingsOperations.PutQuestion, ProceedingsOperations.PutTable],
+            """
+            **Everybody can read this text once the activity is `reported`**, and sees later changes at once. The API
+            does not ask about names in it, as the desk does.
+            """
+        );
+
     public static ApiRule ReadPermissions =>
         new(
             [

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
@@ -89,7 +90,9 @@ internal sealed partial record Activity
     {
         if (EditsForOrganiser(by))
         {
-            return CheckOrganiserCanAddParticipants(now);
+            // A key that cannot see the participants usually serves a public form, where nobody vets the sign-ups.
+            var mayAdd = IsRegistrationOpen || by.MayReadRegistrations();
+            return mayAdd ? CheckOrganiserCanAddParticipants(now) : ActivityRefusals.NotOpen;
         }
 
         var mustSignUpElsewhere = Facts!.Profile.SignUpUrl is not null && !IsCoOrganiser(by);
