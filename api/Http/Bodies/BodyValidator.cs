@@ -85,6 +85,7 @@ internal sealed class BodyValidator
     private void ValidateMembers(JsonElement value, JsonTypeInfo type, string path, bool isPatch)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
+        string? unknownFieldError = null;
         foreach (var member in value.EnumerateObject())
         {
             if (!ValueValidator.TryGetValidFieldName(member, out var name))
@@ -99,7 +100,8 @@ internal sealed class BodyValidator
             var inner = $"{path}.{(name.Length <= 40 ? name : name[..40] + "…")}";
             if (property is null)
             {
-                Add(inner, "is an unknown field");
+                unknownFieldError ??= UnknownFieldErrorFor(type);
+                Add(inner, unknownFieldError);
             }
             else if (!seen.Add(name))
             {
@@ -115,6 +117,14 @@ internal sealed class BodyValidator
         {
             Add($"{path}.{missing.Name}", "is required");
         }
+    }
+
+    private static string UnknownFieldErrorFor(JsonTypeInfo type)
+    {
+        var fields = string.Join(", ", type.Properties.Where(it => it.Set is not null).Select(it => it.Name));
+        return fields.Length == 0
+            ? "is an unknown field; this object has no fields"
+            : $"is an unknown field; the fields are {fields}";
     }
 
     private void ValidateMember(JsonElement value, JsonPropertyInfo property, string path, bool isPatch)

@@ -66,7 +66,13 @@ internal static class ApiDocumentTransformer
         );
         var problem = await context.GetOrCreateSchemaAsync(typeof(ProblemBody), null, cancellation);
         document.AddComponent("Problem", problem);
-        foreach (var (member, type) in new[] { ("since", typeof(SinceBody)), ("difference", typeof(DifferenceBody)) })
+        (string Member, Type ItemType)[] lists =
+        [
+            ("since", typeof(SinceBody)),
+            ("difference", typeof(DifferenceBody)),
+            ("routes", typeof(RouteBody)),
+        ];
+        foreach (var (member, type) in lists)
         {
             // The framework does not describe the items of a nullable list.
             document.AddComponent(type.Name, await context.GetOrCreateSchemaAsync(type, null, cancellation));

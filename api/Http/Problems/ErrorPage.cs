@@ -141,7 +141,7 @@ internal static class ErrorPage
     {
         var response = http.Response;
         var words = WordsFor(http.Request);
-        var body = Render(problem, words, traceId);
+        var body = Render(problem, words, traceId, http.Request.Path);
         response.Headers.ContentLanguage = words.Language;
         response.Headers.Vary = "Accept, Accept-Language";
         SecurityHeaders.WriteForSite(http);
@@ -181,7 +181,7 @@ internal static class ErrorPage
         return preferred ?? english.Language;
     }
 
-    private static byte[] Render(Problem problem, Words words, string traceId)
+    private static byte[] Render(Problem problem, Words words, string traceId, PathString path)
     {
         var (title, advice) = problem.Status switch
         {
@@ -196,6 +196,8 @@ internal static class ErrorPage
         };
         var site = SiteWords.ForLanguage(words.Language);
         SiteLinks links = new(site.Prefix);
+        var isUnknownApiRoute = problem.ListsRoutes && RouteDirectory.Covers(path);
+        var reference = isUnknownApiRoute ? "<p><a class=\"more\" href=\"/docs\">API: /docs</a></p>\n" : "";
 
         // Only a server error shows its trace id, so that it can be found in the log.
         var help =
@@ -230,7 +232,7 @@ internal static class ErrorPage
                 <form class="find" role="search" aria-label="{words.Search}" action="{links.Search}"><label for="sok">{words.Search}</label><div><input type="search" id="sok" name="q" maxlength="200"><button>{words.Search}</button></div></form>
                 </div></div>
                 <div class="band"><div class="wrap text">
-                <p><a class="more" href="{words.Centres}">{words.Call}</a></p>
+                {reference}<p><a class="more" href="{words.Centres}">{words.Call}</a></p>
                 <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
                 {help}</div></div>
                 </main>

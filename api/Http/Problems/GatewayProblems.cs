@@ -9,8 +9,11 @@ namespace NetworkBackend.Api.Http.Problems;
 internal static class GatewayProblems
 {
     public static Problem RouteNotFound { get; } = new(
-        404, "route.not_found", "Nothing exists at this URL. Paths are in lower case and have no trailing slash.");
-    public static Problem MethodNotAllowed { get; } = new(405, "method.not_allowed", "Use one of the methods in the `Allow` header.");
+        404, "route.not_found",
+        "Nothing exists at this URL. `/docs` lists all routes. Paths are in lower case and have no trailing slash.")
+        { ListsRoutes = true };
+    public static Problem MethodNotAllowed { get; } = new(
+        405, "method.not_allowed", "Use one of the methods in the `Allow` header.") { ListsRoutes = true };
     public static Problem NotAcceptable { get; } = new(406, "accept.unsupported", "Only `application/json` is available here. Add it to the `Accept` header.");
     public static Problem TooLarge { get; } = new(413, "body.too_large", "Send at most 1 MiB.");
 

@@ -35,6 +35,9 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
     /// <summary>True if the key lacks the operation's permission, which the response then names.</summary>
     public bool NamesPermission { get; init; }
 
+    /// <summary>True if the path or method is wrong. Under <c>/v1</c>, the response then lists nearby routes.</summary>
+    public bool ListsRoutes { get; init; }
+
     /// <summary>The same problem with errors by JSON path.</summary>
     public Problem WithErrors(IEnumerable<KeyValuePair<string, ImmutableArray<string>>> errors) =>
         this with
@@ -74,10 +77,16 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
             Permission: permission,
             Errors: Errors,
             Since: Since,
-            Difference: Difference
+            Difference: Difference,
+            Routes: FindNearbyRoutes(http)
         );
         return response.WriteAsJsonAsync(body, Json.Options, "application/problem+json", http.RequestAborted);
     }
+
+    private ImmutableArray<RouteBody>? FindNearbyRoutes(HttpContext http) =>
+        ListsRoutes && RouteDirectory.Covers(http.Request.Path)
+            ? http.RequestServices.GetRequiredService<RouteDirectory>().FindNear(http.Request.Path.Value!)
+            : null;
 }
 
 /// <summary>The JSON body of a problem.</summary>
@@ -97,6 +106,10 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
 /// For concurrent edits of a text: the sent text compared with the current one; only for some
 /// <c>precondition.failed</c>.
 /// </param>
+/// <param name="Routes">
+/// The routes nearest to the request's path; only for <c>route.not_found</c> and <c>method.not_allowed</c> under
+/// <c>/v1</c>.
+/// </param>
 internal sealed record ProblemBody(
     string Type,
     string Title,
@@ -109,7 +122,8 @@ internal sealed record ProblemBody(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         ImmutableSortedDictionary<string, ImmutableArray<string>>? Errors,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<SinceBody>? Since,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DifferenceBody>? Difference
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DifferenceBody>? Difference,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<RouteBody>? Routes
 );
 
 /// <summary>A change since the version that a request was based on.</summary>

@@ -43,12 +43,12 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     /// </summary>
     private static readonly (string Operation, string Code)[] neverBroken =
     [
-        .. ForEach("centre.closed", "changeConsultation", "closeConsultation", "declineConsultation", "getConsultation", "reconsiderConsultation"),
+        .. ForEach("centre.closed", "changeConsultation", "closeConsultation", "declineConsultation", "reconsiderConsultation"),
         .. ForEach("centre.not_found", "endOffering", "pauseOffering", "publishOffering"),
         .. ForEach("consultation.not_your_network",
-            "closeConsultation", "declineConsultation", "getConsultation", "openConsultation", "reconsiderConsultation"),
+            "closeConsultation", "declineConsultation", "openConsultation", "reconsiderConsultation"),
         .. ForEach("text.too_long",
-            "addParty", "beginSigning", "chooseSpeakers", "deleteSection", "endSigning", "freezeResponse", "getResponse", "handOverResponse",
+            "addParty", "beginSigning", "chooseSpeakers", "deleteSection", "endSigning", "freezeResponse", "handOverResponse",
             "moveSection"),
     ];
 
@@ -136,6 +136,23 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     }
 
     [Theory]
+    [InlineData("getResponse", "response.not_found", "amendment.decided")]
+    [InlineData("getResponse", "consultation.not_found", "response.file_fixed")]
+    [InlineData("getConsultation", "consultation.not_found", "consultation.no_title")]
+    [InlineData("listFindings", "response.not_found", "finding.person_required")]
+    [InlineData("getAmendment", "amendment.not_found", "text.range")]
+    [InlineData("getRegistration", "registration.not_found", "certificate.not_attended")]
+    public void a_read_lists_its_own_errors_but_not_those_of_the_actions_in_its_view(
+        string read,
+        string own,
+        string other
+    )
+    {
+        Assert.Contains(own, Explanations.All.Operations[read]);
+        Assert.DoesNotContain(other, Explanations.All.Operations[read]);
+    }
+
+    [Theory]
     [InlineData("Consultations", "consultation response section verdict amendment comment finding submission", "")]
     [InlineData(
         "Activities",
@@ -193,7 +210,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
             OperationErrors.SharedCodesOf(it.Metadata.GetMetadata<Operation>()!, MethodOf(it))
         );
         return reachable
-            .From(of.SelectMany(Begins))
+            .From(of.SelectMany(Begins), isRead: MethodOf(of[0]) == "GET")
             .Concat(ListedIn(byTheDatabase))
             .Concat(ListedIn(released))
             .Except(ListedIn(discarded))

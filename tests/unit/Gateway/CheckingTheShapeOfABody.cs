@@ -65,8 +65,6 @@ public class CheckingTheShapeOfABody
         "$.texts[0].body",
         "must be a string"
     )]
-    [InlineData("""{"owner":"kbt","texts":[TEXT],"state":"published"}""", "$.state", "is an unknown field")]
-    [InlineData("""{"owner":"kbt","texts":[TEXT],"Tags":[]}""", "$.Tags", "is an unknown field")]
     [InlineData("""{"owner":"kbt","texts":[TEXT],"tags":["a","a"]}""", "$.tags", "must not repeat an element")]
     [InlineData("""{"owner":"kbt","texts":[TEXT],"tags":[""]}""", "$.tags[0]", "must have at least 1 characters")]
     [InlineData("""{"owner":"kbt","texts":[TEXT],"tags":[null]}""", "$.tags[0]", "must not be null")]
@@ -92,6 +90,22 @@ public class CheckingTheShapeOfABody
             $"$.{member}",
             Of(typeof(MemberRequest), $$"""{"kind":"ngo","name":"n","{{member}}":"{{text}}"}""")!.Errors!.Keys.Single()
         );
+
+    [Theory]
+    [InlineData("""{"state":"published"}""", "$.state", "publish", "language")]
+    [InlineData("""{"Tags":[]}""", "$.Tags", "tags", "language")]
+    [InlineData("""{"texts":[{"content":""}]}""", "$.texts[0].content", "body", "owner")]
+    public void an_unknown_field_lists_the_fields_of_its_own_object(string json, string path, string own, string other)
+    {
+        const string introduction = "is an unknown field; the fields are ";
+
+        var error = Assert.Single(Update(json)!.Errors![path]);
+
+        Assert.StartsWith(introduction, error, StringComparison.Ordinal);
+        var fields = error[introduction.Length..].Split(", ");
+        Assert.Contains(own, fields);
+        Assert.DoesNotContain(other, fields);
+    }
 
     [Fact]
     public void all_errors_of_a_body_are_reported_together() =>

@@ -1,7 +1,9 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Http;
+using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Architecture;
 using NetworkBackend.Waiting;
@@ -51,18 +53,32 @@ internal sealed class Reachable
     /// </summary>
     private static readonly Type[] resultsWithoutRefusal = [typeof(Task<bool>), typeof(Task<IEnumerable<WaitingTask>>)];
 
+    /// <summary>Views that depend on the rules of writes, and their flags.</summary>
+    private static readonly Type?[] viewResults =
+    [
+        typeof(bool),
+        typeof(RegistrationView),
+        typeof(Task<ResponseView>),
+        typeof(Task<AmendmentShown>),
+    ];
+
     private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> implementations = [];
     private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> bodies =
     [];
 
     /// <summary>The codes of all problems that carrying out these methods can come to.</summary>
-    public IReadOnlySet<string> From(IEnumerable<MethodBase> roots)
+    public IReadOnlySet<string> From(IEnumerable<MethodBase> roots, bool isRead = false)
     {
         HashSet<MethodBase> seen = [.. roots.Select(Definition)];
         Queue<MethodBase> next = new(seen);
         HashSet<string> codes = new(StringComparer.Ordinal);
         while (next.TryDequeue(out var method))
         {
+            if (isRead && OnlyConsultsRules(method))
+            {
+                continue;
+            }
+
             var (found, calls) = Body(method);
             codes.UnionWith(found);
             foreach (var called in calls.Where(seen.Add))
@@ -153,6 +169,17 @@ internal sealed class Reachable
                     .Select(it => it.GetMethod(method.Name, Everything))
                     .OfType<MethodBase>()
             : [method];
+    }
+
+    /// <summary>
+    /// True for code that asks the rules of a write in order to fill a view. Writes return such views too, but keep the
+    /// lists of errors with which they were released.
+    /// </summary>
+    private static bool OnlyConsultsRules(MethodBase method)
+    {
+        var result = (method as MethodInfo)?.ReturnType;
+        var isInGrains = method.Module.Assembly == typeof(AllowedActions).Assembly;
+        return method.DeclaringType == typeof(AllowedActions) || (isInGrains && viewResults.Contains(result));
     }
 
     private static bool DiscardsRefusals(MethodBase method)
