@@ -14,8 +14,8 @@ namespace NetworkBackend.Bench;
 /// <summary>
 /// Measures searches among many documents, compared with the database's own full-text search over the same texts:
 /// PostgreSQL's <c>norwegian</c> with <c>ts_rank</c>, SQLite's FTS5 with <c>bm25</c>. The texts consist of words of the
-/// lexicon with a natural distribution (Zipf), and the queries are those of tests/Search/Corpus. SQL writes the rows,
-/// so they have no events.
+/// lexicon with a natural distribution (Zipf), and the queries are those of tests/shared/Shared/Search/Corpus.
+/// SQL writes the rows, so they have no events.
 /// </summary>
 internal static class Searches
 {

@@ -11,16 +11,22 @@ internal sealed class CacheableEndpointMarker;
 /// The cache is emptied at every write, so a new output needs no cache invalidation of its own.</para>
 /// <para>For a page of the site, or an endpoint that takes the feeds' standard filters (a selection): Nothing: it is
 /// cached.</para>
-/// <para>For another public list or file: Append <c>.Cached()</c> to its route. The route's handler must return an
-/// <c>ApiResult</c>, a <c>FileResult</c> or a <c>PreparedResponse</c>.</para>
-/// <para>For a list as RSS, Atom, JSON Feed and HTML: Add a <c>PublicList</c>, a query in
-/// <c>api/Shared/Selections/ListFeeds.cs</c>, a case in <c>FeedFiles.ReadListAsFeedOutput</c> that calls the query, and
-/// a route in <c>SyndicationEndpoints</c>. WebSub then works too.</para>
+/// <para>For another public list or file: Append <see cref="WithResponseCache"/> to its route. The route's handler must
+/// return an <see cref="ApiResult{T}"/>, a <see cref="FileResult"/> or a <see cref="PreparedResponse"/>.</para>
+/// <para>For a list as RSS, Atom, JSON Feed and HTML: Add a <c>PublicList</c> with a case in <c>PublicList.Named</c>, a
+/// query in <c>ListFeeds</c>, and a case in <c>FeedFiles.ReadListAsFeedOutput</c> that calls the query. WebSub then
+/// works too. For webhooks, say in <c>SelectedResources</c> which changes affect it. Then add an operation to
+/// <c>SelectionOperations</c>, and a route and its handler to
+/// <c>api/News/Feeds/Syndication/SyndicationEndpoints.cs</c>:</para>
+/// <code>
+/// feeds.MapMethods("/responses.{format}", Endpoints.GetAndHeadMethods, GetSubmittedResponsesFeed)
+///     .WithOperation(SelectionOperations.GetResponseFeed).ProducesFile(mediaTypes).WithOrder(-1);
+/// </code>
 /// <para>For a format for all feeds: Write a function from <c>FeedOutput</c> to bytes, and name it in
-/// <c>FeedFormat</c>.</para>
+/// <c>FeedFormat.All</c>.</para>
 /// <para>By default, a cached response expires at the next full minute. If your output needs another expiry time, set
-/// <c>Expires</c> on its <c>PreparedResponse</c>, or <c>RightUntil</c> on its page. To test that the output is never
-/// stale, add its URL to <c>tests/integration/Shared/Caching/ChangingCentre.cs</c>.</para>
+/// <see cref="PreparedResponse.Expires"/>, or <c>SitePage.ValidUntil</c> for a page. To test that the output is
+/// never stale, add its URL to <c>tests/integration/Shared/Caching/ChangingCentre.cs</c>.</para>
 /// </remarks>
 internal static class ResponseCacheExtensions
 {

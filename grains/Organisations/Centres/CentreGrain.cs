@@ -82,7 +82,8 @@ internal sealed class CentreGrain(
 
     public async Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation)
     {
-        // This checks the caller and the reason. EraseEarlier then looks up the texts and decides again with them.
+        // This checks the caller and the reason. RecordAndEraseEarlierProfiles then looks up the texts and decides
+        // again with them.
         var outcome = await RecordAndEraseEarlierProfiles(
             command,
             it => it.Redact(command.By, Id, replaced: [], reason),

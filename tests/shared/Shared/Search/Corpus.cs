@@ -3,7 +3,7 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Search;
 
-/// <summary>Texts and questions, as they stand in tests/Search/Corpus.</summary>
+/// <summary>Texts and questions, as they stand in the folder Corpus beside this file.</summary>
 internal static class Corpus
 {
     public static ImmutableArray<(string Id, string Language, string Title, string Text)> Documents { get; } =
