@@ -115,7 +115,8 @@ internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem)
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
         builder.DocumentOptionalQueryParameter(
             "successors",
-            "true also revokes every key that this one was rotated to. Use it only if somebody else has rotated the key.",
+            "true also revokes every key that this one was rotated to. "
+                + "Use it only if somebody else has rotated the key.",
             typeof(BooleanParameter)
         );
 }

@@ -80,7 +80,7 @@ async function paste(event, into, as, stored) {
   const replaces = field ? field.selectionStart < field.selectionEnd : !selected().isCollapsed;
   if (replaces) run('delete');
   const isWhole = !(field ? field.value : into.textContent)?.trim();
-  const bringsOwnBlocks = plain.includes('\n') || (replaces && isWhole);
+  const bringsOwnBlocks = (html && plain.includes('\n')) || (replaces && isWhole);
   if (!field && bringsOwnBlocks) resetEmptyBlock(into);
   const start = field ? field.selectionStart : lengthBefore(into);
   run('insertText', plain);
