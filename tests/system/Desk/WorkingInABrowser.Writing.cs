@@ -68,8 +68,8 @@ public partial class WorkingInABrowser
         var text = page.Locator(".written");
         await Copy(
             page,
-            "<p>Vi støtter det.</p><p>Helt.</p><h1>Krav</h1><ol><li>Tid</li></ol>",
-            "Vi støtter det.\nHelt.\nKrav\nTid"
+            "<p>Vi støtter det.</p><p>Helt.</p><h1>Krav</h1><ol><li>Tid</li><li>Ro</li></ol>",
+            "Vi støtter det.\nHelt.\nKrav\nTid\nRo"
         );
         await ShowPlainText(page);
         string[] oldTexts = ["## Før\n\nTekst.", "- En\n  - To", "> Sitat", "## Før\n\n|a|b|\n|-|-|\n|c|d|"];
@@ -81,10 +81,10 @@ public partial class WorkingInABrowser
             await text.ClickAsync();
             await text.PressAsync("Control+A");
             await text.PressAsync("Control+V");
-            await Assertions.Expect(text.Locator("ol > li")).ToHaveCountAsync(1);
+            await Assertions.Expect(text.Locator("ol > li")).ToHaveCountAsync(2);
             await Press(page, "Vis som ren tekst");
 
-            await Assertions.Expect(field).ToHaveValueAsync("Vi støtter det.\n\nHelt.\n\n## Krav\n\n1. Tid");
+            await Assertions.Expect(field).ToHaveValueAsync("Vi støtter det.\n\nHelt.\n\n## Krav\n\n1. Tid\n2. Ro");
         }
     }
 
