@@ -164,7 +164,7 @@ internal static class ErrorPage
     {
         var response = http.Response;
         var words = WordsFor(http.Request);
-        var body = Render(problem, TextFor(http, problem, words), words, traceId);
+        var body = Render(problem, TextFor(http, problem, words), words, traceId, http.Request.Path);
         response.Headers.ContentLanguage = words.Language;
         response.Headers.Vary = "Accept, Accept-Language";
         SecurityHeaders.WriteForSite(http);
@@ -223,10 +223,12 @@ internal static class ErrorPage
         };
     }
 
-    private static byte[] Render(Problem problem, Text text, Words words, string traceId)
+    private static byte[] Render(Problem problem, Text text, Words words, string traceId, PathString path)
     {
         var (title, advice) = text;
         var site = SiteWords.ForLanguage(words.Language);
+        var isUnknownApiRoute = problem.ListsRoutes && RouteDirectory.Covers(path);
+        var reference = isUnknownApiRoute ? "<p><a class=\"more\" href=\"/docs\">API: /docs</a></p>\n" : "";
 
         // A search would meet the same outage or limit.
         var search = problem.Status is 408 or 429 or >= 500 ? "" : SearchFormHtml(words, new(site.Prefix));
@@ -264,7 +266,7 @@ internal static class ErrorPage
                 {search}
                 </div></div>
                 <div class="band"><div class="wrap text">
-                <p><a class="more" href="{words.Centres}">{words.Call}</a></p>
+                {reference}<p><a class="more" href="{words.Centres}">{words.Call}</a></p>
                 <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
                 {help}</div></div>
                 </main>
