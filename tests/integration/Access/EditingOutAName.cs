@@ -53,6 +53,7 @@ public sealed class EditingOutAName(RunningGateway gateway) : IClassFixture<Runn
         await WriteComingActivity();
         await WriteReport();
         await WriteProfilesAndPages();
+        await WriteHearing();
         await FillAnArchive();
         var before = await ReadPublicAddresses(saved: []);
         Assert.Empty(_markers.MissingIn(before));
@@ -209,6 +210,12 @@ public sealed class EditingOutAName(RunningGateway gateway) : IClassFixture<Runn
         await Save("apningstider", "Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
         await Save("apningstider", "Stengt", ("dag-fra", "2099-06-03"), ("kl-fra", ""), ("grunn", Mark("closing")));
         _edits.Add(() => Save("apningstider", "Ta bort"));
+    }
+
+    private async Task WriteHearing()
+    {
+        var id = await Create("consultations", ExampleItems.Consultation(Centre));
+        await WriteField($"svar/{id}/rett", "Lagre", "tittel");
     }
 
     private async Task WriteField(string page, string button, string input)
