@@ -23,8 +23,8 @@ internal sealed record HistoricalState<TState>(
 }
 
 /// <summary>
-/// Replays the journal to get the state of all resources of a type at a position. The journal is append-only, so the
-/// result never changes.
+/// Replays the journal to get the state of all resources of a type at a position. A resource that was edited at the
+/// desk after the position is shown as it is now.
 /// </summary>
 internal sealed class HistoricalStates<TState, TEvent>(
     IAggregateDefinition<TState, TEvent> definition,

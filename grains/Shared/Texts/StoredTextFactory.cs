@@ -13,7 +13,7 @@ internal static partial class StoredTextFactory
     private const int SummaryLength = 280;
     private const int LongestTitle = 300;
 
-    /// <summary>Summaries ignore text after this many characters.</summary>
+    /// <summary>Summaries ignore text after this many characters, unless words may be struck out.</summary>
     private const int MostSummarised = 4000;
 
     public static StoredText ToStored(string title, string body) =>
@@ -62,16 +62,14 @@ internal static partial class StoredTextFactory
     /// The beginning of a text as plain text: at most 280 characters, cut between words if possible, and never within a
     /// character.
     /// </summary>
-    public static string Summarise(string body) =>
-        TruncateSummary(
-            ToExcerptText(
-                UnpunctuatedLinePattern()
-                    .Replace(
-                        body.Length > MostSummarised ? body[..GraphemeBoundaryBefore(body, MostSummarised)] : body,
-                        "$0."
-                    )
-            )
-        );
+    public static string Summarise(string body)
+    {
+        // A cut could remove the mark that closes struck-out words, which would then show.
+        var shouldCut = body.Length > MostSummarised && !MayHaveStruckOutWords(body);
+        var beginning = shouldCut ? body[..GraphemeBoundaryBefore(body, MostSummarised)] : body;
+        var punctuated = UnpunctuatedLinePattern().Replace(beginning, "$0.");
+        return TruncateSummary(ToExcerptText(punctuated));
+    }
 
     private static string TruncateSummary(string text)
     {

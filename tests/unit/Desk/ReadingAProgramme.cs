@@ -89,10 +89,13 @@ public class ReadingAProgramme
     [InlineData("Lunsj\n(ta med mat)\n\nPause", "Lunsj (ta med mat), Pause")]
     [InlineData("Foredrag\n\tKari\tStua", "Foredrag, Kari, Stua")]
     [InlineData("Kaffe\nProgram for barna", "Kaffe, Program for barna")]
+    [InlineData("Foredrag\nDag Tore Prøve", "Foredrag, Dag Tore Prøve")]
     public void an_untimed_line_joins_the_title_above(string lines, string title) =>
         Assert.Equal([$"27.4. 10.00-11.00 {title}", "27.4. 11.00-12.00 Tur"], Read($"10.00 {lines}\n11–12 Tur"));
 
     [Theory, InlineData("Andre dag", "11.00"), InlineData("Spor B", "10.00"), InlineData("Del 2, 28. april", "13.00")]
+    [InlineData("Andre dag", "12.00"), InlineData("Siste dagen:", "13.00"), InlineData("Dag to", "12.00")]
+    [InlineData("NESTE DAG", "13.00"), InlineData("Second day", "12.00"), InlineData("Day two", "13.00")]
     public void the_heading_of_another_day_or_track_does_not_join_the_title_above(string line, string time) =>
         Assert.Equal(line, ProgrammeParser.Parse($"12.00 Lunsj\n{line}\n{time} Tur", starts, ends, default).Wrong);
 
@@ -115,6 +118,9 @@ public class ReadingAProgramme
     [InlineData("10:00:00\t10:30:00\tVelkommen", "10.00-10.30 Velkommen")]
     [InlineData("27.04.2027 10:00:00 - 10:30:00 Velkommen", "10.00-10.30 Velkommen")]
     [InlineData("10.00.00 Velkommen", "10.00-10.00 Velkommen")]
+    [InlineData("11.30 - 12 lunsj", "11.30-12.00 lunsj")]
+    [InlineData("13.00 - 15 Minutter pause", "13.00-13.00 15 Minutter pause")]
+    [InlineData("13.00 - 15 Min pause", "13.00-13.00 15 Min pause")]
     public void seconds_and_numbers_in_titles_are_told_apart_from_the_end(string line, string session) =>
         Assert.Equal([$"27.4. {session}"], Read(line));
 
@@ -207,6 +213,7 @@ public class ReadingAProgramme
 
     [Theory]
     [InlineData("Kaffe kl. 9"), InlineData("10 på topp"), InlineData("10.00–11.00"), InlineData("10.00–25.00 Kaffe")]
+    [InlineData("11.30 - 12 tips om søvn"), InlineData("13.00 - 15 pause")]
     public void an_unreadable_programme_line_is_reported(string line) =>
         Assert.Equal(line, ProgrammeParser.Parse($"10.00–11.00 Velkommen\n{line}", starts, ends, default).Wrong);
 }

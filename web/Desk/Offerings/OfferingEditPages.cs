@@ -116,7 +116,6 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     private static bool HasDroppedDatesWithOwnTimes(OfferingView before, OfferingView after) =>
         after.Facts.Times.Exceptions.Except(before.Facts.Times.Exceptions).Any(it => it.OnClosedDays == false);
 
-    /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
     private async Task<DeskResponse> EraseReason(
         DeskRequest request,
         OfferingView saved,
@@ -131,6 +130,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             : await Show(request.WithError(corrected.Refusal), cancellation);
     }
 
+    /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
     private async Task<DeskResponse> ChangeDate(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
         if (request.HasField(OtherDaysForm.EraseReason))

@@ -16,10 +16,10 @@ internal static class OtherDaysForm
     public const string ClosedDays = "stengte-dager";
     public const string Others = "andre-dager";
 
-    /// <summary>A day can have a break.</summary>
     /// <summary>The name of the button that erases the reason of days that are over.</summary>
     public const string EraseReason = "slett-grunn";
 
+    /// <summary>A day can have a break.</summary>
     private static readonly (string Starts, string Ends)[] timeFields =
     [
         ("kl-fra", "kl-til"),

@@ -23,6 +23,8 @@ internal static partial class AttendeeLists
 
     private const string From = "fra|frå|from";
 
+    private const string Bullet = @"\s*\\?(?:[-*+•·–]|\d+\\?[.)])\s";
+
     public static IEnumerable<(int From, int To)> FindEntries(string text)
     {
         OpenList? list = null;
@@ -85,12 +87,20 @@ internal static partial class AttendeeLists
             return null;
         }
 
+        if (CapitalisedBulletsPattern().IsMatch(text, clause.Index))
+        {
+            return label;
+        }
+
         var line = FirstLinePattern().Match(text, clause.Index + label.Index + label.Length).Value;
         var firstEntry = EntryPattern().Match(HideSubLabelsAndOrigins(line)).Value;
         var isPlace =
             WordPattern().Matches(firstEntry).Any(it => NameWords.IsInstitutionWord(it.Value))
             || MeetingPointPattern().IsMatch(firstEntry);
-        var isNoList = isPlace || TimePlaceOrJudgementPattern().IsMatch(line);
+
+        // Names can stand after a sub-label, as in "På huset: Kari", or before it, as in "Kari: på Teams".
+        string[] beginnings = [line, UpToLastSubLabelPattern().Replace(line, "")];
+        var isNoList = isPlace || beginnings.All(it => TimePlaceOrJudgementPattern().IsMatch(it));
         var hasGivenName = CapitalisedWordsPattern().Matches(line).Any(it => IsGivenName(it.Value));
         return isNoList && !hasGivenName ? null : label;
     }
@@ -213,7 +223,15 @@ internal static partial class AttendeeLists
     )]
     private static partial Regex TimePlaceOrJudgementPattern();
 
-    [GeneratedRegex(@"^\s*\\?(?:[-*+•·–]|\d+\\?[.)])\s")]
+    /// <summary>The colon of a time ends no label.</summary>
+    [GeneratedRegex(@"^.*:(?!\d)[\s*_]*")]
+    private static partial Regex UpToLastSubLabelPattern();
+
+    /// <summary>The rest of a line, and two bullets below it that begin with a capital letter.</summary>
+    [GeneratedRegex($@"\G(?:.{{0,300}}\n{Bullet}[ \t*_]*\p{{Lu}}){{2}}")]
+    private static partial Regex CapitalisedBulletsPattern();
+
+    [GeneratedRegex($"^{Bullet}")]
     private static partial Regex BulletPattern();
 
     /// <summary>A heading, or a line in bold, that has no colon.</summary>

@@ -98,6 +98,9 @@ public partial class FindingNamesInMinutes
     [InlineData("Oppmøte: 2 personer ([Oddny] og [Dawit])"), InlineData("Oppmøte:\nFra Sagatun: [Dawit]")]
     [InlineData("Oppmøte: [Dawit Nyhus], [Njål]"), InlineData("Oppmøte – [Dawit] og [Njål]")]
     [InlineData("Disse kom: [Oddny] og [Dawit]"), InlineData("Desse kom\n[Njål]")]
+    [InlineData("Oppmøte:\nPå huset: [Hodan], [Yonas]\nDigitalt: [Senait]")]
+    [InlineData("Oppmøte: I alt 3: [Hodan], [Yonas], [Senait]")]
+    [InlineData("Oppmøte: kl. 18\n\n- [Hodan]\n- [Yonas]"), InlineData("Oppmøte:\n- [Agate]\n- [Hodan]\n- [Yonas]")]
     public void a_list_of_those_who_came_is_told_apart_from_a_meeting_point(string marked) =>
         Assert.Equal(NamesIn(marked), FindIn(marked));
 

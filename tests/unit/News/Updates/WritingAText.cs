@@ -68,6 +68,14 @@ public class WritingAText
     }
 
     [Fact]
+    public void a_summary_omits_a_struck_out_passage_that_ends_after_4000_characters()
+    {
+        var passage = string.Join(' ', Enumerable.Repeat("avlyst", 700));
+
+        Assert.Equal("Velkommen! …", StoredTextFactory.Summarise($"Velkommen!\n\n~~{passage}~~"));
+    }
+
+    [Fact]
     public void a_summary_of_280_characters_is_not_cut() =>
         Assert.Equal(280, StoredTextFactory.Summarise(new string('a', 280)).Length);
 

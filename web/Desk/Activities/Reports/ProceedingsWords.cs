@@ -61,9 +61,9 @@ internal static class ProceedingsWords
             "Når aktiviteten har byrja, kan alle som har plass, lese det de lagrar her. Alle andre kan lese det når rapporten er publisert.",
             "Participants can read this once the activity has started. It becomes public when the report is published."];
         public string EverybodyReadsThis => words[
-            "Alle kan lese det dere lagrer her. Det dere tar ut, kan bare arrangørene lese, til dere sletter det.",
-            "Alle kan lese det de lagrar her. Det de tek ut, kan berre arrangørane lese, til de slettar det.",
-            "Anyone can read what you save here. Only the organisers can read what you edit out, until you erase it."];
+            "Alle kan lese det dere lagrer her. Det dere tar ut, kan bare arrangørene lese, til dere sletter det. Saker som er laget av teksten, må dere rette hver for seg.",
+            "Alle kan lese det de lagrar her. Det de tek ut, kan berre arrangørane lese, til de slettar det. Saker som er laga av teksten, må de rette kvar for seg.",
+            "Anyone can read what you save here. Only the organisers can read what you edit out, until you erase it. Updates made from this text must be corrected separately."];
         public string NameNoParticipants => words[
             "Skriv ikke navn på deltakere.", "Skriv ikkje namn på deltakarar.", "Do not name participants."];
         public string NewQuestion => words["Nytt spørsmål", "Nytt spørsmål", "Add question"];

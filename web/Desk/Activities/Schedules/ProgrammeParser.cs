@@ -66,7 +66,7 @@ internal static partial class ProgrammeParser
 
             if (ReadSession(rest, day) is { } session)
             {
-                // If the clock goes back after it, it was the heading of another day or track, such as "Andre dag".
+                // If the clock goes back after it, it was the heading of another day or track, such as "Spor B".
                 if (dayHasSession && joinedLine is not null && session.Starts < sessions[^1].Starts)
                 {
                     return ([], joinedLine);
@@ -110,6 +110,14 @@ internal static partial class ProgrammeParser
         if (ParseTime(found, "from") is not { } from || (found.Groups["to"].Success && to is null))
         {
             return null;
+        }
+
+        // A later hour is the end in "11.30 - 12 lunsj", but can be a count in "11.30 - 12 tips".
+        var bareHour = BareHourPattern().Match(line, found.Groups["title"].Index);
+        if (to is null && ParseTime(bareHour, "to") is { } hour && hour > from)
+        {
+            var title = JoinCells(bareHour.Groups["title"].Value);
+            return bareHour.Groups["meal"].Success ? (day + from, day + hour, title) : null;
         }
 
         var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
@@ -172,7 +180,7 @@ internal static partial class ProgrammeParser
 
     /// <summary>Such a line is meant as a session or a new day, and must not join the title above it.</summary>
     private static bool HasTimeOrDate(string line) =>
-        BeginsOrHasTimePattern().IsMatch(line) || DatesPattern().IsMatch(line);
+        BeginsOrHasTimePattern().IsMatch(line) || DatesPattern().IsMatch(line) || DayInWordsPattern().IsMatch(line);
 
     private static string JoinCells(string row)
     {
@@ -252,13 +260,32 @@ internal static partial class ProgrammeParser
     /// <summary>As spreadsheets add them to a time. Atomic, so that they never become the start of the title.</summary>
     private const string Seconds = @"(?>(?:(?<=:\d\d):[0-5]\d\b|(?<=\.\d\d)\.00\b)?)";
 
+    /// <summary>In either case, but "Min" is a pronoun in "Min historie".</summary>
+    private const string Unit = @"(?i:(?!(?-i:Min) (?!\w*pause|break))min|minut\w+|timers?|timars?|km)\b";
+
     /// <summary>
     /// A dash and a number that begins the title: one with a unit, or one without minutes after a start that has them,
     /// as in "13.00 - 3 korte innlegg". Before a capital letter it is the end, as in "10.30 - 12 Foredrag".
     /// </summary>
     private const string NumberOfTitle =
-        @"(?-i:\s*[-–—]\s*\d{1,3} ?(?:min|minut\w+|timers?|timars?|km)\b"
-        + @"|(?<=[.:]\d\d)\s+[-–—]\s+\d{1,3}(?:\.? |-)\p{Ll})";
+        $@"(?-i:\s*[-–—]\s*\d{{1,3}} ?{Unit}" + @"|(?<=[.:]\d\d)\s+[-–—]\s+\d{1,3}(?:\.? |-)\p{Ll})";
+
+    /// <summary>A number without a unit, between a dash and the rest of the title.</summary>
+    [GeneratedRegex(
+        $@"\G(?<=[-–—]\s+)(?<to>[0-9][0-9]?) (?!{Unit})"
+            + @"(?<title>(?<meal>(?:fr[ou]kost|lunsj|middag|kveldsmat|kaff[ei]|breakfast|lunch|dinner|coffee)\b)?.*)",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex BareHourPattern();
+
+    /// <summary>A line that begins like "Andre dag" or "Dag to".</summary>
+    [GeneratedRegex(
+        @"^\W*(?:(?:den |the )?(?:f[øy]rste|andre|annen|tredje|fjerde|femte|sjette|sjuende|neste|siste"
+            + @"|first|second|third|fourth|fifth|sixth|seventh|next|last|final)\s+(?:(?:kurs)?dag(?:en)?|day)"
+            + @"|da[gy]\s+(?:[eé]i?n|to|tre|fire|fem|seks|sju|syv|one|two|three|four|five|six|seven))\b",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex DayInWordsPattern();
 
     [GeneratedRegex($"^(?:{Bullet})")]
     private static partial Regex BulletPattern();
