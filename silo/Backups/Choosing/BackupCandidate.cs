@@ -32,6 +32,15 @@ internal sealed record BackupCandidate(string Path, Manifest Manifest, LogHistor
     public bool WasMadeAfter(PastRestore restore) =>
         History.FirstAnchor is null ? Manifest.Began > restore.Time : History.Restores.Contains(restore);
 
+    /// <summary>True if the other backup's server once had this backup's last event. Reads both anchor files.</summary>
+    public bool IsAnchoredIn(BackupCandidate other)
+    {
+        var prefix = FormattableString.Invariant($"{Position} ");
+        return LogHistory.ReadAnchors(Path) is [.., var last]
+            && last.StartsWith(prefix, StringComparison.Ordinal)
+            && LogHistory.ReadAnchors(other.Path).Contains(last);
+    }
+
     public string Describe() =>
         FormattableString.Invariant($"{Path} ({Manifest.Began:u}, {Manifest.Journal.Events} events)");
 }

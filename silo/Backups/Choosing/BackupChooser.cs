@@ -63,13 +63,29 @@ internal sealed class BackupChooser(string dataFolder, IDatabaseCopy database, T
     /// With <c>NETWORK_KEEP_BACKUPS</c> set, as in a container, a named backup lies one level deeper. Subfolders can
     /// also hold other installations, which do not count.
     /// </summary>
-    private static List<DirectoryInfo> ListBackups(string folder)
+    private List<DirectoryInfo> ListBackups(string folder)
     {
         var direct = BackupFolders.ListAll(folder);
-        var nested = BackupFolders.ListSubfolders(folder).SelectMany(it => BackupFolders.ListAll(it.FullName));
-        return [.. direct, .. nested.Where(backup => direct.Any(it => FirstAnchorOf(it) == FirstAnchorOf(backup)))];
+        var subfolders = BackupFolders.ListSubfolders(folder);
+        var nested = subfolders.SelectMany(it => BackupFolders.ListAll(it.FullName)).ToList();
+        var presentAnchor = LogHistory.Read(dataFolder).FirstAnchor;
+        var knownAnchors = direct.Select(ReadIntactFirstAnchor).Append(presentAnchor).OfType<string>().ToHashSet();
+        var nestedAnchors = nested.Select(ReadIntactFirstAnchor).OfType<string>().ToHashSet();
 
-        static string? FirstAnchorOf(DirectoryInfo backup) => LogHistory.Read(backup.FullName).FirstAnchor;
+        // A new machine has nothing to compare with.
+        if (knownAnchors.Count == 0 && nestedAnchors.Count == 1)
+        {
+            return [.. direct, .. nested];
+        }
+
+        nested.RemoveAll(it => ReadIntactFirstAnchor(it) is { } anchor && !knownAnchors.Contains(anchor));
+        return [.. direct, .. nested];
+    }
+
+    private static string? ReadIntactFirstAnchor(DirectoryInfo backup)
+    {
+        var isDamaged = Manifest.TryRead(backup.FullName)?.IsFileDamaged(backup.FullName, DataFiles.Anchors) ?? false;
+        return isDamaged ? null : LogHistory.Read(backup.FullName).FirstAnchor;
     }
 
     /// <summary>Null for a whole backup. Finding damaged files is a trial's purpose, so there they throw.</summary>

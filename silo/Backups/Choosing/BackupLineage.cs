@@ -40,10 +40,17 @@ internal sealed class BackupLineage(IReadOnlyList<BackupCandidate> backups, LogH
                 + "If you have overwritten journal.key and keys.secret, put this server's own back before it restarts.";
         }
 
-        if (FindLastRestore(newest) is { } restore && !newest.WasMadeAfter(restore) && !IsSourceOf(restore, newest))
+        var restore = FindLastRestore(newest);
+        if (restore is not null && !newest.WasMadeAfter(restore) && !IsSourceOf(restore, newest))
         {
             return "An earlier restore or a new journal key has left the newest backup behind: "
                 + FormattableString.Invariant($"at {restore.Time:u}, the server continued from another state.");
+        }
+
+        if (restore is not null && backups.Any(it => HasContinuedElsewhere(it, restore, newest)))
+        {
+            return FormattableString.Invariant($"Another server kept running after the restore at {restore.Time:u}, ")
+                + "and its backup has events that the newest one lacks.";
         }
 
         // Between two restores, an event log only grows.
@@ -53,6 +60,19 @@ internal sealed class BackupLineage(IReadOnlyList<BackupCandidate> backups, LogH
         }
 
         return null;
+    }
+
+    /// <summary>True for a backup of an old server that took writes after a move was rehearsed.</summary>
+    private static bool HasContinuedElsewhere(BackupCandidate backup, PastRestore restore, BackupCandidate newest)
+    {
+        if (!backup.SharesInstallationWith(newest) || backup.WasMadeAfter(restore))
+        {
+            return false;
+        }
+
+        // With a fast clock, a backup that the restore abandoned also seems later, but its anchors were kept.
+        var seemsLater = backup.Manifest.Began > restore.Time && backup.Position > restore.Position;
+        return seemsLater && !backup.IsAnchoredIn(newest);
     }
 
     private bool IsOwn(BackupCandidate backup) =>

@@ -24,16 +24,22 @@ internal sealed class LogHistory(string? firstAnchor, IReadOnlyList<PastRestore>
 
     public static LogHistory Read(string folder)
     {
+        var lines = ReadAnchors(folder);
+        return new(lines.FirstOrDefault(), [.. lines.Select(ParseRestore).OfType<PastRestore>()]);
+    }
+
+    /// <summary>The lines of the file, the oldest first; empty if it is unreadable.</summary>
+    public static List<string> ReadAnchors(string folder)
+    {
         try
         {
             AnchorFile file = new(Path.Combine(folder, DataFiles.Anchors));
-            var lines = file.ReadLines(file.Length()).ToList();
-            return new(lines.FirstOrDefault(), [.. lines.Select(ParseRestore).OfType<PastRestore>()]);
+            return [.. file.ReadLines(file.Length())];
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // One unreadable backup must not keep the others from being restored.
-            return new(firstAnchor: null, restores: []);
+            return [];
         }
     }
 

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Storage;
 public sealed class ChoosingABackup : IAsyncLifetime
 {
     private const string Nightly = "2026-03-01T02-15-00Z";
+    private const string Nested = "by-hand/2026-03-01T11-15-00Z";
 
     private readonly SteppingClock clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));
     private readonly string folder = Databases.Folder();
@@ -28,7 +29,7 @@ public sealed class ChoosingABackup : IAsyncLifetime
         Directory.Delete(folder, recursive: true);
     }
 
-    [Theory, InlineData("moving-day"), InlineData("0 før 1.2.0"), InlineData("by-hand/2026-03-01T11-15-00Z")]
+    [Theory, InlineData("moving-day"), InlineData("0 før 1.2.0"), InlineData(Nested)]
     public async Task a_named_backup_of_an_earlier_release_is_ordered_by_its_manifest(string name)
     {
         await server.BackUpAs(name);
@@ -81,6 +82,46 @@ public sealed class ChoosingABackup : IAsyncLifetime
 
         Assert.Equal(Nightly, await newMachine.ChooseForRestore());
         Assert.Matches($"{own}.*new machine", Assert.Single(newMachine.Output));
+    }
+
+    [Fact]
+    public async Task writes_on_the_old_server_after_a_rehearsed_move_make_the_choice_unclear()
+    {
+        await using var newMachine = await BackedUpInstallation.Create(folder, clock);
+        await newMachine.Restore(Nightly);
+
+        // The time of a restore comes from the shared test clock.
+        clock.Step(TestClock.Provider.GetUtcNow().AddDays(1) - clock.GetUtcNow());
+        await server.WriteEvent();
+        await server.BackUpAs("moving-day");
+        clock.Step(TimeSpan.FromHours(9));
+        var rehearsed = await newMachine.RunNightlyJob();
+
+        var refusal = await Assert.ThrowsAsync<StartRefusedException>(newMachine.ChooseForRestore);
+
+        Assert.Matches($"(?s)kept running.*{rehearsed}.*moving-day", refusal.Message);
+    }
+
+    [Fact]
+    public async Task a_nested_backup_with_damaged_anchors_is_named_by_a_restore_and_fails_a_trial()
+    {
+        await server.BackUpAs(Nested);
+        await File.WriteAllTextAsync(Path.Combine(folder, Nested, DataFiles.Anchors), "another\n");
+
+        Assert.Equal(Nightly, await server.ChooseForRestore());
+        Assert.Matches("by-hand.*changed or damaged", Assert.Single(server.Output));
+        await Assert.ThrowsAsync<StartRefusedException>(server.ChooseForTrial);
+    }
+
+    [Fact]
+    public async Task a_nested_backup_is_chosen_if_the_folder_has_no_other()
+    {
+        await server.BackUpAs(Nested);
+        Directory.Delete(Path.Combine(folder, Nightly), recursive: true);
+        await using var newMachine = await BackedUpInstallation.Create(folder, clock);
+
+        Assert.Equal(Path.GetFileName(Nested), await server.ChooseForRestore());
+        Assert.Equal(Path.GetFileName(Nested), await newMachine.ChooseForRestore());
     }
 
     [Fact]
