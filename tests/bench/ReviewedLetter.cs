@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Silo.Hosting;
 
@@ -17,7 +16,7 @@ internal sealed class ReviewedLetter(HttpClient client)
     /// <summary>Prints the page's path, and the cookie of a leader's session.</summary>
     public static async Task<int> Prepare(string address, string keyFile, string pages, string suggestions)
     {
-        using HttpClient client = new() { BaseAddress = new(address) };
+        using HttpClient client = new(new SocketsHttpHandler()) { BaseAddress = new(address) };
         var key = await File.ReadAllTextAsync(keyFile);
         client.DefaultRequestHeaders.Authorization = new("Bearer", key.Trim());
         ReviewedLetter letter = new(client);

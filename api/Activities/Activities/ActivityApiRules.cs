@@ -464,7 +464,7 @@ internal static class ActivityApiRules
             [ActivityOperations.ReportActivity],
             """
             Everybody can then read the minutes, the group work and the report, without a key. The API does not ask
-            about names in them, as the desk does, so remove those first.
+            about names in them, unlike the desk, so remove those first.
             """
         );
 

@@ -36,7 +36,7 @@ internal static class ProceedingsApiRules
             [ProceedingsOperations.PutMinutes, ProceedingsOperations.PutQuestion, ProceedingsOperations.PutTable],
             """
             **Everybody can read this text once the activity is `reported`**, and sees later changes at once. The API
-            does not ask about names in it, as the desk does.
+            does not ask about names in it, unlike the desk.
             """
         );
 

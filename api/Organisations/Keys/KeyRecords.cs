@@ -116,7 +116,7 @@ internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem)
         builder.DocumentOptionalQueryParameter(
             "successors",
             "true also revokes every key that this one was rotated to. "
-                + "Use it only if somebody else has rotated the key.",
+                + "For a program's key, use it only if somebody else has rotated it.",
             typeof(BooleanParameter)
         );
 }

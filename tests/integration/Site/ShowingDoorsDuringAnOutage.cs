@@ -61,7 +61,7 @@ public class ShowingDoorsDuringAnOutage
     public Task a_sign_up_that_meets_the_outage_asks_for_a_reload() =>
         During(DatabaseKind.Sqlite, Fault.Refuses, async gateway =>
         {
-            using HttpClient client = new() { BaseAddress = gateway.Public.Http.BaseAddress };
+            using HttpClient client = new(new SocketsHttpHandler()) { BaseAddress = gateway.Public.Http.BaseAddress };
             using HttpRequestMessage form = new(HttpMethod.Post, "/pamelding/act-aaaaaaaaaaaa");
             form.Content = new FormUrlEncodedContent([KeyValuePair.Create("navn", "Kari")]);
             form.Headers.Add("Sec-Fetch-Site", "same-origin");
