@@ -201,6 +201,7 @@ internal sealed class Checker(World world)
         && a.Answered.SequenceEqual(b.Answered)
         && a.AnswerNumbers.SequenceEqual(b.AnswerNumbers)
         && a.Comments.SequenceEqual(b.Comments)
+        && a.WithdrawalUnreadBy.SequenceEqual(b.WithdrawalUnreadBy)
         && WithoutLists(a) == WithoutLists(b);
 
     private static Update WithoutLists(Update update) =>
@@ -211,5 +212,6 @@ internal sealed class Checker(World world)
             Answered = [],
             AnswerNumbers = ImmutableSortedDictionary<string, int>.Empty,
             Comments = [],
+            WithdrawalUnreadBy = [],
         };
 }
