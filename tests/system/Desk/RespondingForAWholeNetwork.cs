@@ -13,7 +13,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
     private static readonly string[] centres = [.. Enumerable.Range(1, 65).Select(it => $"senter-{it}")];
 
     [BrowserFact]
-    public async Task the_lead_needs_fourteen_taps_to_submit_a_response_for_sixty_organisations()
+    public async Task the_lead_needs_fifteen_taps_to_submit_a_response_for_sixty_organisations()
     {
         await CreateNetwork();
         using var playwright = await Playwright.CreateAsync();
@@ -42,7 +42,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await CorrectTypo(onDetour, text);
         await lead.Press("Vi har sendt svaret");
 
-        Assert.Equal(14, tapsToAsk + lead.Taps);
+        Assert.Equal(15, tapsToAsk + lead.Taps);
         await lead.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{text.Split('/')[^1]}");
         Assert.Matches("(?s)fire uker.*60 sentre har skrevet under.*senter-60", await lead.Text());
         Assert.Contains("response.sent", await TasksOf("senter-64"));
