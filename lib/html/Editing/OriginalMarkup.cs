@@ -28,9 +28,15 @@ internal sealed partial class OriginalMarkup
         var tags = HeadingTagPattern().Matches(string.Concat(_original.Html));
         var originalLevels = tags.Select(it => it.Value[^1] - '0').Distinct().Order().ToList();
         var pastedLevels = HeadingMarkPattern().Matches(pasted).Select(it => it.Length).Distinct().Order().ToList();
-        return originalLevels.Count == pastedLevels.Count
-            ? HeadingMarkPattern().Replace(pasted, it => new('#', originalLevels[pastedLevels.IndexOf(it.Length)]))
-            : pasted;
+        if (originalLevels.Count != pastedLevels.Count)
+        {
+            return pasted;
+        }
+
+        var restored = HeadingMarkPattern()
+            .Replace(pasted, it => new('#', originalLevels[pastedLevels.IndexOf(it.Length)]));
+        var isCopy = FindUnchangedParts(EditableText.Of(restored)).Any();
+        return isCopy ? restored : pasted;
     }
 
     /// <summary>Returns a text that looks like the edited one, with the original's marks where they fit.</summary>

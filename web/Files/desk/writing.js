@@ -24,7 +24,9 @@ function insert(html) {
  */
 async function convert(fields) {
   const desk = location.pathname.split('/').slice(0, 3).join('/');
-  const request = { method: 'POST', body: new URLSearchParams(fields), signal: abortAfter(4000) };
+  const body = new URLSearchParams(fields);
+  const uploadMilliseconds = Math.min(`${body}`.length / 2, 26_000); // many pages from Word, on a slow line
+  const request = { method: 'POST', body, signal: abortAfter(4000 + Math.round(uploadMilliseconds)) };
   const answer = await fetch(`${desk}/innliming`, request).catch(() => null);
   const isText = answer?.ok && answer.headers.get('content-type')?.startsWith('text/plain');
   return isText ? answer.text().catch(() => null) : null;

@@ -38,6 +38,7 @@ public class PastingOverAText
     [InlineData("## Krav", "<p>Krav</p>", "Krav")]
     [InlineData("[Les](https://a.example/x)", "<a href='https://b.example/x'>Les</a>", "[Les](https://b.example/x)")]
     [InlineData("_En._\n\nKari.\n\n_To._", "<p><i>To.</i></p><p><i>En.</i></p>", "_To._\n\n_En._")]
+    [InlineData("#### Krav\n\nBolig.", "<h2>Tur</h2><p>Vi gikk.</p>", "## Tur\n\nVi gikk.")]
     [InlineData("Kari.", "<p><br></p>", "")]
     public void every_visible_change_is_kept(string original, string html, string expected)
     {
