@@ -4,11 +4,13 @@ namespace NetworkBackend.Attention;
 [Alias("mailer"), GrainKey('c', "mailer")]
 public interface IMailerGrain : IGrainWithStringKey
 {
-    /// <summary>Starts the regular rounds. Idempotent.</summary>
+    /// <summary>Runs a round now, and then every minute. Idempotent.</summary>
     [Alias("start")]
     Task Start(CancellationToken cancellation);
 
-    /// <summary>Runs a round immediately, because somebody is waiting for a message.</summary>
+    /// <summary>
+    /// Sends at once, because somebody is waiting for a message. New tasks are e-mailed by the next round.
+    /// </summary>
     [Alias("look-now")]
     Task LookNow(CancellationToken cancellation);
 

@@ -32,32 +32,22 @@ internal sealed partial class MailWriters(
 ) : ISingleton
 {
     /// <summary>
-    /// Queues a message for each new reason, and removes those to people who were erased. Never throws, because the
-    /// next round tries again.
+    /// Queues the messages to participants and about signing in, and removes those to people who were erased.
     /// </summary>
-    public async Task QueueMails(CancellationToken cancellation)
-    {
-        var steps = new[]
-        {
-            signIns.QueueWarningsAndEraseExpired,
-            mails.DeleteMailsToErasedPeople,
-            signUps.QueueMails,
-            signUps.QueueReminders,
-            tasks.QueueMails,
-            centres.QueueMails,
-        };
-        foreach (var step in steps)
-        {
-            try
-            {
-                await step(cancellation);
-            }
-            catch (Exception e) when (e is not OutOfMemoryException)
-            {
-                NotQueued(e.GetType().Name);
-            }
-        }
-    }
+    public Task QueuePersonalMails(CancellationToken cancellation) =>
+        RunSteps(
+            [
+                signIns.QueueWarningsAndEraseExpired,
+                mails.DeleteMailsToErasedPeople,
+                signUps.QueueMails,
+                signUps.QueueReminders,
+            ],
+            cancellation
+        );
+
+    /// <summary>Queues the messages about new tasks. It lists the tasks of every organisation, which is costly.</summary>
+    public Task QueueTaskMails(CancellationToken cancellation) =>
+        RunSteps([tasks.QueueMails, centres.QueueMails], cancellation);
 
     /// <summary>Writes a queued message as things are now.</summary>
     public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation) =>
@@ -71,6 +61,22 @@ internal sealed partial class MailWriters(
             ),
             _ => await restored.AddRingFirstWarning(mail, await signUps.WriteMail(mail, cancellation), cancellation),
         };
+
+    /// <summary>Never throws, because the next round tries again.</summary>
+    private async Task RunSteps(Func<CancellationToken, Task>[] steps, CancellationToken cancellation)
+    {
+        foreach (var step in steps)
+        {
+            try
+            {
+                await step(cancellation);
+            }
+            catch (Exception e) when (e is not OutOfMemoryException)
+            {
+                NotQueued(e.GetType().Name);
+            }
+        }
+    }
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -62,23 +62,39 @@ internal sealed class Mailer(
 
     protected override async Task Poll(CancellationToken cancellation)
     {
+        if (!post.IsConfigured)
+        {
+            return;
+        }
+
         do
         {
+            var includesTasks = IsRoundDue;
+            IsRoundDue = false;
             _isAsked = false;
-            if (post.IsConfigured)
-            {
-                probe.RunIfDue();
-                if (!_hasRetriedRefusedMails)
-                {
-                    // The operator restarts after a repair, and only an accepted message shows that it has worked.
-                    _hasRetriedRefusedMails = await delivery.TryMakeRefusedMailsDue(cancellation);
-                }
+            await QueueAndSend(includesTasks, cancellation);
+        } while (_isAsked || IsRoundDue);
+    }
 
-                await writers.QueueMails(cancellation);
-                await WaitForSendingUntilTimeout(delivery.StartSending(), patience, cancellation);
-                await metrics.UpdateOldestMailAge(cancellation);
-            }
-        } while (_isAsked);
+    private async Task QueueAndSend(bool includesTasks, CancellationToken cancellation)
+    {
+        probe.RunIfDue();
+        if (!_hasRetriedRefusedMails)
+        {
+            // The operator restarts after a repair, and only an accepted message shows that it has worked.
+            _hasRetriedRefusedMails = await delivery.TryMakeRefusedMailsDue(cancellation);
+        }
+
+        await writers.QueuePersonalMails(cancellation);
+        var sending = delivery.StartSending();
+        if (includesTasks)
+        {
+            await writers.QueueTaskMails(cancellation);
+            sending = Task.WhenAll(sending, delivery.StartSending());
+        }
+
+        await WaitForSendingUntilTimeout(sending, patience, cancellation);
+        await metrics.UpdateOldestMailAge(cancellation);
     }
 
     private async Task WaitForSendingUntilTimeout(Task sending, TimeSpan longest, CancellationToken cancellation)

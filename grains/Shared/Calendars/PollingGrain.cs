@@ -30,10 +30,14 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
     /// <summary>The interval of the timer; null for none.</summary>
     protected virtual TimeSpan? TimerPeriod => PollInterval;
 
+    /// <summary>Set by the start and by each reminder. A grain that does more in those passes resets it.</summary>
+    protected bool IsRoundDue { get; set; }
+
     /// <summary>Starts polling. Calling it again changes nothing.</summary>
     public async Task Start(CancellationToken cancellation)
     {
         await this.RegisterOrUpdateReminder(Round, betweenReminders, betweenReminders, cancellation);
+        IsRoundDue = true;
         try
         {
             await EnsurePolling().WaitAsync(timeout, clock, cancellation);
@@ -46,6 +50,7 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
 
     public Task ReceiveReminder(string reminderName, TickStatus status)
     {
+        IsRoundDue = true;
         PollSoon();
         return Task.CompletedTask;
     }

@@ -34,7 +34,7 @@ internal sealed class Inbox(RunningGateway gateway, string address)
     {
         await Waiting.Until(async () =>
         {
-            await Grains.Mailer.LookNow(default);
+            await Grains.Mailer.Start(default);
             return Unread.Any();
         });
         var mail = Unread.First();

@@ -169,7 +169,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     /// <summary>Sends what is due, and returns the subjects that somebody has got since the last start.</summary>
     public async Task<string[]> Subjects(string name)
     {
-        await Service<MailWriters>().QueueMails(default);
+        await Service<MailWriters>().QueuePersonalMails(default);
         await Waiting.Until(async () =>
         {
             await Service<IGrainFactory>().Mailer.LookNow(default);
