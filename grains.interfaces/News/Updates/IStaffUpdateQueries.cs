@@ -1,3 +1,4 @@
+using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 
 namespace NetworkBackend.Updates;
@@ -74,6 +75,14 @@ public sealed partial record StaffUpdate(
     /// <summary>True if only an earlier version has the words that were searched for.</summary>
     [Id(0)]
     public bool MatchesOnlyEarlier { get; init; }
+
+    /// <summary>The owner and the invited organisations, without their comments. Empty for a deleted draft.</summary>
+    [Id(1)]
+    public ImmutableArray<CentreConsent> Centres { get; init; } = [];
+
+    /// <summary>Its first picture; null for none, and for a deleted draft.</summary>
+    [Id(2)]
+    public PictureId? Picture { get; init; }
 }
 
 /// <summary>

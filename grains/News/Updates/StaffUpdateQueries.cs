@@ -1,3 +1,5 @@
+using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Search;
 using Orleans.Concurrency;
 
@@ -52,7 +54,11 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             : [.. SearchCriterion.ParseQuery(filter.Words).Take(MostWords)];
         return !by.MayReadFor(filter.Centre) || !by.MayReadUpdates() || (filter.Words is not null && wanted.IsEmpty)
             ? []
-            : await readModel.Query(BuildQuery(filter, wanted, before, limit), ReadStaffUpdate, cancellation);
+            : await readModel.Query(
+                BuildQuery(filter, wanted, before, limit),
+                row => ReadStaffUpdate(row, by),
+                cancellation
+            );
     }
 
     private static Statement BuildQuery(
@@ -106,7 +112,8 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             $"""
             SELECT u.id AS id, u.state AS state, u.owner AS owner, u.dated AS dated, u.created AS created, u.published AS published, u.withdrawn AS withdrawn,
               u.publish_at AS publish_at, e.at AS erased, p.name AS writer, (SELECT c.title FROM {Texts} ORDER BY v.place LIMIT 1) AS title,
-              (SELECT c.title FROM {Texts} AND v.language = 'en') AS english_title, {matchesCurrent} AS matches_current
+              (SELECT c.title FROM {Texts} AND v.language = 'en') AS english_title, {matchesCurrent} AS matches_current,
+              u.others AS others, u.picture AS picture
             FROM (SELECT u.* FROM update_label l CROSS JOIN update_row u WHERE {where}
               ORDER BY l.dated DESC, l.update_id DESC LIMIT {where.AddParameter((long)limit)}) u
             LEFT JOIN due e ON u.state = 'deleted' AND e.stream = 'update/u:' || u.id
@@ -139,7 +146,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             : word;
     }
 
-    private static StaffUpdate ReadStaffUpdate(IRow row)
+    private static StaffUpdate ReadStaffUpdate(IRow row, Caller by)
     {
         var id = new UpdateId(row.Text("id"));
         var dated = row.Time("dated");
@@ -153,10 +160,14 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             _ when planned is not null => (UpdateStatus.Planned, planned),
             _ => (UpdateStatus.Draft, row.Time("created")),
         };
+        OrganisationId owner = new(row.Text("owner"));
+        var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
+        var isInsider = Update.HasInsiderAccess(by, owner, others, isImported: false);
+        var isDeleted = status == UpdateStatus.Deleted;
         return new(
             id,
             status,
-            new OrganisationId(row.Text("owner")),
+            owner,
             row.TextOrNull("title"),
             row.TextOrNull("writer"),
             at ?? dated,
@@ -165,6 +176,8 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         )
         {
             MatchesOnlyEarlier = !row.Bool("matches_current"),
+            Centres = isDeleted ? [] : others.VisibleConsentsIncludingOwner(owner, isInsider),
+            Picture = isDeleted ? null : row.IdOrNull<PictureId>("picture"),
         };
     }
 }

@@ -28,12 +28,11 @@ public sealed record UpdateListModel(
     /// <summary>True if the list has both withdrawn updates and deleted drafts.</summary>
     public bool ListsWithdrawnAndDeleted { get; init; }
 
-    /// <summary>The listed updates with their pictures and co-publishers. Deleted drafts are missing.</summary>
-    public ImmutableDictionary<UpdateId, UpdateView> UpdateViewsById { get; init; } =
-        ImmutableDictionary<UpdateId, UpdateView>.Empty;
-
     /// <summary>The first picture of each update that has one.</summary>
     public ImmutableArray<ShownPicture> Thumbnails { get; init; } = [];
+
+    /// <summary>Those of them that have a public address, whose file a browser may keep.</summary>
+    public ImmutableArray<PictureId> PublicPictures { get; init; } = [];
 }
 
 /// <summary>Updates in a list.</summary>
@@ -83,12 +82,11 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     {
         var list = await LoadList(request, cancellation);
         var listed = list.Groups.SelectMany(group => group.Updates);
-        var answers = await Task.WhenAll(listed.Select(it => grains.Update(it.Id).Get(request.By, cancellation)));
-        var views = answers.Select(it => it.Value).OfType<UpdateView>().DistinctBy(it => it.Id).ToArray();
-        ImmutableArray<PictureId> pictures = [.. views.Select(it => it.Content.Picture).OfType<PictureId>()];
+        ImmutableArray<PictureId> pictures = [.. listed.Select(it => it.Picture).OfType<PictureId>()];
+        var audiences = pictures.IsEmpty ? [] : await grains.PictureQueries.Audiences(pictures, cancellation);
         var model = list with
         {
-            UpdateViewsById = views.ToImmutableDictionary(it => it.Id),
+            PublicPictures = [.. pictures.Where((_, index) => audiences[index] == PictureAudience.Everybody)],
             Thumbnails = await grains.PictureQueries.Find(pictures, cancellation),
         };
         return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, model);

@@ -32,38 +32,38 @@ internal static class UpdateRowWords
     extension(DeskContext at)
     {
         /// <summary>Who else has an update, and whose answer it waits for; empty if nobody was invited.</summary>
-        public IEnumerable<string> DescribeCoPublishers(UpdateView update)
+        public IEnumerable<string> DescribeCoPublishers(OrganisationId ownerId, ImmutableArray<CentreConsent> centres)
         {
             var words = at.Words;
-            if (update.Owner != at.Organisation)
+            if (ownerId != at.Organisation)
             {
-                var owner = at.ShortNameOf(update.Owner);
-                yield return NamesWithConsentState(at, update, ConsentState.Accepted) is { } others
+                var owner = at.ShortNameOf(ownerId);
+                yield return NamesWithConsentState(at, centres, ConsentState.Accepted) is { } others
                     ? words[$"Av {owner}, med {others}", $"Av {owner}, med {others}", $"By {owner}, with {others}"]
                     : words[$"Av {owner}", $"Av {owner}", $"By {owner}"];
                 yield break;
             }
 
-            if (NamesWithConsentState(at, update, ConsentState.Accepted) is { } accepted)
+            if (NamesWithConsentState(at, centres, ConsentState.Accepted) is { } accepted)
             {
                 yield return words[$"Sammen med {accepted}", $"Saman med {accepted}", $"With {accepted}"];
             }
 
-            if (NamesWithConsentState(at, update, ConsentState.Invited) is { } invited)
+            if (NamesWithConsentState(at, centres, ConsentState.Invited) is { } invited)
             {
                 yield return words[$"Venter på {invited}", $"Ventar på {invited}", $"Waiting for {invited}"];
             }
 
-            if (NamesWithConsentState(at, update, ConsentState.Declined) is { } declined)
+            if (NamesWithConsentState(at, centres, ConsentState.Declined) is { } declined)
             {
                 yield return words[$"{declined} sa nei", $"{declined} sa nei", $"{declined} declined"];
             }
         }
     }
 
-    private static string? NamesWithConsentState(DeskContext at, UpdateView update, ConsentState answer)
+    private static string? NamesWithConsentState(DeskContext at, ImmutableArray<CentreConsent> centres, ConsentState answer)
     {
-        var names = update.Centres.Where(it => it.Consent == answer).Select(it => at.ShortNameOf(it.Id)).ToArray();
+        var names = centres.Where(it => it.Consent == answer).Select(it => at.ShortNameOf(it.Id)).ToArray();
         return names.Length switch
         {
             0 => null,
