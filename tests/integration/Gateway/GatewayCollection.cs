@@ -26,3 +26,7 @@ public class SourcesCollection : ICollectionFixture<RunningGateway>;
 /// <summary>Tests of what a gateway sends to those who follow it.</summary>
 [CollectionDefinition("receivers")]
 public class ReceiversCollection : ICollectionFixture<RunningGateway>;
+
+/// <summary>Tests that move a gateway's clock far ahead.</summary>
+[CollectionDefinition("passing months")]
+public class PassingMonthsCollection : ICollectionFixture<Desk.AgeingSessions>;
