@@ -100,7 +100,7 @@ public sealed partial record WaitingTask(
     /// <summary>A unique name, which stays the same when title or deadline change.</summary>
     public string Name => Change is null ? $"{Type} {SubjectId}" : $"{Type} {SubjectId} {Change}";
 
-    private string? SubjectId =>
+    internal string? SubjectId =>
         Consultation?.Value
         ?? Activity?.Value
         ?? Source?.Value
@@ -111,6 +111,17 @@ public sealed partial record WaitingTask(
 
     /// <summary>Returns the path of its page at the desk.</summary>
     public string AddressFor(OrganisationId organisation) => $"/desk/{organisation}/{PathWithinDesk()}";
+
+    /// <summary>Returns that path with the anchor of what the task names, unless the page begins with that.</summary>
+    public string LinkFor(OrganisationId organisation) =>
+        TaskAnchors.ForSubject(this) is { } anchor ? $"{AddressFor(organisation)}#{anchor}" : AddressFor(organisation);
+
+    /// <summary>Returns the link for somebody who does not have the list of tasks before them.</summary>
+    public string MailedLinkFor(OrganisationId organisation)
+    {
+        var isExplainedByCard = Type is WaitingTypes.NetworkRemoved;
+        return isExplainedByCard ? $"/desk/{organisation}#{TaskAnchors.ForCard(this)}" : LinkFor(organisation);
+    }
 
     /// <summary>The sort key and page cursor: tasks are listed in ordinal order of it.</summary>
     public string Place =>

@@ -99,9 +99,7 @@ internal sealed class MailText(
         }
 
         yield return LinkLabel(task);
-
-        // Only the list of tasks says what has changed in an activity.
-        yield return task.Type == WaitingTypes.Reshaped ? DeskUrl : site + task.AddressFor(to.Organisation);
+        yield return site + task.MailedLinkFor(to.Organisation);
 
         // Whoever reads a public address may have no way to sign in.
         foreach (var sender in to.IsPublicAddress ? task.Senders() : [])

@@ -110,7 +110,8 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await party.Follow("Foreslå endring");
         await party.ReplaceLastWord("Det haster veldig", "mye");
         await party.Press("Foreslå endring");
-        await lead.OpenTask();
+        await lead.OpenTask("Svar på forslag og kommentarer");
+        await Assertions.Expect(lead.Page.Locator(".runs")).ToBeInViewportAsync();
         Assert.Equal("Det haster veldigmye", (await lead.Page.InnerTextAsync(".runs")).Trim());
         await lead.Examine();
         await lead.Press("Godta");
@@ -263,12 +264,13 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
             }
         }
 
-        /// <summary>Fails unless the text has exactly one task.</summary>
-        public async Task OpenTask()
+        /// <summary>Fails unless the text has exactly one task with this heading.</summary>
+        public async Task OpenTask(string heading = "")
         {
             await Page.GotoAsync(Home);
             Taps = 0;
-            await Follow(Title);
+            var cards = Page.Locator(".tasks > li").Filter(new() { HasText = heading });
+            await Tap(cards.GetByRole(AriaRole.Link, new() { Name = Title, Exact = true }));
         }
 
         public async Task Answer(string answer, string? words = null)

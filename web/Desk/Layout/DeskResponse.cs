@@ -97,17 +97,22 @@ public sealed record DeskResponse
         };
 
     /// <summary>Redirects to another page.</summary>
-    /// <param name="address">The path.</param>
+    /// <param name="address">The path, perhaps with a query and an anchor.</param>
     /// <param name="done">A success message to show there.</param>
     internal static DeskResponse Redirect(string address, DeskMessage? done = null) =>
         new()
         {
-            RedirectTo = done is null
-                ? address
-                : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{DoneParameter}={done.Key}",
+            RedirectTo = done is null ? address : WithMessage(address, done),
             ClearsUnsavedText = done is not null,
         };
 
     /// <summary>The query parameter with the key of the success message.</summary>
     public const string DoneParameter = "gjort";
+
+    private static string WithMessage(string address, DeskMessage done)
+    {
+        var pathAndQuery = address.Split('#')[0];
+        var separator = pathAndQuery.Contains('?', StringComparison.Ordinal) ? '&' : '?';
+        return address.Insert(pathAndQuery.Length, $"{separator}{DoneParameter}={done.Key}");
+    }
 }

@@ -31,6 +31,26 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
     protected bool HasSuggestionsToDecide =>
         Response.CallerLeads && Response.Allows(ResponseAction.DecideAmendment) && Model.OpenAmendments.Any();
 
+    /// <summary>A party that is asked again reads the changes in its form. Others have the form below the text.</summary>
+    protected bool FollowsOwnAnswerForm =>
+        Response.CallerLeads && IsOwnAnswerMissing && OwnVerdict is { LapsedSections.IsEmpty: true };
+
+    /// <summary>In the order of the letter.</summary>
+    protected AmendmentView? FirstOpenSuggestion =>
+        Response
+            .Sections.SelectMany(section =>
+                Model.Amendments.Where(it => it.Amendment.Section == section.Number).OrderBy(it => it.Offset)
+            )
+            .Select(it => it.Amendment)
+            .FirstOrDefault(it => it.State == AmendmentState.Open);
+
+    /// <summary>Null if the task to answer opens at a comment.</summary>
+    protected AmendmentView? FirstAwaitedSuggestion => FirstAwaitedComment is null ? FirstOpenSuggestion : null;
+
+    /// <summary>Null while there are suggestions to decide, because they come first on the page.</summary>
+    protected CommentView? FirstAwaitedComment =>
+        HasSuggestionsToDecide ? null : Model.Sections.SelectMany(AwaitedCommentsIn).FirstOrDefault();
+
     protected bool HasReplyDate => IsUnderWay && Response.ReplyBy is not null;
 
     protected IEnumerable<ReviewedAmendment> OwnSuggestions =>
@@ -51,6 +71,9 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
             .Verdicts.OrderByDescending(it => it.Centre == Response.Lead)
             .ThenBy(it => At.Site.NameOf(it.Centre), NorwegianOrder.NameComparer);
 
+    protected bool AwaitsReply(SectionSummary section, CommentView lastOfThread) =>
+        Model.SectionNumbersAwaitingReply.Contains(section.Number) && lastOfThread.Organisation != At.Organisation;
+
     protected string QuotedSectionTitles(IEnumerable<int> numbers) =>
         string.Join(
             ", ",
@@ -64,4 +87,12 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
             { Verdict: Verdict.None } => Words.HasAnswered,
             _ => At.Site.Words.DisplayName(verdict.Verdict, !verdict.Except.IsEmpty, Response.PrintsAbstentionAsNo),
         };
+
+    /// <summary>The last comments of open threads. Threads in which the organisation has written come first.</summary>
+    private IEnumerable<CommentView> AwaitedCommentsIn(DiscussedSection section) =>
+        section
+            .Comments.GroupBy(it => it.Thread ?? it.Id)
+            .Where(thread => thread.First().Resolved is null && AwaitsReply(section.Section, thread.Last()))
+            .OrderByDescending(thread => thread.Any(it => it.Organisation == At.Organisation))
+            .Select(thread => thread.Last());
 }

@@ -106,10 +106,13 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// for the other.
     /// </summary>
     private static string? ReturnPathForOrganisation(DeskRequest request, OrganisationId? organisation) =>
-        ReadReturnPath(request) is { } path
-        && (organisation is null || $"{path}/".StartsWith($"{HomePathOf(organisation)}/", StringComparison.Ordinal))
-            ? path
-            : null;
+        ReadReturnPath(request) is { } path && (organisation is null || IsAtDeskOf(organisation, path)) ? path : null;
+
+    private static bool IsAtDeskOf(OrganisationId? organisation, string link)
+    {
+        var path = link.Split('#')[0];
+        return $"{path}/".StartsWith($"{HomePathOf(organisation)}/", StringComparison.Ordinal);
+    }
 
     private async Task<DeskResponse> SignInWithLinkCode(DeskRequest request, CancellationToken cancellation)
     {

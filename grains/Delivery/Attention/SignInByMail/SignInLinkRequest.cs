@@ -56,11 +56,11 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
     }
 
     /// <summary>
-    /// Anybody can send a page, so only a plain path counts: no query, and no dots that lead upwards.
+    /// Anybody can send a page, so only a plain path with its anchor counts: no query, and no dots that lead upwards.
     /// </summary>
     private bool IsValidReturnPathFor(OrganisationId organisation) =>
         ReturnPath is { Length: <= LongestPage }
-        && $"{ReturnPath}/".StartsWith($"/desk/{organisation}/", StringComparison.Ordinal)
-        && ReturnPath.All(it => char.IsAsciiLetterOrDigit(it) || it is '/' or '-' or '_' or '.')
+        && $"{ReturnPath.Split('#')[0]}/".StartsWith($"/desk/{organisation}/", StringComparison.Ordinal)
+        && ReturnPath.All(it => char.IsAsciiLetterOrDigit(it) || it is '/' or '-' or '_' or '.' or '#')
         && !ReturnPath.Contains("..", StringComparison.Ordinal);
 }

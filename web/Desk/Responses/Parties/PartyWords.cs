@@ -121,9 +121,9 @@ internal static class PartyWords
             PartyChangeKind.Sent => words[$"{name} har sendt teksten.", $"{name} har sendt teksten.", $"{name} has sent the text."],
             PartyChangeKind.GivenUp => words["Teksten blir ikke sendt.", "Teksten blir ikkje send.", "The text will not be sent."],
             PartyChangeKind.HearingMoved => words[
-                "Høringen har fått ny tid. Den står øverst på siden.",
-                "Høyringa har fått ny tid. Ho står øvst på sida.",
-                "The hearing has been rescheduled. This page shows the new time."],
+                "Høringen har fått ny tid.",
+                "Høyringa har fått ny tid.",
+                "The hearing has been rescheduled."],
             PartyChangeKind.HearingCancelled => words[
                 "Høringen er avlyst. Teksten deres er tatt vare på.",
                 "Høyringa er avlyst. Teksten dykkar er teken vare på.",

@@ -1,0 +1,161 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Consultations;
+using NetworkBackend.Tests.Consultations;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Tests.Attention.Desk;
+
+/// <summary>The letter is many screens long, so a link to the top of its page would miss most subjects.</summary>
+[Collection("desk")]
+[Trait("Size", "rest")]
+public class FollowingJointTextTasks(RunningGateway gateway)
+{
+    private static readonly string letter =
+        string.Concat(Enumerable.Range(1, 60).Select(it => $"Avsnitt {it} sier at folk trenger et sted å gå.\n\n"))
+        + "Slutt.";
+
+    private readonly TaskFollower _follower = new(gateway);
+    private IConsultationGrain _text = null!;
+    private string _lead = "";
+    private string _party = "";
+
+    [Fact]
+    public async Task every_kind_of_task_opens_at_its_subject()
+    {
+        await FollowFeedback();
+        await FollowSigning();
+        await FollowTextWithStops();
+        await FollowOralHearing();
+
+        _follower.AssertAllFollowed("response", "consultation");
+    }
+
+    [Fact]
+    public async Task the_leads_signing_form_precedes_her_lists_and_follows_the_button_for_open_suggestions()
+    {
+        await Register(JointTextKind.Response);
+        await Begin(leadFinishes: true);
+        await SuggestAnEnding();
+        await _text.BeginSigning(By(_lead), default).Succeeds();
+        using var lead = await Visitor.For(gateway, _lead, "leader");
+
+        await lead.Follow(Example.Profile.Title);
+
+        var parts = lead.Page.QuerySelectorAll("a[href='#forslag-1'], form.verdict, ul.who");
+        Assert.Equal(["a", "form", "ul", "ul"], parts.Select(it => it.LocalName));
+    }
+
+    private static Command By(string centre) => new(Example.Leader(new(centre)), $"{Guid.NewGuid()}", "");
+
+    private async Task FollowFeedback()
+    {
+        await Register(JointTextKind.Response);
+        await _follower.Follow(_lead, WaitingTypes.Hearing, Example.Profile.Title);
+        await Begin(leadFinishes: true);
+        await _follower.Follow(_party, WaitingTypes.Reading, "Avsnitt 1 ");
+        await _follower.Follow(_lead, WaitingTypes.Signing, "0 av 1 har svart");
+        await _text.Comment(By(_party), section: 1, thread: null, "Hva med bolig?", default).Succeeds();
+        await _follower.Follow(_lead, WaitingTypes.Discussion, "Hva med bolig?");
+        await _text.Comment(By(_lead), section: 1, thread: 1, "Det kommer.", default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.Discussion, "Det kommer.");
+        await SuggestAnEnding();
+        await _follower.Follow(_lead, WaitingTypes.Discussion, "Hilsen");
+        await _follower.Follow(_lead, WaitingTypes.Discussion, _party, role: "reader");
+        await _text.AcceptAmendment(By(_lead), 1, default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.Decided, "godtatt");
+
+        var added = await gateway.Centre();
+        await _text.AddParty(By(_lead), new(added), default).Succeeds();
+        await _follower.Follow(added, WaitingTypes.Joined, "Avsnitt 1 ");
+        Assert.Null(await _text.Leave(By(added), new(added), default));
+        await _follower.Follow(_lead, WaitingTypes.Parties, added);
+    }
+
+    private async Task FollowSigning()
+    {
+        await _text.BeginSigning(By(_lead), default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.Signature, "Avsnitt 1 ");
+        await _follower.Follow(_lead, WaitingTypes.Signature, "Avsnitt 1 ");
+        await Answer(_lead, Verdict.Sign);
+        await _follower.Follow(_lead, WaitingTypes.Finishing, "1 av 2 har signert");
+        await Answer(_party, Verdict.Dissent, "Loven bør trekkes.");
+        await _follower.Follow(_lead, WaitingTypes.ResponseAnswered, "Loven bør trekkes.");
+        await _follower.Follow(_lead, WaitingTypes.Submission, "ferdig");
+        await _text.Submit(By(_lead), Example.Finished with { OnlyFixesFile = true }, default).Succeeds();
+        await _follower.Follow(_lead, WaitingTypes.Sending, "Last ned");
+        using var lead = await Visitor.For(gateway, _lead, "leader");
+        await lead.Follow(Example.Profile.Title);
+        await lead.Press("Vi har sendt svaret");
+        await _follower.Follow(_party, WaitingTypes.Sent, "sendt");
+    }
+
+    private async Task FollowTextWithStops()
+    {
+        await Register(JointTextKind.Response);
+        await Begin(leadFinishes: false);
+        SectionText section = new("Til slutt", "", [new(_party)]);
+        await _text.WriteSection(By(_lead), 2, basedOn: 0, section, default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.Section, "Her står det ikke noe ennå.");
+        await _text.WriteSection(By(_party), 2, basedOn: 1, section with { Text = "Vår tekst." }, default).Succeeds();
+        var replacement = section with { Text = "Ring 912 34 567.", Replaces = true };
+        await _text.WriteSection(By(_lead), 2, basedOn: 2, replacement, default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.Replaced, _lead);
+        await _text.Freeze(By(_lead), default).Succeeds();
+        await _text.BeginSigning(By(_lead), default).Succeeds();
+        await Answer(_lead, Verdict.Sign);
+        await Answer(_party, Verdict.Sign);
+        await _follower.Follow(_lead, WaitingTypes.Findings, "912 34 567");
+    }
+
+    private async Task FollowOralHearing()
+    {
+        await Register(JointTextKind.OralHearing);
+        await Begin(leadFinishes: true);
+        await _text.Abandon(By(_lead), "Vi rekker det ikke.", default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.GivenUp, "Vi rekker det ikke.");
+        await _text.Reopen(By(_lead), "Ny frist", default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.Resumed, "igjen");
+        var move = ConsultationChange.None with { HeldAt = new(TestClock.Now.AddDays(70), null) };
+        await _text.Change(By(_lead), basedOn: null, move, default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.HearingMoved, "kl.");
+        await _text.SetCancelled(By(_lead), isCancelled: true, default).Succeeds();
+        await _follower.Follow(_party, WaitingTypes.HearingCancelled, "avlyst");
+    }
+
+    private async Task Register(JointTextKind kind)
+    {
+        _lead = await gateway.Centre();
+        _party = await gateway.Centre();
+        _text = gateway.Services.GetRequiredService<IGrainFactory>().Consultation(new($"con-{Guid.NewGuid():N}"[..24]));
+        var profile = Example.Profile with { Kind = kind, Reference = null };
+        NewConsultation consultation = new(new(_lead), profile, new(TestClock.Now.AddDays(60), null), PlanRule.Usual);
+        await _text.Discover(By(_lead), consultation, default).Succeeds();
+    }
+
+    private async Task Begin(bool leadFinishes)
+    {
+        Quorum quorum = new(1, [], IfMissed.SubmitForSigners);
+        SectionText section = new("Vårt syn", letter, [new(_lead)]);
+        NewResponse response = new(new(_lead), [new(_party)], "nb", quorum, HidesVerdicts: false, [section])
+        {
+            OpensConsultation = true,
+            LeadFinishes = leadFinishes,
+            IsLeadsDraft = leadFinishes,
+        };
+        await _text.BeginResponse(By(_lead), response, default).Succeeds();
+    }
+
+    private async Task SuggestAnEnding()
+    {
+        ProposedAmendment ending = new(BasedOn: 1, letter.Length - "Slutt.".Length, letter.Length, "Hilsen oss.");
+        await _text.Propose(By(_party), section: 1, ending, default).Succeeds();
+    }
+
+    private async Task Answer(string centre, Verdict verdict, string? statement = null)
+    {
+        var response = await _text.Response(Example.Leader(new(centre)), default);
+        var read = response.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash));
+        await _text.Judge(By(centre), new(centre), new(verdict, Except: [], statement, [.. read]), default).Succeeds();
+    }
+}
