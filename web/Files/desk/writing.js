@@ -76,6 +76,7 @@ async function paste(event, into, as, stored) {
   const field = into instanceof HTMLTextAreaElement ? into : null;
   const state = () => {
     if (field) return [document.activeElement, field.value, field.selectionStart, field.selectionEnd];
+    if (!into.textContent) return [document.activeElement, into.innerHTML]; // the cursor settles by itself
     const { anchorNode, anchorOffset, focusNode, focusOffset } = selected();
     return [document.activeElement, into.innerHTML, anchorNode, anchorOffset, focusNode, focusOffset];
   };
