@@ -65,7 +65,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await suggesting.Press("Gi svar");
 
         await Finish(lead);
-        Assert.Equal(12, tapsToAsk + lead.Taps);
+        Assert.Equal(11, tapsToAsk + lead.Taps);
         var letter = await WordFile(lead);
         await lead.Page.GotoAsync(lead.Home);
         await lead.Shows("Svaret er ferdig. Send det");
