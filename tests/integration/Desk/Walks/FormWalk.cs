@@ -75,7 +75,7 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
         }
     }
 
-    /// <summary>The buttons on the item's page, and on the pages below it to which that links.</summary>
+    /// <summary>The buttons on the item's page, on the pages below it, and on each participant's.</summary>
     private static async Task<List<IHtmlButtonElement>> FindButtons(Visitor visitor, string centre, WalkedItem item)
     {
         var path = $"/desk/{centre}/{item.Path}";
@@ -86,16 +86,24 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
         }
 
         var buttons = ButtonsOn(visitor).ToList();
-        var links = visitor.Page.QuerySelectorAll($"main a[href^='{path}/']:not([href*='.'])");
-        foreach (var link in links.Select(it => it.GetAttribute("href")!).Distinct())
+        var links = LinksBelow(path, visitor).ToList();
+        for (var index = 0; index < links.Count; index++)
         {
-            await visitor.Open(link);
-            Assert.True(visitor.Status == 200, $"The link to {link} answers {visitor.Status}: {visitor.Text}");
+            await visitor.Open(links[index]);
+            Assert.True(visitor.Status == 200, $"The link to {links[index]} answers {visitor.Status}: {visitor.Text}");
             buttons.AddRange(ButtonsOn(visitor));
+            var participants = LinksBelow(path, visitor).Where(it => it.Contains("hvem=", StringComparison.Ordinal));
+            links = [.. links.Union(participants)];
         }
 
         return buttons.FindAll(it => it.Form!.GetAttribute("action")!.StartsWith(path, StringComparison.Ordinal));
     }
+
+    private static IEnumerable<string> LinksBelow(string path, Visitor visitor) =>
+        visitor
+            .Page.QuerySelectorAll($"main a[href^='{path}/']:not([href*='.'])")
+            .Select(it => it.GetAttribute("href")!.Split('#')[0])
+            .Distinct();
 
     private static IEnumerable<IHtmlButtonElement> ButtonsOn(Visitor visitor) =>
         visitor

@@ -13,7 +13,7 @@ internal sealed class ValidInput(DateTimeOffset now, WalkingStaff staff)
         var fields = button.Form!.QuerySelectorAll(":is(input, textarea, select)[name]:not([type=hidden])");
         return
         [
-            .. from inputs in fields.GroupBy(it => it.GetAttribute("name")!)
+            .. from inputs in fields.Where(it => it.Closest("[hidden]") is null).GroupBy(it => it.GetAttribute("name")!)
             let value = ValueFor(inputs.Key, [.. inputs], button)
             where value is not null
             select (inputs.Key, (object?)value),
