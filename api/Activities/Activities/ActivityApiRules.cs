@@ -345,6 +345,9 @@ internal static class ActivityApiRules
             expires, the registration is cancelled. With `offerHours: 0`, seats are assigned immediately. A party that
             is too large for the free seats is skipped at most `mostPasses` times; after that, free seats are kept for
             it.
+
+            If no e-mail reaches somebody who was signed up on the site or at the desk, the offer lasts until that
+            start, so that staff can call. `offerExpires` shows it. Registrations made through the API get no extra time.
             """
         );
 

@@ -177,6 +177,13 @@ public sealed partial record ActivityView(
     [Id(32)]
     public DateTimeOffset? PeriodEnds { get; init; }
 
+    /// <summary>What the caller can do now. Only <see cref="IActivityGrain.GetWithActions"/> fills it.</summary>
+    [Id(46)]
+    public ImmutableArray<ActivityAction> Actions { get; init; } = [];
+
+    /// <summary>True if <see cref="Actions"/> has the action.</summary>
+    public bool Allows(ActivityAction action) => Actions.Contains(action);
+
     /// <summary>True if it is marked as held, or has ended without being cancelled or postponed.</summary>
     public bool IsOver(DateTimeOffset now) =>
         State switch

@@ -19,7 +19,20 @@ public sealed partial record DoorLink(string Code, DateTimeOffset? Until)
 /// <param name="IsOpen">True from three hours before the beginning. There are no names before.</param>
 /// <param name="People">Those who come to the door or wait for a seat.</param>
 [GenerateSerializer, Immutable, Alias("door-view")]
-public sealed partial record DoorView(ActivityView Activity, bool IsOpen, ImmutableArray<DoorPerson> People);
+public sealed partial record DoorView(ActivityView Activity, bool IsOpen, ImmutableArray<DoorPerson> People)
+{
+    /// <summary>How many people have come, guests included.</summary>
+    [Id(0)]
+    public int Arrived { get; init; }
+
+    /// <summary>How many people have a seat or an offer of one, guests included.</summary>
+    [Id(1)]
+    public int Expected { get; init; }
+
+    /// <summary>True while recorded attendance can be reverted.</summary>
+    [Id(2)]
+    public bool AllowsUndo { get; init; }
+}
 
 /// <summary>A participant, as people at the door see them.</summary>
 /// <param name="Id">The registration.</param>

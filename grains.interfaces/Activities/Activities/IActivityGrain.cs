@@ -29,6 +29,18 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("get")]
     Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation);
 
+    /// <summary>Returns the same as <see cref="Get"/>, with <see cref="ActivityView.Actions"/>.</summary>
+    [Alias("get-with-actions")]
+    Task<Outcome<ActivityView>> GetWithActions(Caller by, CancellationToken cancellation);
+
+    /// <summary>Returns what the caller can do with some registrations now.</summary>
+    [Alias("participant-actions")]
+    Task<ParticipantActions> ParticipantActions(
+        Caller by,
+        ParticipantActionsQuery query,
+        CancellationToken cancellation
+    );
+
     /// <summary>
     /// Gives the announcement the organisers' current names, unless staff have edited its text. False if it has to be
     /// tried again.
@@ -229,6 +241,13 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Marks the activity as reported and makes its minutes public.</summary>
     [Alias("report")]
     Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation);
+
+    /// <summary>
+    /// Marks the activity as held with its head count, and publishes its report if asked to, all or nothing. A draft
+    /// does not end a running activity, and a corrected count opens no evaluation. Idempotent.
+    /// </summary>
+    [Alias("save-report")]
+    Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation);
 
     /// <summary>
     /// Sends an e-mail to everybody who has a seat. Those without an address have to be called. For organisers.
@@ -496,6 +515,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// </summary>
     [Alias("door")]
     Task<Outcome<DoorView>> Door(string code, CancellationToken cancellation);
+
+    /// <summary>Returns the same as <see cref="Door"/>, with only one of the people.</summary>
+    [Alias("door-entry")]
+    Task<Outcome<DoorView>> DoorEntry(string code, RegistrationId id, CancellationToken cancellation);
 
     /// <summary>
     /// Records that a participant came, or reverts it, with the code of the link for the door. The caller is not

@@ -211,6 +211,23 @@ public sealed partial record RegistrationView(
     [Id(11)]
     public bool IsAddedLate { get; init; }
 
+    /// <summary>True if it was made on the site or at the desk; false for programs, and before release 0.12.0.</summary>
+    [Id(12)]
+    public bool IsFromForm { get; init; }
+
+    /// <summary>True for an offer without an address or a mail server, or after a refused e-mail.</summary>
+    [Id(13)]
+    public bool IsOfferUnreached { get; init; }
+
+    /// <summary>
+    /// True if the offer waits for a call, and its usual time to answer is over or lasts until the start anyway.
+    /// </summary>
+    [Id(14)]
+    public bool IsCallOverdue { get; init; }
+
+    /// <summary>True if the offer lasts until the activity, or the course's next day, begins.</summary>
+    public bool WaitsForCall => IsFromForm && IsOfferUnreached;
+
     /// <summary>Those of <see cref="Repeats"/> that are not in the list by themselves.</summary>
     public ImmutableArray<RepeatedSignUp> SeatlessRepeats =>
         Repeats.IsDefault ? [] : Repeats.RemoveAll(it => it.Registration is not null);

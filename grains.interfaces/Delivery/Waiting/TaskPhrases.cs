@@ -19,6 +19,12 @@ public sealed class TaskPhrases(string language)
     /// <summary>Comes before the new time of an oral hearing.</summary>
     public string HearingIsAt => this["Høringen er", "Høyringa er", "The hearing is on"];
 
+    /// <summary>Says that the deadline of an offer is no reason to put off the call.</summary>
+    public string CallNow(string deadline) => this[
+        $"Ring nå. Plassen er holdt av til {deadline}.",
+        $"Ring no. Plassen er halden av til {deadline}.",
+        $"Please call now. The place is held until {deadline}."];
+
     /// <summary>Says who asks about a joint text, and that it can be finished early.</summary>
     public string LeadAsks(string lead) => this[
         $"{lead} spør. Svar så snart dere kan, for de kan gjøre teksten ferdig før fristen.",

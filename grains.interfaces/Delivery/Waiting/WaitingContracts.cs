@@ -79,6 +79,10 @@ public sealed partial record WaitingTask(
     [Id(20)]
     public int TimesMovedEarlier { get; init; }
 
+    /// <summary>Opaque keys of the calls and reminders that the task stands for. Each is e-mailed once.</summary>
+    [Id(25)]
+    public ImmutableArray<string> Parts { get; init; } = [];
+
     /// <summary>True if one of its events is of this kind.</summary>
     public bool TellsOf(TaskEventKind kind) => Events.Any(it => it.Kind == kind);
 

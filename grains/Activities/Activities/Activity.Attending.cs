@@ -46,6 +46,22 @@ internal sealed partial record Activity
         return new(mode, party, hasShare ? centre : null, Organisation: null, Person: null, details);
     }
 
+    /// <summary>True once the report has published the numbers, so that no attendance can be reverted.</summary>
+    [JsonIgnore]
+    public bool IsAttendanceFinal => Phase == ActivityPhase.Reported;
+
+    /// <summary>Why nobody can be checked in for a day now; null if people can.</summary>
+    public Refusal? CheckTakesAttendance(DateOnly? day, DateTimeOffset now)
+    {
+        if (Halt != ActivityHaltState.None)
+        {
+            return ActivityRefusals.IsHalted;
+        }
+
+        var soon = now + DoorsOpenBefore;
+        return !Schedule.HasBegun(soon) || day > Oslo.DayOf(soon) ? ActivityRefusals.NotYetOver : null;
+    }
+
     /// <summary>An iterator, so that a sign-up never pays for it.</summary>
     private IEnumerable<DateOnly> AttendedDays()
     {

@@ -259,6 +259,32 @@ internal sealed partial record Activity
             _ => new ActivityReported(now),
         };
 
+    /// <inheritdoc cref="IActivityGrain.SaveReport"/>
+    public Decision<ActivityEvent> SaveReport(Caller by, ReportStep report, DateTimeOffset now)
+    {
+        if (CheckIsOrganiser(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var isUncounted = report.Counted is { Physical: null, Digital: null } && Counted is null;
+        var counted = isUncounted ? null : report.Counted;
+        var wasHeld = Phase >= ActivityPhase.Held;
+        var hasEnded = wasHeld || (IsGoingAhead && Schedule.IsPast(now));
+
+        // A draft must not end a running activity, which would tell the public that it is over.
+        if (!hasEnded && report is { EndsActivity: false, Publishes: false })
+        {
+            return counted == Counted ? Decision.AlreadySo : ActivityRefusals.CountNeedsTheEnd;
+        }
+
+        // A corrected count must not open an evaluation long afterwards.
+        return MarkAsHeld(by, basedOn: null, now, counted, asksParticipants: !wasHeld)
+            .Then(events =>
+                report.Publishes ? With(events).MarkAsReported(by, basedOn: null, now) : Decision.AlreadySo
+            );
+    }
+
     /// <summary>
     /// Withdraws closed co-organisers before the events of a decision, so that they never see who signs up.
     /// </summary>

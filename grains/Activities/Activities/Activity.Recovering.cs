@@ -71,6 +71,37 @@ internal sealed partial record Activity
     }
 
     /// <summary>
+    /// When an offer expires of which no e-mail tells. A program may tell its own people, so theirs get no more time.
+    /// </summary>
+    public DateTimeOffset? UnreachedOfferDeadline(Registration who)
+    {
+        if (who is not { IsFromForm: true, OfferUntil: { } until })
+        {
+            return who.OfferUntil;
+        }
+
+        // An offer that already lasts until a day begins must not move on to the day after.
+        return Schedule.NextDayStart(until.AddTicks(-1)) ?? until;
+    }
+
+    /// <summary>Lets the offers that have run out without reaching anybody wait for a call.</summary>
+    public Decision<ActivityEvent> HoldUnreachedOffers(
+        IReadOnlyCollection<RegistrationId> unreached,
+        DateTimeOffset now
+    )
+    {
+        var changes =
+            from who in Seats.OffersAndChoicesExpiredBy(now)
+            let until = UnreachedOfferDeadline(who)
+            where IsGoingAhead && unreached.Contains(who.Id) && until > now
+            select new SeatChange(who.Id, who.State, who.Mode, who.Cause, until, who.ChooseUntil);
+        return changes
+            .Chunk(MaxChangesPerEvent)
+            .Select(it => new SeatsChanged([.. it]) { IsMailed = true })
+            .ToImmutableArray<ActivityEvent>();
+    }
+
+    /// <summary>
     /// When an offer would expire if its time to answer began now, but no sooner than it does. Null without an offer,
     /// and after the start.
     /// </summary>

@@ -95,14 +95,16 @@ internal sealed partial record Activity
     }
 
     /// <summary>Accepts the offered seats.</summary>
-    public Decision<ActivityEvent> AcceptSeatOffer(RegistrationId id, DateTimeOffset now) =>
+    /// <param name="isUnreached">True if no e-mail tells of the offer.</param>
+    public Decision<ActivityEvent> AcceptSeatOffer(RegistrationId id, DateTimeOffset now, bool isUnreached = false) =>
         Seats.FindRegistration(id) switch
         {
             null => ActivityRefusals.NoRegistration,
             { State: RegistrationState.Registered or RegistrationState.Attended } => Decision.AlreadySo,
             { State: RegistrationState.Cancelled, Cause: SeatCause.OfferExpired } => ActivityRefusals.OfferExpired,
             { State: not RegistrationState.Offered } => ActivityRefusals.NothingOffered,
-            { OfferUntil: { } until } when until <= now => ActivityRefusals.OfferExpired,
+            { } who when (isUnreached ? UnreachedOfferDeadline(who) : who.OfferUntil) <= now =>
+                ActivityRefusals.OfferExpired,
             // Accepting a seat after a format or schedule change also answers the question about attendance.
             { } who => ToSeatDecision(
                 SeatAllocation
@@ -249,9 +251,7 @@ internal sealed partial record Activity
                 when DayToRecordAttendance(day, now) is not { } on || DaysAttendedBy(who).Contains(on) =>
                 Decision.AlreadySo,
             (_, { State: RegistrationState.Cancelled }) => ActivityRefusals.WasCancelled,
-            _ when Halt != ActivityHaltState.None => ActivityRefusals.IsHalted,
-            _ when !Schedule.HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) =>
-                ActivityRefusals.NotYetOver,
+            _ when CheckTakesAttendance(day, now) is { } closed => closed,
             (_, { } who) => ToSeatDecision(
                 SeatAllocation
                     .Unchanged(Seats)
@@ -283,7 +283,7 @@ internal sealed partial record Activity
             (_, { State: not RegistrationState.Attended }) => Decision.AlreadySo,
             (_, { } who) when day is { } one && DaysAttendedBy(who) is { IsEmpty: false } days && !days.Contains(one) =>
                 Decision.AlreadySo,
-            _ when Phase == ActivityPhase.Reported => ActivityRefusals.IsOver,
+            _ when IsAttendanceFinal => ActivityRefusals.IsOver,
             (_, { } who) when DaysAttendedBy(who) is { Length: > 1 } days => ToSeatDecision(
                 SeatAllocation
                     .Unchanged(Seats)

@@ -502,7 +502,7 @@ internal sealed partial record Activity
                 current.WithChangedRegistration(who with { ChooseUntil = until, Cause = SeatCause.Reshaped })
             );
 
-    private static AttendanceMode OppositeMode(AttendanceMode mode) =>
+    public static AttendanceMode OppositeMode(AttendanceMode mode) =>
         mode == AttendanceMode.Physical ? AttendanceMode.Digital : AttendanceMode.Physical;
 
     private Refusal? CheckAttendeesKeepSeats(PlannedSeats seats)

@@ -15,13 +15,15 @@ internal sealed partial record Activity
     /// <param name="repeats">
     /// The registration that the same person has already, if that is no reason to refuse this one.
     /// </param>
+    /// <param name="isFromForm">True on the site and at the desk.</param>
     public Decision<ActivityEvent> Register(
         Caller by,
         RegistrationId id,
         NewRegistration registration,
         ImmutableArray<RegistrationId> earlier,
         DateTimeOffset now,
-        EarlierRegistrationOfPerson? repeats = null
+        EarlierRegistrationOfPerson? repeats = null,
+        bool isFromForm = false
     )
     {
         var onlyMode = Format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
@@ -56,6 +58,7 @@ internal sealed partial record Activity
             DuplicateOf = repeats is { IsKnownToCaller: false } ? repeats.Id : null,
             EnteredWith = registration.Person is null ? null : by.Key,
             IsAddedLate = HasTakenPlace(now),
+            IsFromForm = isFromForm,
         };
     }
 
@@ -86,7 +89,7 @@ internal sealed partial record Activity
         return isRegistered ? ActivityRefusals.AlreadyRegistered : null;
     }
 
-    private Refusal? CheckSignUpIsOpen(Caller by, DateTimeOffset now)
+    public Refusal? CheckSignUpIsOpen(Caller by, DateTimeOffset now)
     {
         if (EditsForOrganiser(by))
         {

@@ -451,6 +451,7 @@ internal sealed partial record Activity
                         IsConcealed = registered.IsConcealed,
                         EnteredWith = registered.EnteredWith,
                         IsAddedLate = registered.IsAddedLate,
+                        IsFromForm = registered.IsFromForm,
                         DuplicateOf = registered.DuplicateOf is { } same
                             ? Seats.FindRegistration(same)?.DuplicateOf ?? same
                             : null,

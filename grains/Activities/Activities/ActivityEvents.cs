@@ -298,6 +298,10 @@ internal sealed record Registered(
 
     /// <summary>A registration that seems to be the same person's.</summary>
     public RegistrationId? DuplicateOf { get; init; }
+
+    /// <inheritdoc cref="Seating.Registration.IsFromForm"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromForm { get; init; }
 }
 
 /// <summary>Registrations changed their state, in this order.</summary>
@@ -307,7 +311,7 @@ internal sealed record SeatsChanged(ImmutableArray<SeatChange> Changes) : Activi
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DoorLinkKey? Door { get; init; }
 
-    /// <summary>True if an e-mail has already stated the change, so that it needs no notification.</summary>
+    /// <summary>True if the change needs no notification: an e-mail has stated it, or none would arrive.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsMailed { get; init; }
 }

@@ -33,13 +33,21 @@ internal sealed partial class ActivityGrain
         RegistrationId id,
         AttendanceMode mode,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Registrar.ChooseAttendanceMode(command, id, mode, cancellation);
+    ) =>
+        MarkUnreachedOffers(
+            GetOrCreateParticipants().Registrar.ChooseAttendanceMode(command, id, mode, cancellation),
+            cancellation
+        );
 
     public Task<Outcome<RegistrationView>> Enter(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().EntriesByName.RegisterByName(command, registration, cancellation);
+    ) =>
+        MarkUnreachedOffers(
+            GetOrCreateParticipants().EntriesByName.RegisterByName(command, registration, cancellation),
+            cancellation
+        );
 
     public Task<Outcome<RegistrationView>> Admit(
         Command command,
@@ -49,8 +57,11 @@ internal sealed partial class ActivityGrain
         DateOnly? day,
         CancellationToken cancellation
     ) =>
-        GetOrCreateParticipants()
-            .EntriesByName.RegisterAndRecordAttendance(command, centre, details, party, day, cancellation);
+        MarkUnreachedOffers(
+            GetOrCreateParticipants()
+                .EntriesByName.RegisterAndRecordAttendance(command, centre, details, party, day, cancellation),
+            cancellation
+        );
 
     public Task<Outcome<bool>> BeginList(Command command, CancellationToken cancellation) =>
         GetOrCreateParticipants().EntriesByName.BeginParticipantList(command, cancellation);
@@ -61,8 +72,11 @@ internal sealed partial class ActivityGrain
         RegistrantDetails details,
         CancellationToken cancellation
     ) =>
-        GetOrCreateParticipants()
-            .Corrections.CorrectDetailsAndPartySize(command, id, details, party: null, cancellation);
+        MarkUnreachedOffers(
+            GetOrCreateParticipants()
+                .Corrections.CorrectDetailsAndPartySize(command, id, details, party: null, cancellation),
+            cancellation
+        );
 
     public Task<Outcome<RegistrationView>> CorrectParty(
         Command command,
@@ -70,7 +84,11 @@ internal sealed partial class ActivityGrain
         RegistrantDetails details,
         int? party,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Corrections.CorrectDetailsAndPartySize(command, id, details, party, cancellation);
+    ) =>
+        MarkUnreachedOffers(
+            GetOrCreateParticipants().Corrections.CorrectDetailsAndPartySize(command, id, details, party, cancellation),
+            cancellation
+        );
 
     public Task<Outcome<RegistrationView>> EraseEntry(
         Command command,
@@ -79,7 +97,7 @@ internal sealed partial class ActivityGrain
     ) => GetOrCreateParticipants().Corrections.EraseDetails(command, id, cancellation);
 
     public Task<Outcome<RegistrationView>> Registration(Caller by, RegistrationId id, CancellationToken cancellation) =>
-        GetOrCreateParticipants().Views.Get(by, id, cancellation);
+        MarkUnreachedOffers(GetOrCreateParticipants().Views.Get(by, id, cancellation), cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> Registrations(
         Caller by,
@@ -87,7 +105,7 @@ internal sealed partial class ActivityGrain
         RegistrationId? after,
         int limit,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Views.List(by, state, after, limit, cancellation);
+    ) => MarkUnreachedOffers(GetOrCreateParticipants().Views.List(by, state, after, limit, cancellation), cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> VisibleRegistrations(
         Caller by,
@@ -95,12 +113,22 @@ internal sealed partial class ActivityGrain
         RegistrationId? after,
         int limit,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Views.ListAllOrSentByCaller(by, state, after, limit, cancellation);
+    ) =>
+        MarkUnreachedOffers(
+            GetOrCreateParticipants().Views.ListAllOrSentByCaller(by, state, after, limit, cancellation),
+            cancellation
+        );
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> OwnRegistrations(
         Caller by,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Views.ListOwn(by, cancellation);
+    ) => MarkUnreachedOffers(GetOrCreateParticipants().Views.ListOwn(by, cancellation), cancellation);
+
+    public Task<ParticipantActions> ParticipantActions(
+        Caller by,
+        ParticipantActionsQuery query,
+        CancellationToken cancellation
+    ) => GetOrCreateParticipants().Actions.Read(by, query, cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationNotice>>> Notices(
         Caller by,
@@ -181,7 +209,10 @@ internal sealed partial class ActivityGrain
         GetOrCreateParticipants().CheckIn.FindCurrentLink(by, cancellation);
 
     public Task<Outcome<DoorView>> Door(string code, CancellationToken cancellation) =>
-        GetOrCreateParticipants().CheckIn.GetCheckInViewByCode(code, cancellation);
+        GetOrCreateParticipants().CheckIn.GetCheckInViewByCode(code, only: null, cancellation);
+
+    public Task<Outcome<DoorView>> DoorEntry(string code, RegistrationId id, CancellationToken cancellation) =>
+        GetOrCreateParticipants().CheckIn.GetCheckInViewByCode(code, id, cancellation);
 
     public Task<Refusal?> TickOff(
         Command command,
@@ -198,7 +229,7 @@ internal sealed partial class ActivityGrain
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().Links.ReplaceLinks(command, id, cancellation);
+    ) => MarkUnreachedOffers(GetOrCreateParticipants().Links.ReplaceLinks(command, id, cancellation), cancellation);
 
     public Task<string?> PrivateLinkMadeBy(Command command, CancellationToken cancellation) =>
         GetOrCreateParticipants().Links.FindLinkCodeCreatedByCommand(command, cancellation);
@@ -229,6 +260,16 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     ) => (await Record(command, decide, cancellation)).Select(it => it.ToView(id));
 
+    private async Task<Outcome<RegistrationView>> MarkUnreachedOffers(
+        Task<Outcome<RegistrationView>> view,
+        CancellationToken cancellation
+    ) => await GetOrCreateParticipants().Offers.Mark(await view, cancellation);
+
+    private async Task<Outcome<ImmutableArray<RegistrationView>>> MarkUnreachedOffers(
+        Task<Outcome<ImmutableArray<RegistrationView>>> views,
+        CancellationToken cancellation
+    ) => await GetOrCreateParticipants().Offers.Mark(await views, cancellation);
+
     /// <summary>Also lets the grain of an invented id go, because many of these calls record nothing.</summary>
     private ParticipantComponents GetOrCreateParticipants()
     {
@@ -238,7 +279,8 @@ internal sealed partial class ActivityGrain
             registrants,
             followUps,
             store,
-            GrainFactory
+            GrainFactory,
+            mail
         );
         return _participants;
     }

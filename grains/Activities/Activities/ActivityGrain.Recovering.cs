@@ -66,7 +66,8 @@ internal sealed partial class ActivityGrain
 
         var mails = await GrainFactory.Attention.Undelivered([.. offers.Select(it => it.Id)], cancellation);
         var unsent = mails.Where(it => it.Trouble == MailTrouble.Delayed).Select(it => it.Registration).ToArray();
-        if (unsent.Length == 0)
+        var unreached = await GetOrCreateParticipants().Offers.FindAmong(offers.Select(it => it.Id), cancellation);
+        if (unsent.Length == 0 && unreached.Count == 0)
         {
             return;
         }
@@ -74,7 +75,8 @@ internal sealed partial class ActivityGrain
         Command command = new(Caller.System, $"{Id}:unsent@{Journal.LastCommit.Version}", "");
         var outcome = await Record(
             command,
-            it => it.RestartUnsentOffers(unsent, now),
+            it =>
+                it.HoldUnreachedOffers(unreached, now).Then(events => it.With(events).RestartUnsentOffers(unsent, now)),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );

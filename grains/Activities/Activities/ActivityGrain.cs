@@ -1,3 +1,4 @@
+using NetworkBackend.Activities.Actions;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
@@ -66,6 +67,19 @@ internal sealed partial class ActivityGrain(
         return activity.CheckVisible(by) is { } hidden
             ? hidden
             : ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
+    }
+
+    public async Task<Outcome<ActivityView>> GetWithActions(Caller by, CancellationToken cancellation)
+    {
+        var outcome = await Get(by, cancellation);
+        if (!outcome.Succeeded)
+        {
+            return outcome;
+        }
+
+        var activity = Committed;
+        var checks = await LoadOrganiserCommandChecks(by, [], cancellation);
+        return outcome.Value with { Actions = new AllowedActivityActions(activity, checks, Clock.Now()).List() };
     }
 
     public async Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation)
@@ -187,6 +201,9 @@ internal sealed partial class ActivityGrain(
 
     public Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation) =>
         RecordOrganiserCommand(command, it => it.MarkAsReported(command.By, basedOn, Clock.Now()), cancellation);
+
+    public Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation) =>
+        RecordOrganiserCommand(command, it => it.SaveReport(command.By, report, Clock.Now()), cancellation);
 
     public async Task<Outcome<ShapeOutcome>> Reshape(
         Command command,

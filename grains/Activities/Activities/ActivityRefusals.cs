@@ -79,6 +79,8 @@ internal static class ActivityRefusals
     public static Refusal NotProposed { get; } = new(RefusalKind.Conflict, "activity.not_proposed", "Only proposed activities can be confirmed.");
     public static Refusal NotConfirmed { get; } = new(RefusalKind.Conflict, "activity.not_confirmed", "Confirm the activity first.");
     public static Refusal NotHeld { get; } = new(RefusalKind.Conflict, "activity.not_held", "Only activities that took place can be reported.");
+    public static Refusal CountNeedsTheEnd { get; } = new(
+        RefusalKind.Conflict, "activity.count_needs_end", "A draft report has no head count until the activity ends.");
     public static Refusal NotInvited { get; } = new(RefusalKind.NotFound, "organiser.not_invited", "The centre is not invited to arrange this activity.");
     public static Refusal NotYourCentre { get; } = new(
         RefusalKind.Forbidden, "organiser.not_your_centre", "Only the invited centre can respond. Use a key of that centre.");

@@ -67,6 +67,25 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             cancellation
         );
 
+    /// <summary>Those of some participants who have no address, or to whom an e-mail was given up.</summary>
+    public Task<ImmutableArray<RegistrationId>> FindUnreachable(
+        IEnumerable<RegistrationId> among,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            Statements.WithInList(
+                """
+                SELECT r.registration AS registration FROM registrant r
+                WHERE (r.email IS NULL
+                    OR EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration AND m.next IS NULL))
+                  AND r.registration IN
+                """,
+                among.Select(it => it.Value)
+            ),
+            row => new RegistrationId(row.Text("registration")),
+            cancellation
+        );
+
     /// <summary>The unfinished activities of an organiser that have rows.</summary>
     public Task<ImmutableArray<ActivityId>> ActivitiesWithFollowUps(
         OrganisationId organiser,

@@ -129,6 +129,7 @@ internal sealed class MailText(
             null => null,
             { } time when task.Type == WaitingTypes.HearingMoved =>
                 $"{_phrases.HearingIsAt} {MailDates.FormatTime(time, _say)}",
+            { } until when task.Type == WaitingTypes.Call => _phrases.CallNow(MailDates.FormatDeadline(until, _say)),
             _ when TaskOrder.IsNotice(task) => null,
             _ when task.IsDueAtOnce(now) => $"{_say["Frist", "Due"]}: {_phrases.DueAtOnce}",
             { } deadline when task.TimesMovedEarlier > 0 =>

@@ -74,9 +74,12 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
         happened.Kind is TaskEventKind.Declined or TaskEventKind.Objected;
 
     private IEnumerable<string> KeysOf(WaitingTask task) =>
-        task.Events.IsEmpty
-            ? [KeyOf(task), .. RepeatKeysOf(task)]
-            : task.Events.Where(it => ShouldBeMailed(task, it)).Select(it => KeyOf(task, it));
+        task switch
+        {
+            { Parts.IsEmpty: false } => task.Parts,
+            { Events.IsEmpty: true } => [KeyOf(task), .. RepeatKeysOf(task)],
+            _ => task.Events.Where(it => ShouldBeMailed(task, it)).Select(it => KeyOf(task, it)),
+        };
 
     /// <summary>A request comes again with an earlier reply date. Only staff are also reminded to read.</summary>
     private IEnumerable<string> RepeatKeysOf(WaitingTask task)

@@ -329,7 +329,7 @@ internal static class SignUpMail
             ];
         }
 
-        if (type == Reshaped && registration.ChooseUntil is { } chooseBy)
+        if (type == Reshaped && registration is { ChooseUntil: { } chooseBy, OfferExpires: null })
         {
             yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.FormatDeadline(chooseBy, say)}.";
         }

@@ -17,8 +17,8 @@ namespace NetworkBackend.Attention;
 /// <para>The time to accept also starts again when a delayed e-mail is finally sent, and the e-mail states the new
 /// deadline. An e-mail counts as delayed if an earlier attempt to send it was refused, or if it has waited for more
 /// than 15 minutes.</para>
-/// <para>If the person has no e-mail address, or the server stops retrying the e-mail, the offer expires at its current
-/// deadline.</para>
+/// <para>If the person has no e-mail address, or the server stops retrying the e-mail, an offer from the site or the
+/// desk waits for a call until the next day of the activity begins. Any other expires at its current deadline.</para>
 /// <para>The reference of <c>POST /v1/activities/{id}/registrations</c> says when an offer ends at the latest.</para>
 /// </remarks>
 internal sealed class SignUpMailer(
@@ -227,7 +227,12 @@ internal sealed class SignUpMailer(
     )
     {
         var tellsOfSeat = mail.Type is SignUpMail.Offered or ParticipantMail.Reshaped or ParticipantMail.SignedUp;
-        if (registration.OfferExpires is null || !tellsOfSeat || !queue.IsDelayed(mail))
+        var isDelayed = tellsOfSeat && queue.IsDelayed(mail);
+
+        // An offer stops waiting for a call when a message arrives after all, such as the one to a corrected address.
+        var replacesCall =
+            registration.WaitsForCall || (registration.IsFromForm && mail.Type == ParticipantMail.SignedUp);
+        if (registration.OfferExpires is null || !(isDelayed || replacesCall))
         {
             return null;
         }

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
 using NetworkBackend.Updates;
@@ -5,8 +7,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Waiting;
 
 /// <summary>An organiser's tasks: invitations, what the other organisers have done, and people to call.</summary>
-internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, IMailSender post, TimeProvider clock)
-    : ISingleton
+internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, TimeProvider clock) : ISingleton
 {
     /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
     private static readonly TimeSpan longestPeriod = TimeSpan.FromDays(366);
@@ -167,16 +168,30 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             }
 
             var undelivered = await grains.Attention.Undelivered([.. offered.Select(it => it.Id)], cancellation);
-            var unreached = undelivered.Select(it => it.Registration).ToHashSet();
+            var withMailTrouble = undelivered.Select(it => it.Registration).ToHashSet();
             var toCall = offered
                 .Where(it => !it.IsFromBefore)
-                .Where(it => !post.IsConfigured || it.Details?.Email is null || unreached.Contains(it.Id));
-            if (toCall.Min(it => it.OfferExpires) is { } until)
+                .Where(it => it.IsOfferUnreached || withMailTrouble.Contains(it.Id))
+                .ToArray();
+            if (toCall.Length > 0)
             {
-                calls.Add(TaskOf(WaitingTypes.Call, activity, until));
+                calls.Add(CallTask(activity, toCall));
             }
         }
 
         return calls;
+    }
+
+    /// <summary>Each further offer and each reminder makes it a new task, also for staff who have seen it.</summary>
+    private static WaitingTask CallTask(ActivityView activity, RegistrationView[] offers)
+    {
+        var reminders = offers.Where(it => it.IsCallOverdue).Select(it => $"remind {it.Id}");
+        ImmutableArray<string> parts = [.. offers.Select(it => $"call {it.Id}"), .. reminders];
+        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(parts)));
+        return TaskOf(WaitingTypes.Call, activity, offers.Min(it => it.OfferExpires)) with
+        {
+            Parts = parts,
+            Change = BitConverter.ToInt32(digest) & int.MaxValue,
+        };
     }
 }

@@ -12,6 +12,7 @@ public sealed partial class AccessStory
     {
         using var organiser = await Visitor.For(gateway, names["home"]);
         await organiser.Open($"/desk/{names["home"]}/aktiviteter/{names["activity"]}/folk");
+        await organiser.Follow("Egen lenke");
         await organiser.Press("Vis personens egen lenke", ("hvem", names["registration"]));
         var seatCode = organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!.Split('/')[^1];
 

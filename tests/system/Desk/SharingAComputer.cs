@@ -93,8 +93,10 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
         await page.GotoAsync($"{Desk}/aktiviteter/{activity}/folk");
         await Submit(page, "Legg til", ("navn", "Torvald Moe"), ("kontakt", "torvald@senteret.example"));
         await Submit(page, "Legg til", ("navn", "Gunnhild Vik"), ("kontakt", "gunnhild@senteret.example"));
+        await OpenFormOfFirstPerson(page, "Rett");
         await Submit(page, "Lagre endringen", ("navn", "Gunnhild Wik"), ("epost", "gunnhild@"));
         await Submit(page, "Lagre endringen", ("epost", "gunnhild.wik@senteret.example"));
+        await OpenFormOfFirstPerson(page, "Egen lenke");
         await Submit(page, "Vis personens egen lenke");
         await Submit(page, "Lag en lenke");
         doorLink = await page.Locator("#dor input[readonly]").InputValueAsync();
@@ -128,11 +130,17 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
         await page.Locator("li:visible .state.open").WaitForAsync();
     }
 
+    private static async Task OpenFormOfFirstPerson(IPage page, string link)
+    {
+        await page.Locator(".lines summary").First.ClickAsync();
+        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }));
+    }
+
     private static async Task FindByName(IPage page, string typed, string found)
     {
         await page.GetByLabel("Søk etter navn").FillAsync(typed);
         await page.GetByLabel("Søk etter navn").PressAsync("Enter");
-        await Assertions.Expect(page.Locator(".tasks h3:visible")).ToHaveTextAsync([found]);
+        await Assertions.Expect(page.Locator(".tasks h3:visible, .lines .name:visible")).ToHaveTextAsync([found]);
     }
 
     /// <summary>Fills in and sends the first form that has the button, also in a fold.</summary>

@@ -70,9 +70,9 @@ internal static class ActivityHelp
                     "Står nokon der to gonger? Begge påmeldingane gjeld. Spør personen før du melder av den eine.",
                     "If someone is listed twice, both sign-ups are valid. Check with them before you cancel either one."],
                 words[
-                    $"Har noen mistet lenken sin? Velg **{words.More}** ved navnet, og så **{words.ShowPrivateLink}**.",
-                    $"Har nokon mista lenka si? Vel **{words.More}** ved namnet, og så **{words.ShowPrivateLink}**.",
-                    $"If someone has lost their link, open **{words.More}** next to their name and press **{words.ShowPrivateLink}**."],
+                    $"Har noen mistet lenken sin? Trykk på navnet, og så **{words.PrivateLinkLabel}**.",
+                    $"Har nokon mista lenka si? Trykk på namnet, og så **{words.PrivateLinkLabel}**.",
+                    $"If someone has lost their link, press their name, then **{words.PrivateLinkLabel}**."],
                 words[
                     $"Har andre fått lenken, for eksempel en som har sluttet? Trykk på **{words.MakeNewLink}** samme sted.",
                     $"Har andre fått lenka, til dømes ein som har slutta? Trykk på **{words.MakeNewLink}** same stad.",

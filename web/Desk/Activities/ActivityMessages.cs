@@ -310,6 +310,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Den natta blir klokka stilt tilbake frå 3 til 2, så dette tidspunktet kjem to gonger. Skriv eit tidspunkt før 2 eller frå 3.",
             "The clocks go back from 03:00 to 02:00 that night, so this time occurs twice. Enter a time before 02:00, or 03:00 or later."),
         new(
+            "activity.count_needs_end",
+            "Teksten er lagret. Aktiviteten er ikke over, så antallet kan ikke lagres ennå. Vent med det, eller avslutt aktiviteten.",
+            "Teksten er lagra. Aktiviteten er ikkje over, så talet kan ikkje lagrast enno. Vent med det, eller avslutt aktiviteten.",
+            "Your text is saved. You cannot save attendance until the activity is over, so add it later or end the activity now."),
+        new(
             "activity.needs_times",
             "Skriv først når den begynner og slutter.",
             "Skriv først når han byrjar og sluttar.",

@@ -31,6 +31,8 @@ internal sealed record ActivityLinks(string Path) : DeskAddress(Path)
 
     public string EditFormPath => $"{Path}?rett=ja";
 
+    public string HoursFormPath => $"{EditFormPath}#tid";
+
     public string ChangeStatePath => $"{Path}/trinn";
 
     public string AnswerInvitationPath => $"{Path}/svar";

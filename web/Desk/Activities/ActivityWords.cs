@@ -31,8 +31,47 @@ internal static class ActivityWords
         public string When => words["Når", "Når", "When"];
         public string NoDateYet => words["Ingen dato ennå", "Ingen dato enno", "No date yet"];
         public string NoSignUp => words["Ingen påmelding", "Inga påmelding", "No sign-up needed"];
-        public string SeatsTakenText(int taken, int capacity) => words[
-            $"{taken} av {capacity} er tatt", $"{taken} av {capacity} er tekne", $"{taken} of {capacity} booked"];
+
+        /// <summary>An offered seat counts as taken, because nobody else can have it.</summary>
+        public string SeatsTakenText(PoolView pool)
+        {
+            var taken = pool.Taken + pool.Offered;
+            return pool.Capacity is { } capacity
+                ? words[$"{taken} av {capacity} er tatt", $"{taken} av {capacity} er tekne", $"{taken} of {capacity} taken"]
+                : words.SignedUpCountText(taken);
+        }
+
+        /// <summary>For example "10 confirmed and 2 offered · 3 waiting"; null if there is nothing to add.</summary>
+        public string? SeatDetailsText(PoolView pool)
+        {
+            var offered = words[
+                $"{pool.Taken} har plass og {pool.Offered} er tilbudt plass",
+                $"{pool.Taken} har plass og {pool.Offered} har tilbod om plass",
+                $"{pool.Taken} confirmed and {pool.Offered} offered"];
+            (int Count, string Text)[] parts =
+            [
+                (pool.Offered, offered),
+                (pool.Waiting, $"{pool.Waiting} {words["på venteliste", "på venteliste", "waiting"]}"),
+                (pool.Held, $"{pool.Held} {words["holdt av", "haldne av", "reserved"]}"),
+            ];
+            var text = string.Join(" · ", parts.Where(it => it.Count > 0).Select(it => it.Text));
+            return text.Length > 0 ? text : null;
+        }
+
+        public string SignUpIsNotOpen => words[
+            "Påmeldingen er ikke åpen.",
+            "Påmeldinga er ikkje open.",
+            "Sign-up is not open."];
+        public string EnterHours => words["Legg inn klokkeslett", "Legg inn klokkeslett", "Add start and end times"];
+        public string SignUpNeedsHours => words[
+            "Ingen kan meldes på før dere har skrevet når den begynner og slutter.",
+            "Ingen kan meldast på før de har skrive når han byrjar og sluttar.",
+            "No one can be signed up until the activity has a start and end time."];
+        public string ResumingNeedsNewDate => words[
+            "Skal aktiviteten holdes likevel? Velg en ny dato, og lagre.",
+            "Skal aktiviteten haldast likevel? Vel ein ny dato, og lagre.",
+            "To go ahead with this activity, choose a new date and save."];
+        public string NewsFromOtherOrganisers => words["Nytt fra de andre", "Nytt frå dei andre", "What has changed"];
         public string SignedUpCountText(int people) => words[$"{people} påmeldt", $"{people} påmelde", $"{people} signed up"];
         public string AttendedCountText(int people) => words[$"{people} var med", $"{people} var med", $"{people} attended"];
         public string ParticipantList => words["Deltakerliste", "Deltakarliste", "Participant list"];

@@ -8,7 +8,11 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Members;
 
 /// <summary>The people whom a co-organising member has signed up for an activity.</summary>
-public sealed record PartnerListModel(ActivityView Activity, ImmutableArray<RegistrationView> SignedUpByPartner);
+public sealed record PartnerListModel(
+    ActivityView Activity,
+    ImmutableArray<RegistrationView> SignedUpByPartner,
+    ILookup<RegistrationId, RegistrationAction> Actions
+);
 
 /// <summary>
 /// Lets a member that co-organises an activity sign people up and off. The grain shows it nobody else.
@@ -32,7 +36,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
     private async Task<PartnerListModel?> LoadModel(DeskRequest request, CancellationToken cancellation)
     {
         var activity = request.RouteId<ActivityId>() is { } id
-            ? (await grains.Activity(id).Get(request.By, cancellation)).Value
+            ? (await grains.Activity(id).GetWithActions(request.By, cancellation)).Value
             : null;
         if (activity is null || !activity.Profile.Partners.Contains(new(request.Organisation, PartnerRole.CoOrganiser)))
         {
@@ -48,7 +52,10 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
                 return page.OrEmpty();
             }
         );
-        return new(activity, people.RemoveAll(it => it.State == RegistrationState.Cancelled));
+        people = people.RemoveAll(it => it.State == RegistrationState.Cancelled);
+        ParticipantActionsQuery query = new([.. people.Select(it => it.Id)]);
+        var actions = await grains.Activity(activity.Id).ParticipantActions(request.By, query, cancellation);
+        return new(activity, people, actions.ByRegistration());
     }
 
     private async Task<DeskResponse> RegisterOrCancelParticipant(

@@ -32,6 +32,9 @@ public sealed record OwnRegistrationModel(
     /// <summary>False if the installation sends no e-mail.</summary>
     public bool CanSendMail { get; init; }
 
+    /// <summary>What they can do with their registration now.</summary>
+    public ImmutableArray<RegistrationAction> Actions { get; init; } = [];
+
     /// <summary>True if they can evaluate it. A seat is enough, because not all organisers tick people off.</summary>
     public bool CanEvaluate =>
         HasOpenEvaluation && (Registration.State == RegistrationState.Registered || Registration.HasAttended);
@@ -161,6 +164,9 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var undelivered = await grains.Attention.Undelivered([mine.Id], cancellation);
         var trouble = undelivered.FirstOrDefault()?.Trouble ?? MailTrouble.None;
         var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
+        var actions = await grains
+            .Activity(activity.Id)
+            .ParticipantActions(PrivateLink.Of(code), new([mine.Id]), cancellation);
         OwnRegistrationModel model = new(
             activity,
             mine,
@@ -172,6 +178,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         {
             Occurrences = await LoadOccurrences(activity, cancellation),
             CanSendMail = mail.IsAvailable,
+            Actions = [.. actions.ByRegistration()[mine.Id]],
         };
         return await renderer.RenderDeskPage<OwnSignUpPage>(request.Context, model);
     }

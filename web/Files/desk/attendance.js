@@ -12,12 +12,14 @@ function sendUntilArrived(form) {
     form.replaceWith(sent);
     let hasTyped = false;
     sent.closest('li')?.addEventListener('input', () => (hasTyped = true));
+    const url = new URL(form.action);
+    url.searchParams.set('rad', 'ja'); // asks for this person's row instead of the whole list
     for (;;) {
-      const answer = await fetch(form.action, { method: 'POST', body }).catch(() => null);
+      const answer = await fetch(url, { method: 'POST', body }).catch(() => null);
       if (answer && answer.status < 500) {
-        if (!answer.ok) {
+        if (!answer.ok || answer.redirected) {
           sent.replaceWith(form);
-          form.submit(); // shows the error
+          form.submit(); // shows the error, or asks to sign in again
           return;
         }
         const item = sent.closest('li');

@@ -53,7 +53,12 @@ internal sealed class ActivityCheckIn(
         return await IsLinkValid(door, cancellation) ? ToDoorLink(door) : null;
     }
 
-    public async Task<Outcome<DoorView>> GetCheckInViewByCode(string code, CancellationToken cancellation)
+    /// <summary>The list at the door, or <paramref name="only"/> one of its people.</summary>
+    public async Task<Outcome<DoorView>> GetCheckInViewByCode(
+        string code,
+        RegistrationId? only,
+        CancellationToken cancellation
+    )
     {
         if (await FindValidLinkByCode(code, cancellation) is not { } door)
         {
@@ -61,8 +66,26 @@ internal sealed class ActivityCheckIn(
         }
 
         var view = ActivityViews.Of(activity.Id, activity.State, reason: null, Caller.Public);
-        var isOpen = activity.State.IsCheckInOpen(activity.Now);
-        return new DoorView(view, isOpen, isOpen ? await LoadCheckInList(door.MakerAsCaller, cancellation) : []);
+        if (!activity.State.IsCheckInOpen(activity.Now))
+        {
+            return new DoorView(view, IsOpen: false, People: []);
+        }
+
+        var mode = view.Format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
+        var registrations = await LoadRegistrations(door.MakerAsCaller, only, cancellation);
+        var people =
+            from who in registrations
+            where who is { State: not RegistrationState.Cancelled, IsMuted: false } && who.Mode == mode
+            select new DoorPerson(who.Id, who.Details?.Name, who.Party, who.State);
+        var expected = activity
+            .State.Seats.All.Values.Where(it => it.BlocksSeatsForOthers && it.Mode == mode)
+            .ToArray();
+        return new DoorView(view, IsOpen: true, [.. people])
+        {
+            Arrived = expected.Where(it => it.State == RegistrationState.Attended).Sum(it => it.Party),
+            Expected = expected.Sum(it => it.Party),
+            AllowsUndo = !activity.State.IsAttendanceFinal,
+        };
     }
 
     public async Task<Refusal?> SetAttendanceByDoorLink(
@@ -132,8 +155,18 @@ internal sealed class ActivityCheckIn(
             ? await grains.Person(person).AccessTo(organisation, cancellation)
             : null;
 
-    private async Task<ImmutableArray<DoorPerson>> LoadCheckInList(Caller organiser, CancellationToken cancellation)
+    private async Task<List<RegistrationView>> LoadRegistrations(
+        Caller organiser,
+        RegistrationId? only,
+        CancellationToken cancellation
+    )
     {
+        if (only is { } id)
+        {
+            var found = await views.Get(organiser, id, cancellation);
+            return found.Succeeded ? [found.Value] : [];
+        }
+
         List<RegistrationView> all = [];
         ImmutableArray<RegistrationView> page;
         do
@@ -143,12 +176,6 @@ internal sealed class ActivityCheckIn(
             all.AddRange(page);
         } while (page.Length == PageSize);
 
-        var isOnline = activity.State.Format == ActivityFormat.Digital;
-        return
-        [
-            .. from who in all
-            where who.State != RegistrationState.Cancelled && (isOnline || who.Mode == AttendanceMode.Physical)
-            select new DoorPerson(who.Id, who.Details?.Name, who.Party, who.State),
-        ];
+        return all;
     }
 }

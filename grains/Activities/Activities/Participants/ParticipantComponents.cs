@@ -1,3 +1,4 @@
+using NetworkBackend.Activities.Actions;
 using NetworkBackend.Activities.Certificates;
 using NetworkBackend.Activities.Entering;
 
@@ -11,13 +12,16 @@ internal sealed class ParticipantComponents
         Registrants registrants,
         FollowUpRows followUps,
         IEventStore store,
-        IGrainFactory grains
+        IGrainFactory grains,
+        MailAvailability mail
     )
     {
         ParticipantLookup lookup = new(activity, registrants, grains);
         Views = new(activity, registrants, lookup);
         Waitlist = new(activity, store);
-        Registrar = new(activity, registrants, lookup, grains);
+        Offers = new(activity, followUps, mail);
+        Actions = new(activity, lookup, Offers);
+        Registrar = new(activity, registrants, lookup, Offers, grains);
         Links = new(activity, registrants, lookup, store);
         Corrections = new(activity, registrants.Pseudonyms, lookup, Links, store);
         CheckIn = new(activity, registrants.Pseudonyms, Views, grains);
@@ -32,6 +36,10 @@ internal sealed class ParticipantComponents
     public ParticipantViews Views { get; }
 
     public WaitlistHistory Waitlist { get; }
+
+    public UnreachedOffers Offers { get; }
+
+    public ParticipantActionReader Actions { get; }
 
     public Registrar Registrar { get; }
 

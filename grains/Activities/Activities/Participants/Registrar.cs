@@ -34,6 +34,7 @@ internal sealed class Registrar(
     ActivityRecorder activity,
     Registrants registrants,
     ParticipantLookup lookup,
+    UnreachedOffers offers,
     IGrainFactory grains
 )
 {
@@ -146,18 +147,21 @@ internal sealed class Registrar(
         );
     }
 
-    public Task<Outcome<RegistrationView>> AcceptSeatOffer(
+    public async Task<Outcome<RegistrationView>> AcceptSeatOffer(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) =>
-        AuthoriseAndRecordSeatChange(
+    )
+    {
+        var unreached = await offers.FindAmong([id], cancellation);
+        return await AuthoriseAndRecordSeatChange(
             command,
             id,
-            (it, _) => it.AcceptSeatOffer(id, activity.Now),
+            (it, _) => it.AcceptSeatOffer(id, activity.Now, unreached.Contains(id)),
             AppendExtras.None,
             cancellation
         );
+    }
 
     public Task<Outcome<RegistrationView>> ChooseAttendanceMode(
         Command command,
@@ -200,7 +204,7 @@ internal sealed class Registrar(
             Statement[] mail = confirmsSeat ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
-                it => it.Register(command.By, id, requested, earlier, activity.Now, first),
+                it => it.Register(command.By, id, requested, earlier, activity.Now, first, command.IsFromDesk),
                 new AppendExtras([], [RegistrantRows.InsertStatement(activity.Id, who, all.Length), .. mail])
                 {
                     RepeatMayReturnCurrentState = true,
@@ -240,6 +244,9 @@ internal sealed class Registrar(
             done.SetResult();
         }
     }
+
+    public static bool IsOwn(Caller by, Registrant who) =>
+        who.Person == by.Person || who.LinkKindHeldBy(by) is not null;
 
     private Command AnonymiseCommand(Command command, NewParticipant participant) =>
         participant switch
@@ -282,7 +289,7 @@ internal sealed class Registrar(
             return refusal;
         }
 
-        var isOwn = who is not null && (who.Person == command.By.Person || who.LinkKindHeldBy(command.By) is not null);
+        var isOwn = who is not null && IsOwn(command.By, who);
         var recorded = isOwn ? registrants.Pseudonyms.AnonymiseCommand(command) : command;
         var outcome = await activity.RecordDecision(recorded, it => decide(it, isOwn), extras, cancellation);
 

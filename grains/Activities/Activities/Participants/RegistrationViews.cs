@@ -12,6 +12,7 @@ internal static class RegistrationViews
             {
                 DetailsUntil = activity.State.ErasureTimeOf(registration),
                 IsAddedLate = registration.IsAddedLate,
+                IsFromForm = registration.IsFromForm,
             };
 
         public RegistrationView ToView(RegistrationId id, Registrant? who = null) =>

@@ -55,6 +55,10 @@ internal sealed record Registration(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAddedLate { get; init; }
 
+    /// <inheritdoc cref="RegistrationView.IsFromForm"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFromForm { get; init; }
+
     /// <summary>
     /// The days on which they were there, in order, of an activity over several; null if none was recorded.
     /// </summary>

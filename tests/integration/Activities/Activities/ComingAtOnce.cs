@@ -102,7 +102,7 @@ public class ComingAtOnce
         for (var i = 0; i < commands; i++)
         {
             var began = TestClock.Provider.GetTimestamp();
-            Command As(Caller by) => new(by, $"{caller}-{i}", "");
+            Command As(Caller by) => new(by, $"{caller}-{i}", "") { IsFromDesk = caller % 2 == 0 };
             var (by, registration) = mine.Count == 0 ? default : mine[random.Next(mine.Count)];
             var outcome = (random.Next(8), mine.Count) switch
             {

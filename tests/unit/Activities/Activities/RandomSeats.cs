@@ -41,6 +41,7 @@ public class RandomSeats
                 "choose yes",
                 "choose registration.mode_full",
                 "clock",
+                "clock holds",
                 "more yes",
                 "reshape yes",
                 "release",
@@ -59,6 +60,8 @@ public class RandomSeats
         private readonly Random _random;
         private readonly SeatRules _rules;
         private readonly SeatModel _model;
+        private readonly HashSet<RegistrationId> _fromForms = [];
+        private readonly HashSet<RegistrationId> _unreached = [];
         private Activity _it;
         private DateTimeOffset _now = Noon;
         private int _number;
@@ -144,7 +147,24 @@ public class RandomSeats
                         1 => Sagatun,
                         _ => null,
                     };
-            var decision = _it.Register(Person(_number, share), id, Come(mode, party, share), [], _now);
+            if (_number % 2 == 0)
+            {
+                _fromForms.Add(id);
+            }
+
+            if (_number % 3 == 0)
+            {
+                _unreached.Add(id);
+            }
+
+            var decision = _it.Register(
+                Person(_number, share),
+                id,
+                Come(mode, party, share),
+                [],
+                _now,
+                isFromForm: _fromForms.Contains(id)
+            );
             if (decision.Refusal is null)
             {
                 _model.Come(id, mode, party, share);
@@ -205,7 +225,9 @@ public class RandomSeats
         private string Accept() =>
             Somebody(RegistrationState.Offered) is not { } who
                 ? "nobody"
-                : Take("accept", _it.AcceptSeatOffer(who.Id, _now), () => who.State = RegistrationState.Registered);
+                : Take("accept", _it.AcceptSeatOffer(who.Id, _now, _unreached.Contains(who.Id)), () =>
+                    who.State = RegistrationState.Registered
+                );
 
         private string Choose() =>
             Somebody() is not { } who || Mode() is var mode && who.Mode == mode
@@ -218,18 +240,19 @@ public class RandomSeats
 
         private string Clock()
         {
-            var events = _it.ApplyDueChanges(_now);
+            var holds = _it.HoldUnreachedOffers(_unreached, _now);
             foreach (var ended in _it.Seats.OffersAndChoicesExpiredBy(_now).ToArray())
             {
-                if (ended.State == RegistrationState.Offered || _it.Unanswered == Unanswered.Release)
+                var waitsForCall = _fromForms.Contains(ended.Id) && _unreached.Contains(ended.Id);
+                if (ended.State == RegistrationState.Offered ? !waitsForCall : _it.Unanswered == Unanswered.Release)
                 {
                     _model.Go(_model.Find(ended.Id));
                 }
             }
 
-            _it = _it.After(events);
+            _it = _it.After(holds).After(it => it.ApplyDueChanges(_now));
             _model.FillFreeSeats(Gives);
-            return "clock";
+            return holds.Events.IsEmpty ? "clock" : "clock holds";
         }
 
         /// <summary>More seats, or the shares are everybody's.</summary>

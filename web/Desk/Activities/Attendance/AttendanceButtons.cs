@@ -1,3 +1,5 @@
+using NetworkBackend.Web.Desk.Layout;
+
 namespace NetworkBackend.Web.Desk.Activities.Attendance;
 
 /// <summary>The values of the buttons of the organisers' list of participants.</summary>
@@ -35,4 +37,15 @@ internal static class AttendanceButtons
         Remove,
         CompleteFollowUp,
     ];
+
+    /// <summary>Without a button, a form with a name saves that person.</summary>
+    public static string PressedIn(DeskRequest request) =>
+        request.PressedButton switch
+        {
+            "" when request.HasField("navn") => request.HasField("hvem") ? Correct : Add,
+            var button => button,
+        };
+
+    /// <summary>True if the script has sent a tick, and needs only that person's row.</summary>
+    public static bool WantsOnlyRow(DeskRequest request) => request.Query.ContainsKey("rad");
 }

@@ -14,7 +14,6 @@ internal static class AttendanceWords
             "Skriv ut kursbevis til alle", "Skriv ut kursbevis til alle", "Print all certificates"];
         public string SizeOfGroup => words[
             "Hvor mange kommer sammen?", "Kor mange kjem saman?", "Number of people"];
-        public string SaidYes => words["Har takket ja", "Har takka ja", "Mark as accepted"];
         public string HaveSeats => words["Har plass", "Har plass", "Confirmed"];
         public string Waits => words["På venteliste", "På venteliste", "Waiting list"];
         public string IsHere => words["Har møtt", "Har møtt", "Arrived"];
@@ -29,10 +28,6 @@ internal static class AttendanceWords
             "Plassen går til den neste på ventelista.",
             "Plassen går til den neste på ventelista.",
             "Their place goes to the next person on the waiting list."];
-        public string IsOffered => words[
-            "Tilbudt plass. Ring, eller vent på svar til",
-            "Tilboden plass. Ring, eller vent på svar til",
-            "Has been offered a place. Call them, or wait for their reply, which is due by"];
         public string AddSomebody => words[
             "Kom noen uten å være påmeldt?", "Kom nokon utan å vere påmeld?", "Did anyone come without signing up?"];
         public string MessageToAll => words[
@@ -90,7 +85,40 @@ internal static class AttendanceWords
         public string AddingMeans => words[
             "Den du legger til, har møtt.", "Den du legg til, har møtt.", "Anyone you add now will be checked in."];
         public string SignSomebodyUp => words["Meld på noen", "Meld på nokon", "Sign someone up"];
-        public string AddAPerson => words["Legg til noen", "Legg til nokon", "Add someone"];
+        public string PrintOrDownload => words[
+            "Skriv ut eller last ned",
+            "Skriv ut eller last ned",
+            "Print or download"];
+        public string PrivateLinkLabel => words["Egen lenke", "Eiga lenke", "Private link"];
+        public string WaitingFilter => words["Venter", "Ventar", "Waiting"];
+        public string NoEmailFilter => words["Uten e-post", "Utan e-post", "No e-mail"];
+        public string NobodyMatchesFilter => words[
+            "Det gjelder ingen på lista.",
+            "Det gjeld ingen på lista.",
+            "No one matches this filter."];
+        public string ShowWithoutEmail => words[
+            "Vis dem som ikke har e-post",
+            "Vis dei som ikkje har e-post",
+            "Show people with no e-mail"];
+        public string CallThoseWithoutEmail(int people) => words[
+            $"{people} får ikke e-post, og må ringes.",
+            $"{people} får ikkje e-post, og må ringjast.",
+            $"{people} cannot be reached by e-mail and will need a phone call."];
+        public string CallParticipant(string phone) => words[$"Ring {phone}", $"Ring {phone}", $"Call {phone}"];
+        public string CorrectAddress => words["Rett adressen", "Rett adressa", "Correct the address"];
+        public string OwnerHasContactDetails(string owner) => words[
+            $"Be {owner} ringe. De har kontaktopplysningene.",
+            $"Be {owner} ringje. Dei har kontaktopplysningane.",
+            $"Ask {owner} to call. They have the contact details."];
+        public string NameOf(RegistrationView person) => person.Details?.Name ?? words.Unnamed;
+        public string NameWithGuests(RegistrationView person) =>
+            person.Party > 1 ? $"{words.NameOf(person)} + {person.Party - 1}" : words.NameOf(person);
+        public string? UnconfirmedLabel(RegistrationState state) => state switch
+        {
+            RegistrationState.Offered => words.OfferedAPlace,
+            RegistrationState.Waitlisted => words.Waits,
+            _ => null,
+        };
         public string UndoAdding => words["Fjern fra lista", "Fjern frå lista", "Remove"];
         public string ListIsEmpty => words["Ingen står på lista.", "Ingen står på lista.", "No one is on the list yet."];
         public string FindByName => words["Søk etter navn", "Søk etter namn", "Search by name"];
@@ -137,7 +165,7 @@ internal static class AttendanceWords
             "Signed up before you became an organiser. You will see their name on the day."];
 
         public string MailReachedNot => words[
-            "Disse har ikke fått e-post:", "Desse har ikkje fått e-post:", "We could not reach these people by e-mail:"];
+            "Disse har ikke fått e-post", "Desse har ikkje fått e-post", "We could not reach these people by e-mail"];
 
         /// <summary>What the organisers do about an e-mail that a participant may not have.</summary>
         public string UndeliveredMailAdvice(string address, MailTrouble trouble, bool hasPhone) => (trouble, hasPhone) switch

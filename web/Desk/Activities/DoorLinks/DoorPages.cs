@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
@@ -85,7 +86,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
             );
         if (refusal is null)
         {
-            return DeskResponse.Redirect($"{request.Context.UrlWithCurrentLanguage(request.Path)}#{who}");
+            return await ShowTickedPerson(request, id, who, cancellation);
         }
 
         // The script shows the page only if the status says that nothing was recorded.
@@ -96,5 +97,21 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
                 StatusCode = StatusCodes.Status409Conflict,
             }
             : page;
+    }
+
+    private async Task<DeskResponse> ShowTickedPerson(
+        DeskRequest request,
+        ActivityId id,
+        RegistrationId who,
+        CancellationToken cancellation
+    )
+    {
+        var code = request.RouteValues["kode"];
+        var entry = AttendanceButtons.WantsOnlyRow(request)
+            ? await grains.Activity(id).DoorEntry(code, who, cancellation)
+            : null;
+        return entry?.Value is { } door
+            ? await renderer.RenderDeskPage<DoorList>(request.Context, new CheckInModel(door, code))
+            : DeskResponse.Redirect($"{request.Context.UrlWithCurrentLanguage(request.Path)}#{who}");
     }
 }

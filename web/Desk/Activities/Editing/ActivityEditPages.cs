@@ -153,7 +153,7 @@ internal sealed class ActivityEditPages(
         var form = ActivityForm.Build(typed, activity, networks).AddFields(picture);
         var isCourse =
             request.Query.ContainsKey("ganger") || CourseDates.DateInputNumbers.Any(it => typed.HasField($"dato-{it}"));
-        var hasReport = activity is not null && ReportForm.IsDue(activity, request.Context.Site.Now);
+        var hasReport = activity is not null && activity.Allows(ActivityAction.Report);
         return new(activity, form, [.. ActivityRepetition.OtherOwnCentres(request)], isCourse)
         {
             IsOpenedFromTask = request.Query.ContainsKey("rett"),
@@ -288,7 +288,7 @@ internal sealed class ActivityEditPages(
 
     private async Task<ActivityView?> FindOwnActivity(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<ActivityId>() is { } id
-        && (await grains.Activity(id).Get(request.By, cancellation)).Value is { } activity
+        && (await grains.Activity(id).GetWithActions(request.By, cancellation)).Value is { } activity
         && activity.OrganisersAndMembers().Any(centre => centre.Id == request.Organisation)
             ? activity
             : null;

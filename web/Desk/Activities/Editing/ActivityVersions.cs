@@ -22,7 +22,7 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKin
         if (
             request.RouteId<ActivityId>() is not { } id
             || (await Versions(long.MaxValue, 1)).FirstOrNull() is not { } last
-            || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
+            || (await grains.Activity(id).GetWithActions(request.By, cancellation)).Value is not { } activity
         )
         {
             return null;
@@ -32,7 +32,7 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKin
         return new(activity.Profile.Title, request.Context.Links.Activity(id), last.Number)
         {
             ExpectedVersion = activity.Revision,
-            IsEditable = activity.State is not (ActivityState.Held or ActivityState.Reported),
+            IsEditable = activity.Allows(ActivityAction.Replan),
             IsPublic = form.IsPublic,
             ListVersionsBefore = async (before, limit) =>
                 (await Versions(before, limit))

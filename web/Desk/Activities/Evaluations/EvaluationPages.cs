@@ -69,7 +69,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         ];
 
     private async Task<DeskResponse> ShowOrganiserPage(DeskRequest request, CancellationToken cancellation) =>
-        await FindActivity(request, request.By, cancellation) is { } activity
+        await FindActivityWithActions(request, cancellation) is { } activity && activity.Allows(ActivityAction.Organise)
             ? await RenderOrganiserPage(request, activity, [], cancellation)
             : DeskResponse.Redirect(request.Context.Links.Activities);
 
@@ -78,7 +78,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     /// </summary>
     private async Task<DeskResponse> ApplyEvaluationButton(DeskRequest request, CancellationToken cancellation)
     {
-        if (await FindActivity(request, request.By, cancellation) is not { } activity)
+        if (await FindActivityWithActions(request, cancellation) is not { } activity)
         {
             return DeskResponse.Redirect(request.Context.Links.Activities);
         }
@@ -146,7 +146,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     }
 
     private async Task<DeskResponse> ShowQuestions(DeskRequest request, CancellationToken cancellation) =>
-        await FindActivity(request, Caller.Public, cancellation) is { } activity
+        await FindPublicActivity(request, cancellation) is { } activity
             ? await RenderQuestions(
                 request,
                 activity,
@@ -159,7 +159,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     private async Task<DeskResponse> SubmitAnswers(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            await FindActivity(request, Caller.Public, cancellation) is not { } activity
+            await FindPublicActivity(request, cancellation) is not { } activity
             || (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is not { } asked
         )
         {
@@ -199,8 +199,15 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
             ? DeskResponse.WordDocument(file.Content)
             : DeskResponse.Redirect(request.Context.Links.Activities);
 
-    private async Task<ActivityView?> FindActivity(DeskRequest request, Caller by, CancellationToken cancellation) =>
-        request.RouteId<ActivityId>() is { } id ? (await grains.Activity(id).Get(by, cancellation)).Value : null;
+    private async Task<ActivityView?> FindActivityWithActions(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ActivityId>() is { } id
+            ? (await grains.Activity(id).GetWithActions(request.By, cancellation)).Value
+            : null;
+
+    private async Task<ActivityView?> FindPublicActivity(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ActivityId>() is { } id
+            ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value
+            : null;
 
     private async Task<DeskResponse> RenderOrganiserPage(
         DeskRequest request,

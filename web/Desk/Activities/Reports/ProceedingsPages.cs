@@ -22,11 +22,7 @@ public sealed record ProceedingsFormModel(
     PartView? StoredPart,
     ImmutableArray<PartSummary> GroupWorkParts,
     Form<PartText> Form
-) : IReportFormModel
-{
-    /// <summary>True for the organisers' editors.</summary>
-    public bool MayWrite { get; init; }
-}
+) : IReportFormModel;
 
 /// <summary>The pages of minutes and group work.</summary>
 internal sealed class ProceedingsPages(
@@ -90,7 +86,7 @@ internal sealed class ProceedingsPages(
     {
         if (
             request.RouteId<ActivityId>() is not { } id
-            || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
+            || (await grains.Activity(id).GetWithActions(request.By, cancellation)).Value is not { } activity
         )
         {
             return null;
@@ -103,11 +99,7 @@ internal sealed class ProceedingsPages(
             part == PartId.Minutes
                 ? await ReportForm.Load(request, activity, cancellation)
                 : BuildGroupWorkForm(activity, part, text, request.Context.Words);
-        var standing = await grains.Activity(id).Standing(request.By, cancellation);
-        return new(activity, part, text, groupWork.OrEmpty(), form)
-        {
-            MayWrite = standing.Value is { NotArranging: null },
-        };
+        return new(activity, part, text, groupWork.OrEmpty(), form);
     }
 
     private static Form<PartText> BuildGroupWorkForm(
@@ -144,7 +136,7 @@ internal sealed class ProceedingsPages(
     {
         var request = edit.MergedRequest;
         var isMinutes = found.EditedPartId == PartId.Minutes;
-        var hasCount = isMinutes && ReportForm.IsDue(found.Activity, request.Context.Site.Now);
+        var hasCount = isMinutes && found.Activity.Allows(ActivityAction.Report);
         var changesCount = hasCount && HeadCountFields.IsChanged(request, found.Activity);
 
         // Making an update saves only the text, and a typed head count would be lost.

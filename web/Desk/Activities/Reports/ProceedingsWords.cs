@@ -32,10 +32,6 @@ internal static class ProceedingsWords
             "The activity is still under way. If you publish now, the site will show it as ended."];
         public string EndWithoutPublishing => words[
             "Avslutt uten rapport", "Avslutt utan rapport", "End without publishing"];
-        public string CountNeedsTheEnd => words[
-            "Aktiviteten pågår, så antallet kan ikke lagres ennå. Tøm feltet for å lagre teksten, eller avslutt aktiviteten.",
-            "Aktiviteten er i gang, så talet kan ikkje lagrast enno. Tøm feltet for å lagre teksten, eller avslutt aktiviteten.",
-            "You cannot save attendance while the activity is still under way. Clear the number to save your text, or end the activity."];
         public string UpdateReport => words["Oppdater rapporten", "Oppdater rapporten", "Update report"];
         public string PhotosInTheNews => words["Sak med bilder", "Sak med bilete", "Share the report with photos"];
         public string NewsFromReportMeans => words[

@@ -13,15 +13,6 @@ internal static class ReportForm
     public const string Text = "tekst-tekst";
     public const string Title = "tittel-tekst";
 
-    /// <summary>True from the start of the last day on, unless the activity is postponed or cancelled.</summary>
-    public static bool IsDue(ActivityView activity, DateTimeOffset now) =>
-        activity.State switch
-        {
-            ActivityState.Held or ActivityState.Reported => true,
-            ActivityState.Confirmed or ActivityState.Open or ActivityState.Full => activity.LastStart <= now,
-            _ => false,
-        };
-
     public static bool IsReportSubmittedIn(DeskRequest request) => request.HasField(Text) || EndsActivity(request);
 
     /// <summary>True for the buttons that also mark a running activity as held.</summary>
@@ -53,7 +44,7 @@ internal static class ReportForm
             AsksAboutPersonNames = true,
             AlsoPublishedTexts = publishes ? await ReadGroupWorkTexts(request, activity.Id, cancellation) : [],
         };
-        var pools = IsDue(activity, request.Context.Site.Now) ? activity.Pools : [];
+        var pools = activity.Allows(ActivityAction.Report) ? activity.Pools : [];
         return form.AddFields(pools.Select(pool => HeadCountFields.ToField(activity, pool.Mode, words)))
             .AddText(PartTextFields.Text, words.WhatHappened, Text, it =>
                 it with

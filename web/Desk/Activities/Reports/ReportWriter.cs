@@ -39,17 +39,7 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
         }
 
-        // Only an activity that has been held has a head count.
-        var isTakingNotes = IsTakingNotes(request, activity);
-        if (isTakingNotes && HeadCountFields.IsChanged(request, activity))
-        {
-            return DeskWords.InvalidInputRefusal(request.Context.Words.CountNeedsTheEnd);
-        }
-
-        // Not the caller's token after the first step: a browser that leaves must not stop the form halfway.
-        var refusal = await SaveMinutes(edit, model, cancellation)
-            ?? (isTakingNotes ? null : await MarkAsHeld(request, activity))
-            ?? await PublishIfAsked(request, activity.Id);
+        var refusal = await SaveMinutes(edit, model, cancellation) ?? await SaveReport(request, activity.Id);
         if (refusal is not null)
         {
             return refusal;
@@ -60,10 +50,6 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         var page = model is ProceedingsFormModel ? links.Minutes : links.Path;
         return DeskResponse.Redirect(page, SuccessMessageFor(request, activity));
     }
-
-    /// <summary>A draft must not end a running activity, which would tell the public that it is over.</summary>
-    private static bool IsTakingNotes(DeskRequest request, ActivityView activity) =>
-        !activity.IsOver(request.Context.Site.Now) && !ReportForm.EndsActivity(request);
 
     private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView before) =>
         (request.PressedButton, before.State) switch
@@ -93,38 +79,15 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         return written.Refusal;
     }
 
-    private async Task<Refusal?> MarkAsHeld(DeskRequest request, ActivityView activity)
+    private async Task<Refusal?> SaveReport(DeskRequest request, ActivityId id)
     {
-        var counted = HeadCountFields.Read(request);
-        var isUncounted = counted is { Physical: null, Digital: null } && activity.Counted is null;
-        var grain = grains.Activity(activity.Id);
-        var command = request.CreateCommand("held");
-        if (activity.State is not (ActivityState.Held or ActivityState.Reported))
-        {
-            var held = await grain.HoldAndAsk(
-                command,
-                basedOn: null,
-                isUncounted ? null : counted,
-                CancellationToken.None
-            );
-            return held.Refusal;
-        }
+        var publishes = request.PressedButton == ActivityButtons.PublishReport;
+        ReportStep report = new(HeadCountFields.Read(request), ReportForm.EndsActivity(request), publishes);
 
-        // A corrected count must not open an evaluation long afterwards.
-        var corrected = isUncounted
-            ? null
-            : await grain.HoldCounted(command, basedOn: null, counted, CancellationToken.None);
-        return corrected?.Refusal;
-    }
-
-    private async Task<Refusal?> PublishIfAsked(DeskRequest request, ActivityId id)
-    {
-        if (request.PressedButton != ActivityButtons.PublishReport)
-        {
-            return null;
-        }
-
-        var reported = await grains.Activity(id).Report(request.CreateCommand("report"), null, CancellationToken.None);
-        return reported.Refusal;
+        // Not the caller's token: a browser that leaves must not stop the form halfway.
+        var saved = await grains
+            .Activity(id)
+            .SaveReport(request.CreateCommand("report"), report, CancellationToken.None);
+        return saved.Refusal;
     }
 }

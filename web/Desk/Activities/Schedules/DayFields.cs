@@ -57,7 +57,7 @@ internal sealed record DayFields(string InputNameSuffix)
 
     private string EndInputName => $"slutt-{InputNameSuffix}";
 
-    public static DayFields Of(CourseDay day) => new(AttendanceListPages.FormatDay(day.Day));
+    public static DayFields Of(CourseDay day) => new(AttendanceListAddress.FormatDay(day.Day));
 
     /// <summary>The inputs, which are empty without a day.</summary>
     public Field ToField(string label, CourseDay? day, DeskWords words, bool hasStart = true)

@@ -39,6 +39,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         using var kari = await gateway.SignUp(there, "Kari", gateway.Mailbox("feil"));
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
+        await organiser.Follow("Rett");
         await kari.Press("Lagre det jeg har rettet", ("epost", right));
 
         await organiser.Press("Lagre endringen", ("merknad", Note));
@@ -251,6 +252,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
         string Shown() =>
             new Uri(organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!).AbsolutePath;
+        await organiser.Follow("Egen lenke");
         await organiser.Press("Vis personens egen lenke");
         var shown = Shown();
         Assert.Contains("Du har plass", await gateway.Behind(shown), StringComparison.Ordinal);

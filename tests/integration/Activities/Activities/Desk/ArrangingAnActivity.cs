@@ -84,7 +84,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         Assert.Single(pages.Distinct());
         Assert.StartsWith($"/pamelding/{activity}/", pages[0], StringComparison.Ordinal);
         await organiser.Open($"{path}/folk");
-        Assert.Single(organiser.Page.QuerySelectorAll(".tasks h3"));
+        Assert.Single(organiser.Page.QuerySelectorAll("#liste .panel:not(#avmeldt) .name"));
     }
 
     [Fact]
@@ -102,7 +102,10 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         await second.Press("Ja, jeg vil ha plassen");
 
         await organiser.Open($"{path}/folk");
-        Assert.Equal(["Eva"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
+        Assert.Equal(
+            ["Eva"],
+            organiser.Page.QuerySelectorAll("#liste .panel:not(#avmeldt) .name").Select(it => it.TextContent)
+        );
         await Waiting.Until(() =>
             gateway.Post.Sent.Any(message =>
                 message.RecipientAddress == "eva@senteret.example"
@@ -120,12 +123,32 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var second = await SignUp(activity, "Eva", "923 45 678");
         await first.Press("Jeg kan ikke komme");
         await organiser.Open($"{path}/folk");
-        Assert.Equal("tel:+4792345678", organiser.Page.QuerySelector(".tasks a")!.GetAttribute("href"));
+        Assert.Equal("tel:+4792345678", organiser.Page.QuerySelector("#ring a")!.GetAttribute("href"));
 
         await organiser.Press("Har takket ja");
 
         await second.Open(second.Path);
         second.Shows("Du har plass");
+    }
+
+    [Fact]
+    public async Task an_activity_without_hours_asks_for_them_before_sign_up_can_open()
+    {
+        var centre = await gateway.Centre();
+        var created = await gateway
+            .Operator.Post("/v1/activities", ExampleItems.Activity(centre, period: "2099-01-19"))
+            .IsStatus(201);
+        await gateway.Operator.Post($"{created.Header("Location")}/confirm", null, IfMatch.Any).IsStatus(200);
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/{created.Text("id")}");
+        Assert.Null(organiser.Page.QuerySelector("button[value=apne]"));
+
+        await organiser.Follow("Legg inn klokkeslett");
+        Assert.NotNull(organiser.Page.QuerySelector("details[open] #tid"));
+        await organiser.Press("Lagre", ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
+        await organiser.Press("Åpne påmeldingen");
+
+        organiser.Shows("Åpen for påmelding");
     }
 
     [Fact]
@@ -351,7 +374,11 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         await organiser.Open($"{path}/folk");
         Assert.Equal(
             many,
-            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent).Distinct().Count()
+            organiser
+                .Page.QuerySelectorAll("#liste .panel:not(#avmeldt) .name")
+                .Select(it => it.TextContent)
+                .Distinct()
+                .Count()
         );
     }
 

@@ -100,8 +100,9 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         var list = $"/desk/{centre}/aktiviteter/{activity}/folk";
         await organiser.Open(list);
+        await organiser.Follow("Rett");
         await organiser.Press("Lagre endringen", ("navn", "Eva Riktig"), ("telefon", "912 34 567"));
-        Assert.Equal("Eva Riktig", organiser.Page.QuerySelector(".tasks h3")!.TextContent);
+        Assert.Equal("Eva Riktig", organiser.Page.QuerySelector("#liste .panel:not(#avmeldt) .name")!.TextContent);
 
         await eva.Open(eva.Path);
         await eva.Press("Jeg kan ikke komme");
@@ -110,6 +111,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         organiser.Shows("Eva Riktig");
         organiser.ShowsNo("rullestol");
 
+        await organiser.Follow("Slett");
         await organiser.Press("Slett");
         organiser.ShowsNo("Eva");
     }
@@ -184,6 +186,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         await eva.Open(eva.Path);
         eva.Shows($"E-posten til {typo} kom ikke fram");
 
+        await organiser.Follow("Rett adressen");
         await organiser.Press("Lagre endringen", ("epost", right));
         organiser.ShowsNo("kom ikke fram");
         Assert.Contains(right, await gateway.Behind(await gateway.MailedLink(right)), StringComparison.Ordinal);

@@ -28,6 +28,7 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         await visitor.Press("Meld meg på", ("navn", "Ola"), ("kontakt", "912 34 567"));
 
         await organiser.Open($"/desk/{centre}/aktiviteter/{id}/folk");
+        await organiser.Follow("Egen lenke");
         Assert.DoesNotContain($"/pamelding/{id}/", organiser.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
         await organiser.Press("Vis personens egen lenke");
         var link = organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!;
@@ -48,6 +49,7 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         await joined.Open($"/desk/{later}");
         await joined.Press("Ja, vi er med og arrangerer");
         await joined.Open($"/desk/{later}/aktiviteter/{id}/folk");
+        await joined.Follow("Meld av");
         await joined.Press("Meld av", ("knapp", "privat"));
         joined.Shows("Hvem kommer?");
         Assert.DoesNotContain($"/pamelding/{id}/", joined.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);

@@ -81,6 +81,32 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_tick_that_the_script_sends_is_answered_with_one_row()
+    {
+        var (organiser, _) = await Open(isSoon: true);
+        using var disposed = organiser;
+        await organiser.Press("Legg til", ("navn", "Ola"), ("antall", "2"));
+        await organiser.Press("Lag en lenke");
+        using var volunteer = await Volunteer(LinkIn(organiser));
+        await volunteer.Press("Åpne lista");
+
+        foreach (var visitor in new[] { organiser, volunteer })
+        {
+            var form = visitor.Page.QuerySelector("[data-name='åse berg'] form[data-retry]")!;
+            form.SetAttribute("action", $"{visitor.Path}?rad=ja");
+            await visitor.Press("Kryss av");
+
+            Assert.Null(visitor.Page.QuerySelector("main"));
+            Assert.Matches(
+                "(?s)Åse Berg.*Har møtt.*Angre",
+                Assert.Single(visitor.Page.QuerySelectorAll("li")).TextContent
+            );
+        }
+
+        Assert.Equal("3 av 3 har møtt", volunteer.Page.QuerySelector("[data-count]")!.TextContent.TrimEnd('.'));
+    }
+
+    [Fact]
     public async Task a_check_in_link_stops_working_when_replaced_revoked_or_its_creator_leaves()
     {
         var (organiser, _) = await Open(isSoon: false);

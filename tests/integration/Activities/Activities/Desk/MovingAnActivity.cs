@@ -62,7 +62,7 @@ public class MovingAnActivity(RunningGateway gateway)
         await organiser.ChangeActivity("Snøstorm", ("fra", "2099-01-21T18:00"));
 
         await organiser.Open($"{path}/folk");
-        Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#beskjed")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#ring")!.TextContent, StringComparison.Ordinal);
         await visitor.Open(visitor.Path);
         visitor.ShowsNo("Behold plassen");
         await visitor.Press("Jeg vil fortsatt stå på venteliste");
@@ -72,7 +72,7 @@ public class MovingAnActivity(RunningGateway gateway)
         await organiser.Press("Avlys");
         await organiser.Press("Avlys aktiviteten", ("grunn", "Mer snø"));
         await organiser.Open($"{path}/folk");
-        Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#beskjed")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#ring")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

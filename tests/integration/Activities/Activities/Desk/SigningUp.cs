@@ -60,7 +60,7 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Open($"{path}/folk");
         Assert.Equal(
             ["Kari + 1", "Ola + 1"],
-            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent)
+            organiser.Page.QuerySelectorAll("#liste .panel:not(#avmeldt) .name").Select(it => it.TextContent)
         );
     }
 
@@ -171,10 +171,11 @@ public class SigningUp(RunningGateway gateway)
             (422, "ola.@senteret.example"),
             (organiser.Status, organiser.Page.QuerySelector("[name=kontakt]")!.GetAttribute("value"))
         );
+        await organiser.Follow("Rett");
         await organiser.Press("Lagre endringen", ("epost", "lise@senteret.e"), ("merknad", "Trenger tolk"));
         organiser.Shows("E-postadressen er ikke hel.");
         Assert.Equal(
-            ["Trenger tolk", ""],
+            ["Trenger tolk"],
             organiser.Page.QuerySelectorAll("[name=merknad]").Select(it => it.TextContent.Trim())
         );
     }
@@ -213,7 +214,7 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Open($"{path}/folk");
         Assert.Equal(
             ["Anna", "Bjørn", "Cecilie"],
-            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent)
+            organiser.Page.QuerySelectorAll("#liste .panel:not(#avmeldt) .name").Select(it => it.TextContent)
         );
         await organiser.Open(path);
         await organiser.Press("Lagre", ("plasser", "1"));
@@ -306,9 +307,10 @@ public class SigningUp(RunningGateway gateway)
         using var reached = await SignUp(activity, "Ola", address);
         using var called = await SignUp(activity, "Eva", "923 45 678");
         await organiser.Open($"{path}/folk");
+        await organiser.Follow("Vis dem som ikke har e-post");
         Assert.Equal(
             "tel:+4792345678",
-            Assert.Single(organiser.Page.QuerySelectorAll("#beskjed li a")).GetAttribute("href")
+            Assert.Single(organiser.Page.QuerySelectorAll(".lines a.button")).GetAttribute("href")
         );
 
         await organiser.Press("Send til alle", ("beskjed", "Ta med varme klær"));
@@ -357,8 +359,8 @@ public class SigningUp(RunningGateway gateway)
         Assert.Contains(
             "Har møtt",
             organiser
-                .Page.QuerySelectorAll(".tasks li")
-                .Single(it => it.QuerySelector("h3")!.TextContent == "Eva")
+                .Page.QuerySelectorAll(".lines li")
+                .Single(it => it.QuerySelector(".name")!.TextContent == "Eva")
                 .QuerySelector(".state")!
                 .TextContent,
             StringComparison.Ordinal
@@ -380,7 +382,7 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Open($"{path}/folk");
         Assert.Equal(
             ["Kari Nilsen", "Åse Berg"],
-            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent)
+            organiser.Page.QuerySelectorAll("#liste .panel:not(#avmeldt) .name").Select(it => it.TextContent)
         );
         Assert.Equal(
             ["Kari Nilsen", "Åse Berg"],

@@ -1,0 +1,8 @@
+namespace NetworkBackend.Activities;
+
+/// <summary>What organisers send with an activity's report, apart from the minutes.</summary>
+/// <param name="Counted">The head count. One without numbers removes an earlier count.</param>
+/// <param name="EndsActivity">True to mark the activity as held even while it is running.</param>
+/// <param name="Publishes">True to publish the report, which also ends the activity.</param>
+[GenerateSerializer, Immutable, Alias("report-step")]
+public sealed partial record ReportStep(HeadCount Counted, bool EndsActivity = false, bool Publishes = false);

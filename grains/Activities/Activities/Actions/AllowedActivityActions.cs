@@ -1,0 +1,96 @@
+using NetworkBackend.Activities.Access;
+using NetworkBackend.Calendars;
+using NetworkBackend.Centres;
+
+namespace NetworkBackend.Activities.Actions;
+
+/// <summary>
+/// What a caller can do with an activity now. It asks the decisions, so that no page needs a copy of a rule. Pure.
+/// </summary>
+internal sealed class AllowedActivityActions(Activity activity, OrganiserCommandChecks checks, DateTimeOffset now)
+{
+    private const string AnyText = "text";
+
+    private Caller By => checks.By;
+
+    private bool IsOrganiser => activity.CheckIsOrganiser(By) is null;
+
+    /// <summary>An operator has no organisation, and can answer for any.</summary>
+    private IEnumerable<OrganisationId> OwnOrganisations =>
+        By.Organisation is { } own ? [own] : activity.OrganisersAndInvitees;
+
+    public ImmutableArray<ActivityAction> List() => [.. Enum.GetValues<ActivityAction>().Where(Allows)];
+
+    private bool Allows(ActivityAction action) =>
+        action switch
+        {
+            ActivityAction.Organise => IsOrganiser,
+            ActivityAction.Replan => IsOrganiser && EditNothing().Refusal != ActivityRefusals.IsOver,
+            ActivityAction.ProposeDates => activity.ReplaceProposedDates(By, []).Refusal is null,
+            ActivityAction.AnswerDates => OwnOrganisations.Any(it =>
+                activity.RecordSuitableDates(By, it, []).Refusal is null
+            ),
+            ActivityAction.Accept => OwnOrganisations
+                .Except(activity.PubliclyShownOrganisers)
+                .Any(it => CanAnswer(it, agrees: true)),
+            ActivityAction.Leave => OwnOrganisations.Any(it => CanAnswer(it, agrees: false)),
+            ActivityAction.OpenSignUp => HasEffect(activity.OpenRegistration(By, basedOn: null, now)),
+            ActivityAction.EnterHours => !activity.Schedule.IsPast(now)
+                && activity.OpenRegistration(By, basedOn: null, now).Refusal == ActivityRefusals.NeedsTimes,
+            ActivityAction.Cancel => CanReshape(ActivityShape.Cancelled, ActivityHaltState.Cancelled),
+            ActivityAction.Postpone => CanReshape(ActivityShape.Postponed, ActivityHaltState.Postponed),
+            ActivityAction.Resume => CanReshape(
+                Enum.Parse<ActivityShape>(activity.Format.ToString()),
+                ActivityHaltState.None
+            ),
+            ActivityAction.AddParticipant => new ParticipantAccess(activity, By).RegisterByNameRefusal is null
+                && activity.CheckSignUpIsOpen(By, now) is null,
+            ActivityAction.SendMessage => activity.SendMessageToParticipants(By, AnyText, AnyText, now).Refusal is null,
+            ActivityAction.MakeDoorLink => activity.MakeDoorLink(By, AnyText, now).Refusal is null,
+            ActivityAction.Report => CanPublishReport(),
+            ActivityAction.Copy => CanCopy(),
+            _ => false,
+        };
+
+    private Decision<ActivityEvent> EditNothing() =>
+        activity.Edit(By, basedOn: null, ActivityChange.None, ActivityContext.Empty, now);
+
+    private bool CanAnswer(OrganisationId organisation, bool agrees) =>
+        HasEffect(activity.AnswerInAllRoles(By, organisation, agrees, checks.Venues, now));
+
+    /// <summary>Leaves out the rules about networks and venues, which the same request can satisfy.</summary>
+    private bool CanReshape(ActivityShape shape, ActivityHaltState result)
+    {
+        if (activity.Halt == result)
+        {
+            return false;
+        }
+
+        ShapeChange change = new(
+            shape,
+            Physical: null,
+            Digital: null,
+            Starts: null,
+            Ends: null,
+            Unanswered.Keep,
+            AnyText
+        );
+        var decision = activity.ChangeFormatOrSchedule(By, basedOn: null, change, AnyText, now, checks.Venues);
+        return decision.RefuseIfCentreClosed(checks.ClosedCentreIds, activity.OrganisationsJoining).Refusal is null;
+    }
+
+    private bool CanPublishReport()
+    {
+        ReportStep report = new(new HeadCount(Physical: null, Digital: null), Publishes: true);
+        return activity.SaveReport(By, report, now).Refusal is null;
+    }
+
+    private bool CanCopy()
+    {
+        ActivityAgain again = new(new Moment(now, Local: null), Ends: null, Owner: null);
+        return activity.PlanCopy(By, again).Refusal is null;
+    }
+
+    private bool HasEffect(Decision<ActivityEvent> decision) =>
+        !decision.Events.IsDefaultOrEmpty && checks.EnforceAndAddNotifications(activity, decision, now).Refusal is null;
+}

@@ -1,0 +1,43 @@
+using NetworkBackend.Activities.Seating;
+
+namespace NetworkBackend.Activities.Actions;
+
+/// <summary>What a caller who may manage a registration can do with it now, according to the decisions. Pure.</summary>
+/// <param name="day">The day of a course to record attendance for; null for the current one.</param>
+internal sealed class AllowedRegistrationActions(Activity activity, Caller by, DateOnly? day, DateTimeOffset now)
+{
+    public bool ChecksInAddedPeople =>
+        activity.CheckTakesAttendance(day, now) is null && !activity.Schedule.IsBetweenDays(now);
+
+    public ImmutableArray<RegistrationAction> For(RegistrationId id, bool isOwn = false, bool isUnreached = false) =>
+        activity.Seats.FindRegistration(id) is { } who
+            ? [.. Enum.GetValues<RegistrationAction>().Where(it => Allows(it, who, isOwn, isUnreached))]
+            : [];
+
+    private bool Allows(RegistrationAction action, Registration who, bool isOwn, bool isUnreached) =>
+        action switch
+        {
+            RegistrationAction.AcceptOffer => HasEffect(activity.AcceptSeatOffer(who.Id, now, isUnreached)),
+
+            // Confirming would not take an offered seat, while accepting answers both questions.
+            RegistrationAction.Confirm => who.State != RegistrationState.Offered
+                && HasEffect(activity.ChooseAttendanceMode(who.Id, who.Mode, now)),
+            RegistrationAction.SwitchMode => CanAskForSeats(
+                activity.ChooseAttendanceMode(who.Id, Activity.OppositeMode(who.Mode), now)
+            ),
+            RegistrationAction.Resize => CanAskForSeats(activity.ResizeParty(who.Id, who.Party + 1, now)),
+            RegistrationAction.Cancel => HasEffect(activity.CancelOrUndoRegistration(who.Id, isOwn, now)),
+            RegistrationAction.CheckIn => HasEffect(activity.RecordAttendance(by, who.Id, now, day)),
+            RegistrationAction.UndoCheckIn => HasEffect(activity.TakeBackAttendance(by, who.Id, day)),
+            _ => false,
+        };
+
+    /// <summary>Whether there is room is decided when somebody asks, and the refusal explains it.</summary>
+    private static bool CanAskForSeats(Decision<ActivityEvent> decision) =>
+        decision.Refusal is null
+        || decision.Refusal == ActivityRefusals.ModeFull
+        || decision.Refusal == ActivityRefusals.GroupFull
+        || decision.Refusal == ActivityRefusals.PartyTooLarge;
+
+    private static bool HasEffect(Decision<ActivityEvent> decision) => !decision.Events.IsDefaultOrEmpty;
+}

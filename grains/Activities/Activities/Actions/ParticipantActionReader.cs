@@ -1,0 +1,33 @@
+using NetworkBackend.Activities.Participants;
+
+namespace NetworkBackend.Activities.Actions;
+
+/// <summary>Looks up what <see cref="AllowedRegistrationActions"/> needs, and asks it.</summary>
+internal sealed class ParticipantActionReader(
+    ActivityRecorder activity,
+    ParticipantLookup lookup,
+    UnreachedOffers offers
+)
+{
+    public async Task<ParticipantActions> Read(Caller by, ParticipantActionsQuery query, CancellationToken cancellation)
+    {
+        var managesAll = activity.ParticipantAccessFor(by) is { CanReadParticipants: true, SeeNamesRefusal: null };
+        List<(RegistrationId Id, bool IsOwn)> managed = [];
+        foreach (var id in query.Registrations)
+        {
+            var (who, refusal) = managesAll ? default : await lookup.FindForSeatAccess(by, id, cancellation);
+            if (refusal is null)
+            {
+                managed.Add((id, who is not null && Registrar.IsOwn(by, who)));
+            }
+        }
+
+        var unreached = await offers.FindAmong(managed.Select(it => it.Id), cancellation);
+        AllowedRegistrationActions allowed = new(activity.State, by, query.Day, activity.Now);
+        var registrations = managed.Select(it => new RegistrationActions(
+            it.Id,
+            allowed.For(it.Id, it.IsOwn, unreached.Contains(it.Id))
+        ));
+        return new([.. registrations], managesAll && allowed.ChecksInAddedPeople);
+    }
+}

@@ -1,0 +1,194 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Attention;
+using NetworkBackend.Calendars;
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Attention;
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Activities.Desk;
+
+/// <summary>A course in twenty days has two seats. Anne and Bjørn have them, until they cancel.</summary>
+[Trait("Size", "rest")]
+public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<AgeingSessions>, IAsyncLifetime
+{
+    private const string Phone = "923 45 678";
+
+    private readonly Queue<string> _seated = [];
+    private MailedCentre _centre = null!;
+    private string _id = "";
+    private DateTimeOffset _starts;
+
+    private string ApiPath => $"/v1/activities/{_id}";
+
+    private string DeskPath => $"/desk/{_centre.Id}/aktiviteter/{_id}";
+
+    private int CallMailCount => _centre.Subjects.Count(it => it.Contains("ledig plass", StringComparison.Ordinal));
+
+    public async Task InitializeAsync()
+    {
+        _centre = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
+        _starts = new(gateway.Clock.Now.UtcDateTime.Date.AddDays(20).AddHours(10), TimeSpan.Zero);
+        var course = ExampleItems.Activity(_centre.Id, _starts, _starts.AddHours(2), seats: 2);
+        _id = (await _centre.Key.Post("/v1/activities", course).IsStatus(201)).Text("id");
+        await _centre.Key.Post($"{ApiPath}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await _centre.Key.Post($"{ApiPath}/open", null, IfMatch.Any).IsStatus(200);
+        _seated.Enqueue(await RegisterByProgram("Anne"));
+        _seated.Enqueue(await RegisterByProgram("Bjørn"));
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public async Task an_offer_without_an_address_waits_for_the_call_and_staff_are_reminded_once()
+    {
+        using var vera = await gateway.SignUp(ApiPath, "Vera", Phone);
+        await FreeSeat();
+        Assert.Equal([_starts], await ReadOfferDeadlines());
+        Assert.Equal(1, CallMailCount);
+        Assert.Contains("Ring nå. Plassen er holdt av til", _centre.MailText, StringComparison.Ordinal);
+        await vera.Open(vera.Path);
+        Assert.Contains(
+            $" {_starts.Day}. ",
+            vera.Page.QuerySelector(".deadline")!.TextContent,
+            StringComparison.Ordinal
+        );
+
+        await PassHours(47);
+        Assert.Equal(1, CallMailCount);
+        await PassHours(2);
+        Assert.Equal(2, CallMailCount);
+        await PassHours(49);
+        Assert.Equal(2, CallMailCount);
+
+        using var staff = await OpenList();
+        await staff.Press("Har takket ja");
+        Assert.Null(staff.Page.QuerySelector("#ring"));
+        await vera.Open(vera.Path);
+        vera.Shows("Du har plass");
+    }
+
+    [Fact]
+    public async Task a_second_offer_is_emailed_to_staff_and_an_answer_is_not()
+    {
+        using var staff = await OpenList();
+        await staff.Press("Legg til", ("navn", "Vera"), ("kontakt", Phone));
+        await staff.Press("Legg til", ("navn", "Omar"));
+        await FreeSeat();
+        await FreeSeat();
+        await staff.Open(staff.Path);
+
+        await staff.Press("Har takket nei");
+        await _centre.WaitForMail();
+
+        Assert.Equal([_starts], await ReadOfferDeadlines());
+        Assert.Equal(2, CallMailCount);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task an_emailed_offer_waits_only_if_the_email_was_refused(bool isRefused)
+    {
+        var address = gateway.Mailbox("vera");
+        if (isRefused)
+        {
+            gateway.Post.Refused[address] = MailFault.Refused;
+        }
+
+        using var vera = await gateway.SignUp(ApiPath, "Vera", address);
+        await FreeSeat();
+
+        await PassHours(49);
+
+        DateTimeOffset[] expected = isRefused ? [_starts] : [];
+        Assert.Equal(expected, await ReadOfferDeadlines());
+    }
+
+    [Fact]
+    public async Task an_address_that_is_added_late_gets_the_whole_time_to_answer()
+    {
+        using var vera = await gateway.SignUp(ApiPath, "Vera", Phone);
+        await FreeSeat();
+        await PassHours(47);
+
+        await vera.Press("Lagre det jeg har rettet", ("epost", gateway.Mailbox("vera")));
+        await _centre.WaitForMail();
+
+        Assert.Equal(
+            gateway.Clock.Now.AddHours(48),
+            Assert.Single(await ReadOfferDeadlines()),
+            TimeSpan.FromSeconds(1)
+        );
+    }
+
+    [Fact]
+    public async Task a_programs_registration_is_to_be_called_and_expires_as_usual()
+    {
+        await RegisterByProgram("Vera");
+        await FreeSeat();
+        using var staff = await OpenList();
+        staff.Shows("Personen har ikke fått beskjed.");
+        Assert.Equal(1, CallMailCount);
+
+        await PassHours(49);
+
+        Assert.Empty(await ReadOfferDeadlines());
+    }
+
+    [Fact]
+    public async Task the_call_comes_first_and_the_list_has_the_numbers_of_the_activitys_page()
+    {
+        using var staff = await OpenList();
+        await staff.Press("Legg til", ("navn", "Vera"), ("kontakt", Phone));
+        await staff.Press("Legg til", ("navn", "Omar"), ("antall", "2"));
+        await FreeSeat();
+
+        await staff.Open(staff.Path);
+
+        Assert.Equal(
+            [
+                "Ring Vera om en ledig plass",
+                "2 av 2 er tatt",
+                "Tilbudt plass (1)",
+                "Har plass (1)",
+                "På venteliste (2)",
+                "Kommer ikke likevel (1)",
+            ],
+            staff.Page.QuerySelectorAll("main h2").Select(it => it.TextContent)
+        );
+        await staff.Open(DeskPath);
+        staff.Shows("2 av 2 er tatt");
+        staff.Shows("1 har plass og 1 er tilbudt plass · 2 på venteliste");
+    }
+
+    private async Task<string> RegisterByProgram(string name)
+    {
+        var registered = await _centre
+            .Key.Post($"{ApiPath}/registrations", new { mode = "physical", name })
+            .IsStatus(201);
+        return registered.Text("id");
+    }
+
+    private Task<Reply> FreeSeat() =>
+        _centre.Does(it => it.Post($"{ApiPath}/registrations/{_seated.Dequeue()}/cancel", null, IfMatch.Any));
+
+    private async Task PassHours(int hours)
+    {
+        gateway.Clock.Now += TimeSpan.FromHours(hours);
+        var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new ActivityId(_id));
+        await activity.AsReference<IActsWhenDue>().Act(CancellationToken.None);
+        await _centre.WaitForMail();
+    }
+
+    private async Task<IEnumerable<DateTimeOffset>> ReadOfferDeadlines()
+    {
+        var offers = await _centre.Key.Get($"{ApiPath}/registrations?state=offered").IsStatus(200);
+        return offers.Items.Select(it => it.GetProperty("offerExpires").GetDateTimeOffset());
+    }
+
+    private async Task<Visitor> OpenList()
+    {
+        var staff = await Visitor.For(gateway, _centre.Id);
+        await staff.Open($"{DeskPath}/folk");
+        return staff;
+    }
+}
