@@ -347,7 +347,7 @@ internal static class ActivityApiRules
             it.
 
             If no e-mail reaches somebody who was signed up on the site or at the desk, the offer lasts until that
-            start, so that staff can call. `offerExpires` shows it. Registrations made through the API get no extra time.
+            start, so that staff can call. `offerExpires` shows it. This does not apply to the API's registrations.
             """
         );
 

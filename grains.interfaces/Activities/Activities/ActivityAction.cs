@@ -21,6 +21,9 @@ public enum ActivityAction
     /// <summary>Decline the invitation, or stop co-organising.</summary>
     Leave,
 
+    /// <summary>Publish the draft. Times that are missing come in the same request.</summary>
+    Publish,
+
     /// <summary>Open sign-up.</summary>
     OpenSignUp,
 

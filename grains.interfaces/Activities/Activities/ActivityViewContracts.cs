@@ -181,6 +181,10 @@ public sealed partial record ActivityView(
     [Id(46)]
     public ImmutableArray<ActivityAction> Actions { get; init; } = [];
 
+    /// <summary>The days of a course that the caller can cancel singly. Filled with <see cref="Actions"/>.</summary>
+    [Id(47)]
+    public ImmutableArray<DateOnly> CancellableDays { get; init; } = [];
+
     /// <summary>True if <see cref="Actions"/> has the action.</summary>
     public bool Allows(ActivityAction action) => Actions.Contains(action);
 

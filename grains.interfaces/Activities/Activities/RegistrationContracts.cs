@@ -211,7 +211,7 @@ public sealed partial record RegistrationView(
     [Id(11)]
     public bool IsAddedLate { get; init; }
 
-    /// <summary>True if it was made on the site or at the desk; false for programs, and before release 0.12.0.</summary>
+    /// <summary>True if it was made on the site or at the desk; false for programs, and before 0.12.0.</summary>
     [Id(12)]
     public bool IsFromForm { get; init; }
 

@@ -79,7 +79,8 @@ internal sealed partial class ActivityGrain(
 
         var activity = Committed;
         var checks = await LoadOrganiserCommandChecks(by, [], cancellation);
-        return outcome.Value with { Actions = new AllowedActivityActions(activity, checks, Clock.Now()).List() };
+        AllowedActivityActions allowed = new(activity, checks, Clock.Now());
+        return outcome.Value with { Actions = allowed.List(), CancellableDays = allowed.ListCancellableDays() };
     }
 
     public async Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation)

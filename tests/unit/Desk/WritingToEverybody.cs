@@ -63,31 +63,35 @@ public class WritingToEverybody
                         }
                 ),
             ],
-            [],
-            []
+            new ParticipantActions([], ChecksInAddedPeople: false).ByRegistration(),
+            new AttendanceListAddress("/folk", Day: null, Filter: null)
         );
+
+    private static MessageRecipients Recipients(params string?[] addresses) => new(List(addresses));
 
     [Fact]
     public void the_mailto_link_has_each_address_once_in_bcc() =>
         Assert.Equal(
             "mailto:?bcc=ola@senteret.example,kari%26co@senteret.example&subject=Ny%20tid%20%26%20sted&body=%0A%0Ahttps%3A%2F%2Fa.example%2Fb",
-            List("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example")
+            Recipients("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example")
                 .MailtoAllLink("Ny tid & sted", "https://a.example/b")
         );
 
     [Fact]
-    public void only_participants_without_an_email_address_are_listed_to_call() =>
-        Assert.Equal(
-            ["Person 1"],
-            List("ola@senteret.example", null).ParticipantsToCall.Select(it => it.Details!.Name)
-        );
+    public void only_participants_without_an_email_address_are_listed_to_call()
+    {
+        var list = List("ola@senteret.example", null);
+
+        Assert.Equal(["Person 1"], list.Active.Where(list.LacksEmail).Select(it => it.Details!.Name));
+        Assert.Equal(1, new MessageRecipients(list).CallCount);
+    }
 
     [Fact]
     public void no_mailto_link_is_offered_for_too_many_addresses()
     {
-        var list = List([.. Enumerable.Range(0, 100).Select(it => $"person{it}@senteret.example")]);
+        var recipients = Recipients([.. Enumerable.Range(0, 100).Select(it => $"person{it}@senteret.example")]);
 
-        Assert.Null(list.MailtoAllLink("Ny tid & sted", "https://a.example/b"));
-        Assert.Equal(100, list.RecipientAddresses.Length);
+        Assert.Null(recipients.MailtoAllLink("Ny tid & sted", "https://a.example/b"));
+        Assert.Equal(100, recipients.Addresses.Length);
     }
 }

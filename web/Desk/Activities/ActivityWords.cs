@@ -37,7 +37,10 @@ internal static class ActivityWords
         {
             var taken = pool.Taken + pool.Offered;
             return pool.Capacity is { } capacity
-                ? words[$"{taken} av {capacity} er tatt", $"{taken} av {capacity} er tekne", $"{taken} of {capacity} taken"]
+                ? words[
+                    $"{taken} av {capacity} er tatt",
+                    $"{taken} av {capacity} er tekne",
+                    $"{taken} of {capacity} taken"]
                 : words.SignedUpCountText(taken);
         }
 
@@ -67,6 +70,10 @@ internal static class ActivityWords
             "Ingen kan meldes på før dere har skrevet når den begynner og slutter.",
             "Ingen kan meldast på før de har skrive når han byrjar og sluttar.",
             "No one can be signed up until the activity has a start and end time."];
+        public string PublishingNeedsHost => words[
+            "Dere kan publisere når senteret har sagt ja, eller når dere har lagret et annet sted.",
+            "De kan publisere når senteret har sagt ja, eller når de har lagra ein annan stad.",
+            "You can publish once the host centre accepts, or once you have saved a different location."];
         public string ResumingNeedsNewDate => words[
             "Skal aktiviteten holdes likevel? Velg en ny dato, og lagre.",
             "Skal aktiviteten haldast likevel? Vel ein ny dato, og lagre.",

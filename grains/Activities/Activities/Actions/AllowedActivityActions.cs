@@ -21,6 +21,12 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
 
     public ImmutableArray<ActivityAction> List() => [.. Enum.GetValues<ActivityAction>().Where(Allows)];
 
+    public ImmutableArray<DateOnly> ListCancellableDays()
+    {
+        var days = Allows(ActivityAction.Replan) ? PlannedDays.CourseDays(activity.Facts!) : [];
+        return [.. days.Select(it => it.Day).Where(it => activity.Schedule.WithoutDay(it, now).Succeeded)];
+    }
+
     private bool Allows(ActivityAction action) =>
         action switch
         {
@@ -34,6 +40,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
                 .Except(activity.PubliclyShownOrganisers)
                 .Any(it => CanAnswer(it, agrees: true)),
             ActivityAction.Leave => OwnOrganisations.Any(it => CanAnswer(it, agrees: false)),
+            ActivityAction.Publish => CanPublish(),
             ActivityAction.OpenSignUp => HasEffect(activity.OpenRegistration(By, basedOn: null, now)),
             ActivityAction.EnterHours => !activity.Schedule.IsPast(now)
                 && activity.OpenRegistration(By, basedOn: null, now).Refusal == ActivityRefusals.NeedsTimes,
@@ -77,6 +84,15 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
         );
         var decision = activity.ChangeFormatOrSchedule(By, basedOn: null, change, AnyText, now, checks.Venues);
         return decision.RefuseIfCentreClosed(checks.ClosedCentreIds, activity.OrganisationsJoining).Refusal is null;
+    }
+
+    /// <summary>The same request can bring the times and the network, but not the consent of a host.</summary>
+    private bool CanPublish()
+    {
+        var decision = checks.EnforceAndAddNotifications(activity, activity.Confirm(By, basedOn: null, now), now);
+        return decision.Refusal is null
+            || decision.Refusal == ActivityRefusals.NeedsTimes
+            || decision.Refusal == MemberActivityRefusals.NoNetwork;
     }
 
     private bool CanPublishReport()

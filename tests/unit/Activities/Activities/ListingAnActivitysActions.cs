@@ -22,6 +22,17 @@ public class ListingAnActivitysActions
     }
 
     [Fact]
+    public void a_members_draft_can_be_published_once_its_host_has_accepted()
+    {
+        var profile = Profile with { Network = new("knutepunkt"), Location = Location.At(Kbt) };
+        var draft = Propose(Conference with { Profile = profile }) with { IsOfMember = true };
+        var accepted = draft.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt));
+
+        Assert.DoesNotContain(ActivityAction.Publish, ActionsOf(draft, Noon));
+        Assert.Contains(ActivityAction.Publish, ActionsOf(accepted, Noon));
+    }
+
+    [Fact]
     public void a_cancelled_draft_has_nobody_to_message() =>
         Assert.DoesNotContain(ActivityAction.SendMessage, ActionsOf(Proposed.Halted(ActivityShape.Cancelled), Noon));
 
@@ -62,7 +73,7 @@ public class ListingAnActivitysActions
 
     private static ActivityAction[] ActionsOf(Activity activity, DateTimeOffset now, Caller? by = null)
     {
-        OrganiserCommandChecks checks = new(by ?? Editor(Sagatun), [], [], VenueLookup.None);
+        OrganiserCommandChecks checks = new(by ?? Editor(Sagatun), [], [new("knutepunkt")], VenueLookup.None);
         return [.. new AllowedActivityActions(activity, checks, now).List()];
     }
 

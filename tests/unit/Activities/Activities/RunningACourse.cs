@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Activities.Actions;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
 using static NetworkBackend.Tests.Activities.Example;
@@ -36,6 +37,14 @@ public class RunningACourse
         Assert.Equal(1, left.Seats.Physical!.Attended);
         Assert.Equal(Starts.AddDays(7), left.Of(3).OfferUntil);
         Assert.Equal("registration.has_begun", Word(course.CancelRegistration(Id(1), true, Starts.AddDays(21))));
+    }
+
+    [Fact]
+    public void an_attended_day_is_not_offered_for_cancelling()
+    {
+        AllowedActivityActions allowed = new(course, new(Editor(Sagatun), [], [], VenueLookup.None), monday);
+
+        Assert.Equal([first.AddDays(7), first.AddDays(14), first.AddDays(21)], allowed.ListCancellableDays().ToArray());
     }
 
     [Theory]

@@ -12,11 +12,12 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("attendanceSheet", "GET", ActivityLinks.Route.AttendanceCsv, Role.Editor, DownloadCsv) { NeedsRecentSignIn = true },
-        new("participantCertificate", "GET", ActivityLinks.Route.Certificate(new RegistrationId("{hvem}")), Role.Editor, DownloadCertificate)
+        new("attendanceSheet", "GET", ActivityLinks.Route.AttendanceCsv, Role.Editor, DownloadCsv)
             { NeedsRecentSignIn = true },
-        new("allCertificates", "GET", ActivityLinks.Route.Certificates, Role.Editor, WithRouteItemOrRedirect<ActivityId>(PrintAllCertificates))
-            { NeedsRecentSignIn = true },
+        new("participantCertificate", "GET", ActivityLinks.Route.Certificate(new RegistrationId("{hvem}")), Role.Editor,
+            DownloadCertificate) { NeedsRecentSignIn = true },
+        new("allCertificates", "GET", ActivityLinks.Route.Certificates, Role.Editor,
+            WithRouteItemOrRedirect<ActivityId>(PrintAllCertificates)) { NeedsRecentSignIn = true },
     ];
 
     private async Task<DeskResponse> DownloadCsv(DeskRequest request, CancellationToken cancellation)

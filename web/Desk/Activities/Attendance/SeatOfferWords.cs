@@ -41,7 +41,10 @@ internal static class SeatOfferWords
             $"{people} til står på venteliste.",
             $"{people} more on the waiting list."];
         public string CallToOffer(string name, bool hasPhone) => hasPhone
-            ? words[$"Ring {name} om en ledig plass", $"Ring {name} om ein ledig plass", $"Call {name} to offer a place"]
+            ? words[
+                $"Ring {name} om en ledig plass",
+                $"Ring {name} om ein ledig plass",
+                $"Call {name} to offer a place"]
             : words[
                 $"Kontakt {name} om en ledig plass",
                 $"Kontakt {name} om ein ledig plass",

@@ -69,6 +69,25 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
     }
 
     [Fact]
+    public async Task the_reminder_is_new_also_to_staff_who_have_seen_the_task()
+    {
+        using var vera = await gateway.SignUp(ApiPath, "Vera", Phone);
+        await FreeSeat();
+        await PassHours(47);
+        using var staff = await Visitor.For(gateway, _centre.Id);
+        await staff.Open($"/desk/{_centre.Id}/meg");
+        await staff.Press("Lagre", ("epost", $"ola@{_centre.Id}.example"), ("epostvalg", "AtOnce"));
+        await staff.Open($"/desk/{_centre.Id}");
+        staff.Shows("Ring nå. Plassen er holdt av til");
+        await _centre.WaitForMail();
+        var mailedBefore = CallMailCount;
+
+        await PassHours(2);
+
+        Assert.Equal(mailedBefore + 2, CallMailCount);
+    }
+
+    [Fact]
     public async Task a_second_offer_is_emailed_to_staff_and_an_answer_is_not()
     {
         using var staff = await OpenList();
