@@ -113,14 +113,6 @@ internal static class ConsultationWords
             OutcomeOfPoint.NotAdopted => words["Ikke fulgt", "Ikkje følgt", "Not adopted"],
             _ => "",
         };
-
-        /// <summary>Returns the display name of the state of a consultation's response.</summary>
-        public string ResponseStateName(ConsultationView consultation) => consultation switch
-        {
-            { Response: ResponseState.Submitted } => words["Besvart", "Svara på", "Responded"],
-            { State: ConsultationState.Closed } => words.NotAnswered,
-            _ => words.NotYetAnswered,
-        };
     }
 
     /// <summary>Centres that disagree or abstain are named in the response, but have not signed it.</summary>

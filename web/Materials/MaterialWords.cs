@@ -18,7 +18,6 @@ internal static class MaterialWords
             "Rapporter, hefter, kort og filmer som sentrene har laget. Bruk dem fritt.",
             "Rapportar, hefte, kort og filmar som sentera har laga. Bruk dei fritt.",
             "Reports, booklets, cards and films made by the centres. They are free to use."];
-        public string AllKinds => words["Alt", "Alt", "Everything"];
         public string WhatKind => words["Slag", "Slag", "Type"];
         public string WhomFor => words["For hvem", "For kven", "Audience"];
         public string InLanguage => words["Språk", "Språk", "Language"];

@@ -8,9 +8,6 @@ namespace NetworkBackend.Shared.Texts;
 /// <param name="Text">The new text.</param>
 internal readonly record struct Replacement(int From, int To, string Text)
 {
-    /// <summary>The number of code units by which the text after it moves.</summary>
-    public int LengthChange => Text.Length - (To - From);
-
     /// <summary>Why the replacement is invalid for this text; null if it is valid.</summary>
     public Refusal? CheckAppliesTo(string text)
     {
