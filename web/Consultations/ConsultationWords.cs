@@ -29,6 +29,10 @@ internal static class ConsultationWords
             "Vil du spørje oss om dette?",
             "Have a question?"];
         public string Responses => words["Høringssvar", "Høyringssvar", "Responses"];
+        public string UnansweredConsultations => words[
+            "Høringer vi ikke har svart på",
+            "Høyringar vi ikkje har svart på",
+            "Consultations without a response"];
         public string NoResponses => words[
             "Det er ingen høringer her ennå.",
             "Det er ingen høyringar her enno.",

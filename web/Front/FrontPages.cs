@@ -4,20 +4,19 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.OpenDoors;
 
 namespace NetworkBackend.Web.Front;
 
 /// <summary>The model of the front page. Each item is in it once.</summary>
 /// <param name="CentresToVisit">The centres that people can go to, open ones first.</param>
-/// <param name="UpcomingOccurrences">What is on today and tomorrow, and the next activities.</param>
+/// <param name="Upcoming">The next days on which anything happens, and a later activity.</param>
 /// <param name="LeadStory">The large story, if there is any news.</param>
 /// <param name="OtherStories">Smaller stories.</param>
 /// <param name="Consultations">What the centres answer together.</param>
 public sealed record FrontPageModel(
     ImmutableArray<Door> CentresToVisit,
-    ImmutableArray<Occurrence> UpcomingOccurrences,
+    AgendaPage Upcoming,
     FeedEntry? LeadStory,
     ImmutableArray<FeedEntry> OtherStories,
     ImmutableArray<ListedConsultation> Consultations
@@ -30,7 +29,6 @@ public sealed record FrontPageModel(
 /// <summary>Renders the front page.</summary>
 internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
-    private const int ActivitiesShown = 3;
     private const int ShownOfADay = 2;
 
     /// <summary>Each day is a column, and a wide screen has room for three in a row.</summary>
@@ -58,12 +56,12 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
     private async Task<Outcome<SitePage>> RenderFrontPage(SiteContext at, CancellationToken cancellation)
     {
         var doors = grains.DoorQueries.Now(at.Now, cancellation);
-        AgendaSelection glimpse = new(at.Today, at.Today.AddDays(1))
+        AgendaSelection glimpse = new(at.Today, at.Today.AddYears(1))
         {
             IsFromNow = true,
             WithoutCancelled = true,
             WithRoughTimes = true,
-            LaterActivities = ActivitiesShown,
+            MaxDays = DaysShown,
             MostOfADay = ShownOfADay,
         };
         var soon = grains.AgendaQueries.Read(glimpse, null, DaysShown * ShownOfADay, cancellation);
@@ -72,10 +70,9 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
         var signed = await consultations;
         var news = FrontNews.ChooseStories(newest, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>());
         var toVisit = OpenCentresOnPages.SplitByVisitOrCall(await doors).ToVisit;
-        var days = (await soon).Items.GroupBy(it => it.HeadingDayOrPeriod(at.Today));
         FrontPageModel front = new(
             toVisit,
-            [.. days.Take(DaysShown).SelectMany(it => it)],
+            await soon,
             news.Stories.FirstOrDefault(),
             [.. news.Stories.Skip(1)],
             signed

@@ -18,6 +18,11 @@ internal static class FrontWords
             "Når myndighetene spør, svarer vi sammen",
             "Når styresmaktene spør, svarer vi saman",
             "Speaking up together"];
+        public string NetworkIntroduction => words[
+            "Vi er et nettverk av brukerstyrte sentre som deler kunnskap om recovery og arbeider for bedre tjenester.",
+            "Vi er eit nettverk av brukarstyrte senter som deler kunnskap om recovery og arbeider for betre tenester.",
+            "We are a network of user-run centres that share what they know about recovery and "
+                + "work for better services."];
         public string MoreAboutNetwork => words["Mer om nettverket", "Meir om nettverket", "More about the network"];
         public string TheRegionalCentres => words[
             "De regionale sentrene",

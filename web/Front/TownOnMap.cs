@@ -7,14 +7,10 @@ namespace NetworkBackend.Web.Front;
 /// <param name="X">Where it is on the drawing <c>norway.svg</c>, from the left.</param>
 /// <param name="Y">The same from the top.</param>
 /// <param name="HasOpenCentre">True if people can walk into a centre there now.</param>
-/// <param name="HasRoomForName">True if there is room for its name.</param>
-internal sealed record TownOnMap(string Name, int X, int Y, bool HasOpenCentre, bool HasRoomForName)
+internal sealed record TownOnMap(string Name, int X, int Y, bool HasOpenCentre)
 {
-    /// <summary>How far names must be apart, from line to line.</summary>
-    private const int LineHeight = 18;
-
-    /// <summary>How far a name reaches from its point.</summary>
-    private const int NameWidth = 95;
+    /// <summary>More names would hide the land.</summary>
+    private const int MaxNames = 12;
 
     /// <summary>People find their way by these, so a neighbour must not take their room.</summary>
     private static readonly FrozenSet<string> cities = FrozenSet.Create(
@@ -49,38 +45,32 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool HasOpenCentre, 
         ["Verdal"] = (86, 162), ["Volda"] = (19, 194), ["Voss"] = (18, 225), ["Ålesund"] = (21, 187), ["Ørsta"] = (20, 193),
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>True if its name stands left of it: in the north there is land on the right.</summary>
-    public bool IsNameOnLeft => X > 100;
+    /// <summary>Where its name stands; null if there is no room for it.</summary>
+    public MapLabel? Label { get; private init; }
 
-    /// <summary>The towns of these centres, from north to south. Open ones get their name first.</summary>
+    /// <summary>The towns of these centres, from north to south. Cities and open ones get their name first.</summary>
     public static ImmutableArray<TownOnMap> FromCentres(ImmutableArray<Door> doors)
     {
-        List<TownOnMap> towns = [];
-        var candidates = doors
+        var towns = doors
             .Where(it => it.Town is not null && known.ContainsKey(it.Town))
             .GroupBy(it => it.Town!, StringComparer.OrdinalIgnoreCase)
-            .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.CanWalkIn)))
-            .OrderByDescending(it => it.IsOpen)
-            .ThenByDescending(it => cities.Contains(it.Name));
-        foreach (var town in candidates)
+            .Select(it => new TownOnMap(it.Key, known[it.Key].X, known[it.Key].Y, it.Any(door => door.CanWalkIn)))
+            .OrderByDescending(it => cities.Contains(it.Name))
+            .ThenByDescending(it => it.HasOpenCentre)
+            .ToArray();
+        for (var index = 0; index < Math.Min(towns.Length, MaxNames); index++)
         {
-            var hasRoom = !towns.Any(it => it.HasRoomForName && Math.Abs(it.Y - town.At.Y) < LineHeight);
-            if (!town.IsOpen && towns.Any(it => it.IsCloseTo(town.At) || it.NameCoversPoint(town.At)))
-            {
-                continue; // its point would cover the name or the light beside it
-            }
-
-            towns.Add(new TownOnMap(town.Name, town.At.X, town.At.Y, town.IsOpen, hasRoom));
+            towns[index] = towns[index] with { Label = towns[index].FindRoomForName(towns) };
         }
 
         return [.. towns.OrderBy(it => it.Y)];
     }
 
-    private bool IsCloseTo((int X, int Y) point) => Math.Abs(X - point.X) + Math.Abs(Y - point.Y) < LineHeight * 1.5;
-
-    /// <summary>True if its name would stand on this point.</summary>
-    private bool NameCoversPoint((int X, int Y) point) =>
-        HasRoomForName
-        && Math.Abs(Y - point.Y) < LineHeight
-        && (IsNameOnLeft ? X - point.X : point.X - X) is > 0 and < NameWidth;
+    /// <summary>A name never covers another name, and only a city's may cover a point.</summary>
+    private MapLabel? FindRoomForName(TownOnMap[] towns)
+    {
+        var free = MapLabel.CandidatesFor(this).Where(label => !towns.Any(it => label.Overlaps(it.Label))).ToArray();
+        var clear = free.FirstOrDefault(label => !towns.Any(label.Covers));
+        return clear is null && cities.Contains(Name) ? free.FirstOrDefault() : clear;
+    }
 }

@@ -32,6 +32,10 @@ internal static class OfferingWords
             "Kurs, treff og konferanser senere",
             "Kurs, treff og konferansar seinare",
             "Upcoming courses, events and conferences"];
+        public string MoreOnDayLabel(int count) => words[
+            $"{count} til samme dag",
+            $"{count} til same dag",
+            $"{count} more on this day"];
         public string Near => words["nær", "nær", "near"];
         public string NothingThen => words["Ingenting på programmet.", "Ingenting på programmet.", "Nothing is planned."];
         public string EmptyWeek => words[

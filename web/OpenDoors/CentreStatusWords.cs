@@ -24,6 +24,18 @@ internal static class CentreStatusWords
         public string FindNearest => words["Finn nærmeste", "Finn nærmaste", "Find nearest"];
         public string FindNearestCentre => words[
             "Finn nærmeste senter", "Finn nærmaste senter", "Find your nearest centre"];
+        public string MoreCentresNotice(int count) => count == 1
+            ? words["Det finnes ett senter til.", "Det finst eitt senter til.", "There is one more centre."]
+            : words[
+                $"Det finnes {count} sentre til.",
+                $"Det finst {count} senter til.",
+                $"There are {count} more centres."];
+        public string MoreOpenCentresNotice(int count) => count == 1
+            ? words["Ett senter til er åpent nå.", "Eitt senter til er ope no.", "One more centre is open now."]
+            : words[
+                $"{count} andre sentre er åpne nå.",
+                $"{count} andre senter er opne no.",
+                $"{count} more centres are open now."];
         public string AllCentres => words[
             "Alle sentre og åpningstider", "Alle senter og opningstider", "All centres and opening hours"];
         public string Call => words["Ring", "Ring", "Call"];

@@ -62,7 +62,7 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
                 at,
                 new FrontPageModel(
                     OpenCentresOnPages.SplitByVisitOrCall(copy.CentreStatusesAt(now)).ToVisit,
-                    UpcomingOccurrences: [],
+                    Upcoming: new(Items: [], Next: null, Place: null, AnyTime: []),
                     LeadStory: null,
                     OtherStories: [],
                     Consultations: []

@@ -104,6 +104,10 @@ internal static class FixedPageWords
 
         public string About => words["Om oss", "Om oss", "About us"];
         public string Contact => words["Kontakt", "Kontakt", "Contact"];
+        public string NoContactDetailsYet => words[
+            "Disse sentrene har ikke lagt inn kontaktopplysninger ennå:",
+            "Desse sentera har ikkje lagt inn kontaktopplysningar enno:",
+            "These centres have not added their contact details yet:"];
         public string Privacy => words["Personvern", "Personvern", "Privacy"];
         public string Accessibility => words["Tilgjengelighet", "Tilgjenge", "Accessibility"];
 

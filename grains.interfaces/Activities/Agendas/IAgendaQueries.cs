@@ -112,6 +112,13 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(12)]
     public bool WithDropped { get; init; }
 
+    /// <summary>
+    /// For a glimpse: only the first so many days of the period on which anything happens. The page then counts what
+    /// <see cref="MostOfADay"/> omits, names one later activity, and has no cursor. Null for all days.
+    /// </summary>
+    [Id(13)]
+    public int? MaxDays { get; init; }
+
     /// <summary>Everything that is not over, however far ahead.</summary>
     public static AgendaSelection Coming(DateOnly today) =>
         new(today, Latest) { IsFromNow = true, WithRoughTimes = true };
@@ -196,7 +203,22 @@ public sealed partial record AgendaPage(
     AgendaCursor? Next,
     AgendaPlace? Place,
     ImmutableArray<OfferingView> AnyTime
-);
+)
+{
+    /// <summary>With <see cref="AgendaSelection.MaxDays"/>: the days that have more than the page shows.</summary>
+    [Id(0)]
+    public ImmutableArray<ShortenedDay> ShortenedDays { get; init; } = [];
+
+    /// <summary>With <see cref="AgendaSelection.MaxDays"/>: the next activity after those days, if any.</summary>
+    [Id(1)]
+    public Occurrence? LaterActivity { get; init; }
+}
+
+/// <summary>A day of which a page shows only some occurrences.</summary>
+/// <param name="Day">The day in Norway.</param>
+/// <param name="Omitted">The number of its other occurrences.</param>
+[GenerateSerializer, Immutable, Alias("shortened-day")]
+public sealed partial record ShortenedDay(DateOnly Day, int Omitted);
 
 /// <summary>
 /// A time that returns, as calendars have it: a first date with a rule, and the dates on which the agenda says

@@ -43,6 +43,11 @@ internal sealed class SelectedAgenda(
     {
         var offerings = SelectedOfferings();
         var activities = SelectedActivities();
+        if (selection.MaxDays is { } maxDays)
+        {
+            return GlimpsePage(offerings, activities, maxDays, limit);
+        }
+
         var found = selection.IsFirstOfEach
             ? FirstOccurrenceOfEach(offerings, activities)
             : OccurrencesInPeriod(offerings, activities, after).Concat(ActivitiesAfterPeriod(activities));
@@ -117,6 +122,44 @@ internal sealed class SelectedAgenda(
             .. activities.Select(it => ("activity", it.View.Id.Value)),
             .. centres.Select(it => ("centre", it.Value)),
         ];
+    }
+
+    private AgendaPage GlimpsePage(
+        ImmutableArray<PlacedOffering> offerings,
+        ImmutableArray<PlacedActivity> activities,
+        int maxDays,
+        int limit
+    )
+    {
+        var days = FirstAgendaDays.Find(new(selection.From, selection.Until), maxDays, DatedOccurrences);
+        var maxPerDay = selection.MostOfADay ?? limit;
+        var shortened = days.Where(it => it.Value.Count > maxPerDay);
+        var lastDay = days.Count == 0 ? selection.From : days.Keys[^1];
+        var page = ToPage(LimitPerDay(days.Values.SelectMany(it => it), maxPerDay), limit);
+        return page with
+        {
+            Next = null,
+            ShortenedDays = [.. shortened.Select(it => new ShortenedDay(it.Key, it.Value.Count - maxPerDay))],
+            LaterActivity = FirstActivityAfter(lastDay, activities),
+        };
+
+        IEnumerable<Occurrence> DatedOccurrences(Period period) =>
+            Agenda
+                .OccurrencesInPeriod(offerings, activities, sources.DatesReplacedByActivities, period, now)
+                .Where(it => it.Precision != TimePrecision.Rough && IsOccurrenceSelected(it));
+    }
+
+    /// <summary>An activity of which only the month or the year is known counts as later until that is over.</summary>
+    private Occurrence? FirstActivityAfter(DateOnly day, ImmutableArray<PlacedActivity> activities)
+    {
+        var ends = Oslo.StartOfNextDay(day);
+        return activities
+            .Where(it => it.Starts >= ends || it.View.Starts is null)
+            .Where(it => it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full)
+            .OrderBy(it => new AgendaCursor(it.Starts, it.View.Id.Value), Agenda.ByStartThenId)
+            .Select(it => ActivityOccurrences.Of(it, now).First())
+            .Where(it => it.Starts >= ends || it.Precision == TimePrecision.Rough)
+            .FirstOrDefault(IsOccurrenceSelected);
     }
 
     private AgendaPage ToPage(IEnumerable<Occurrence> found, int limit)

@@ -13,7 +13,7 @@ public partial class VisitingInABrowser
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();
         var offering = await FirstLink(page, "/tilbud", "a[href^='/tilbud/']");
-        var activity = await FirstLink(page, "/", "[aria-labelledby=skjer] li a[href^='/aktiviteter/']");
+        var activity = await FirstLink(page, "/", "[aria-labelledby=skjer] a[href^='/aktiviteter/']");
         var signUp = await FirstLink(page, activity, "a[href^='/pamelding/']");
         string[] pages =
         [

@@ -63,7 +63,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         );
         var page = await context.NewPageAsync();
         await page.GotoAsync(site.Address);
-        await SiteInABrowser.Follow(page.Locator("[aria-labelledby=skjer] li a[href*='/aktiviteter/']").First);
+        await SiteInABrowser.Follow(page.Locator("[aria-labelledby=skjer] a[href*='/aktiviteter/']").First);
         Assert.Contains("Meld deg på", await page.Locator("main").InnerTextAsync(), StringComparison.Ordinal);
 
         await page.GetByText("Meny", new() { Exact = true }).ClickAsync();

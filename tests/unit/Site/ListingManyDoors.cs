@@ -36,6 +36,29 @@ public class ListingManyDoors
         Assert.Equal(shown < doors, page.Content!.Contains("All centres and opening hours", StringComparison.Ordinal));
     }
 
+    [Theory, InlineData(0, false), InlineData(60, false), InlineData(61, true), InlineData(290, true)]
+    public async Task the_helpline_is_offered_when_nothing_is_open_within_60_km(int distance, bool isOffered)
+    {
+        var now = TestClock.OrdinaryDay;
+        Door closed = new(
+            new("huset"),
+            DoorState.ClosedToday,
+            Opening: null,
+            Next: null,
+            now,
+            "Hamar",
+            Address: null,
+            "62 00 00 01",
+            Distance: 0
+        );
+        var open = closed with { State = DoorState.Open, Distance = distance };
+        var near = PlaceLocator.FindSoughtPlace("Hamar")!.ToNearestCentresResult([closed, open]);
+
+        var page = await DoorPages.Render<CentresPage>(new ShownCentres("Hamar", near, near.Doors), now);
+
+        Assert.Equal(isOffered ? 1 : 0, page.QuerySelectorAll("a[href='tel:116123']").Length);
+    }
+
     [Theory, InlineData(-1, false), InlineData(1, true)]
     public async Task a_distant_open_centre_is_suggested_only_until_a_near_cafe_begins(int hours, bool isSuggested)
     {

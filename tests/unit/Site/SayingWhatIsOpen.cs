@@ -142,11 +142,25 @@ public class SayingWhatIsOpen
     }
 
     [Fact]
-    public void a_city_keeps_its_place_on_the_map_beside_a_smaller_town() =>
-        Assert.Equal(
-            "Oslo",
-            TownOnMap.FromCentres([door with { Town = "Asker" }, door with { Town = "Oslo" }]).Single().Name
-        );
+    public void a_city_gets_its_name_on_the_map_before_smaller_towns()
+    {
+        string[] names = ["Asker", "Sandvika", "Ski", "Lillestrøm", "Jessheim", "Kongsvinger", "Drammen", "Oslo"];
+
+        var towns = TownOnMap.FromCentres([.. names.Select(it => door with { Town = it })]);
+
+        Assert.Equal(names.Length, towns.Length);
+        Assert.NotNull(towns.Single(it => it.Name == "Oslo").Label);
+    }
+
+    [Fact]
+    public void neighbouring_towns_are_all_named_on_the_map()
+    {
+        string[] names = ["Fagernes", "Hamar", "Lillehammer"];
+
+        var towns = TownOnMap.FromCentres([.. names.Select(it => door with { Town = it })]);
+
+        Assert.Equal(names.Length, towns.Count(it => it.Label is not null));
+    }
 
     private static DoorDay Closed(int day) => new(new(2026, 12, day), [], "jul");
 

@@ -40,8 +40,11 @@ public class AnsweringTheFirstQuestions
     {
         Assert.Equal(["Åpent nå, til 15", "Bare kom. Du trenger ingen avtale.", Street], await Top(gateway, "huset"));
         Assert.Equal(["Ring før du kommer. Noen er der nå, til 15", Street], await Top(gateway, "ring"));
-        Assert.Equal(["Ring før du kommer", Street, "huset svarer nå: 62 00 00 01"], await Top(gateway, "usjekket"));
-        Assert.Equal(["Tar ikke imot besøk"], await Top(gateway, "telefon"));
+        Assert.Equal(
+            ["Ring før du kommer", Street, "huset svarer nå: 62 00 00 01", HelpLine],
+            await Top(gateway, "usjekket")
+        );
+        Assert.Equal(["Tar ikke imot besøk", HelpLine], await Top(gateway, "telefon"));
     }
 
     private static async Task AssertEvening(RunningGateway gateway, SetClock clock)
@@ -50,7 +53,7 @@ public class AnsweringTheFirstQuestions
         const string Cafe = "Bare kom Kafé nå, til 21.";
         clock.Now = At(18).AddSeconds(-1);
         Assert.Equal(
-            ["Stengt nå. Åpner i morgen kl. 9", NoCall, Street, "Bare kom Kafé, i dag kl. 18–21."],
+            ["Stengt nå. Åpner i morgen kl. 9", NoCall, Street, "Bare kom Kafé, i dag kl. 18–21.", HelpLine],
             await Top(gateway, "huset")
         );
         Assert.Null((await new AgendaOutputs(gateway).Page("/")).QuerySelector(".map .glow"));
