@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Agendas;
+using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Demo;
@@ -83,7 +84,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     public async Task an_open_consultation_says_until_when_it_takes_responses() =>
         Assert.StartsWith(
             "Open for responses until ",
-            (await site.Page("/en/horingssvar")).QuerySelector(".card .small")!.TextContent.Trim(),
+            (await site.Page("/en/horingssvar")).QuerySelector("h2 + div .card .small")!.TextContent.Trim(),
             StringComparison.Ordinal
         );
 
@@ -116,6 +117,48 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
         Assert.Equal(headings.Distinct(), headings);
         Assert.Contains("2023", headings);
         Assert.DoesNotContain("January 2023", headings);
+    }
+
+    [Fact]
+    public async Task the_front_page_counts_omitted_centres_names_a_later_activity_and_introduces_the_network()
+    {
+        var front = await site.Page("/en");
+        var all = (await site.Page("/en/sentre")).QuerySelector(".doors")!.ChildElementCount;
+
+        Assert.Equal($"There are {all - 3} more centres.", front.QuerySelector(".omitted.on-phones")!.TextContent);
+        Assert.StartsWith("Later: ", front.QuerySelector(".later")!.TextContent, StringComparison.Ordinal);
+        Assert.NotNull(front.QuerySelector(".introduction p + a[href='/en/om']"));
+    }
+
+    [Fact]
+    public async Task a_search_for_conference_finds_the_three_national_conferences()
+    {
+        var titles = (await site.Page("/en/sok?q=conference")).QuerySelectorAll(".found h3");
+
+        Assert.Equal(3, titles.Count(it => it.TextContent.Trim() == "Nothing about us without us"));
+    }
+
+    [Fact]
+    public async Task the_sign_in_page_says_how_to_get_a_new_link_and_names_no_real_centre()
+    {
+        using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+        await visitor.Open("/logg-inn?sprak=en");
+
+        visitor.Shows("bash deploy/run.sh");
+        visitor.ShowsNo("Sagatun");
+    }
+
+    [Fact]
+    public async Task an_offerings_form_names_the_language_of_each_written_title()
+    {
+        using var editor = await Visitor.For(gateway, "eksempel-mjosa");
+        await editor.Open("/desk/eksempel-mjosa/aktiviteter?sprak=en");
+        await editor.Follow("Morning coffee");
+
+        Assert.Equal(
+            ["What is it called? (Norwegian Bokmål)", "What is it called? (English)"],
+            editor.Page.QuerySelectorAll("form > label > [name^=tittel-]").Select(it => it.Parent!.TextContent)
+        );
     }
 
     public sealed class EnglishDemo : RunningGateway

@@ -149,6 +149,9 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
             ("spor", "eksempel-midt")
         );
         Assert.DoesNotContain("Vi prøver", await TitlesInFeed("eksempel-midt"));
+        newcomer.ShowsNo("Sentre å ringe");
+        await newcomer.Follow("Fjell");
+        Assert.Equal("/desk/eksempel-fjell", newcomer.Address); // not invited, so switching leaves the update
         await newcomer.Follow("Midt");
         var tasks = newcomer.Page.QuerySelectorAll(".tasks h2 a").Select(it => it.TextContent);
 
@@ -164,10 +167,10 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task SignsTogether(Visitor newcomer)
     {
+        await newcomer.Follow("Signer et høringssvar");
         foreach (var centre in new[] { "Lågen", "Mjøsa" })
         {
             await newcomer.Follow(centre);
-            await newcomer.Follow("Signer et høringssvar");
             await newcomer.Press("Gi svar", ("svar", "Sign"));
         }
 
@@ -183,7 +186,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     private async Task OrganisesTogether(Visitor newcomer)
     {
         var day = gateway.Loaded.AddDays(10).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        await newcomer.Follow("Fjell");
+        await newcomer.Open("/desk/eksempel-fjell");
         await newcomer.Follow("Arranger noe sammen");
         Assert.Equal("eksempel-lagen", newcomer.Page.QuerySelector("input[name=spor]")!.GetAttribute("value"));
         await newcomer.PublishActivity(
@@ -195,7 +198,6 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
             ("spor", "eksempel-midt")
         );
         await newcomer.Follow("Midt");
-        await newcomer.Follow("Vaffeldag");
         await newcomer.Press("Ja, vi er med og arrangerer");
         await Tests.Waiting.Until(async () => (await TitlesInFeed("eksempel-midt")).Contains("Vaffeldag"));
     }

@@ -61,10 +61,10 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
             ("spor", "eksempel-midt")
         );
         await reader.Follow("Midt");
-        await reader.Follow("Tea together");
         await reader.Press("Co-publish");
         await reader.Follow("Lågen");
         await reader.Follow("Sign a joint response");
+        await reader.Follow("Lågen");
         await reader.Press("Submit answer", ("svar", "Sign"));
         reader.Shows("Answer submitted.");
 

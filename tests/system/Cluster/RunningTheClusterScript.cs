@@ -102,7 +102,7 @@ public sealed class RunningTheClusterScript : IDisposable
         visitor.Shows("2 av 3 siloer svarer");
         Assert.Contains(
             AddressOf(script, "silo-2"),
-            visitor.Page.QuerySelector(".silos .away")!.TextContent,
+            visitor.Page.QuerySelector(".silos .failed")!.TextContent,
             StringComparison.Ordinal
         );
 

@@ -33,6 +33,10 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
         foreach (
             var path in new[]
             {
+                "/drift/sentre",
+                "/drift/organisasjoner",
+                "/drift/nokler",
+                "/drift/enheter",
                 "/drift/sentre/havang",
                 "/drift/nettverk",
                 "/drift/nettverk/knutepunkt",

@@ -17,22 +17,32 @@ internal static class DemoWords
             "Lenken er brukt, for gammel eller ikke hel. Start serveren på nytt, så får du en ny. Det du har gjort, blir stående.",
             "Lenka er brukt, for gammal eller ikkje heil. Start tenaren på nytt, så får du ei ny. Det du har gjort, blir ståande.",
             "This link is incomplete, has expired or has already been used. Restart the server to generate a new one. Your work will be kept."];
+        public string DemoLinkIsInTerminal => words[
+            "Dette er en demo. Lenken du logger inn med, står i terminalen der du startet serveren. "
+                + "Start den på nytt med «bash deploy/run.sh», så får du en ny. Det du har gjort, blir stående.",
+            "Dette er ein demo. Lenka du loggar inn med, står i terminalen der du starta tenaren. "
+                + "Start han på nytt med «bash deploy/run.sh», så får du ei ny. Det du har gjort, blir ståande.",
+            "This is a demo. Your sign-in link is in the terminal where you started the server. "
+                + "For a new link, restart it with ‘bash deploy/run.sh’. Your work will be kept."];
         public string TryTogether => words["Noe å prøve", "Noko å prøve", "Things to try"];
         public string TryUpdate => words["Skriv en felles sak", "Skriv ei felles sak", "Publish together"];
         public string TryUpdateSteps => words[
-            "Spør et annet eksempelsenter, bytt dit og si ja.",
-            "Spør eit anna eksempelsenter, byt dit og sei ja.",
-            "Invite a centre, switch and accept."];
+            "Skriv en sak, kryss av for et annet senter og publiser. Bytt til det senteret og si ja.",
+            "Skriv ei sak, kryss av for eit anna senter og publiser. Byt til det senteret og sei ja.",
+            "Write an update, tick another centre and publish. Switch to that centre and co-publish."];
         public string TryResponse => words["Signer et høringssvar", "Signer eit høyringssvar", "Sign a joint response"];
         public string TryResponseSteps => words[
-            $"Bytt senter og signer der også. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
-            $"Byt senter og signer der òg. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
-            "Sign as Lågen, then as Mjøsa."];
+            "Godta de to forslagene som Mjøsa, og signer. Bytt til Lågen og signer. "
+                + "Bytt tilbake, gjør svaret ferdig og merk det som sendt.",
+            "Godta dei to forslaga som Mjøsa, og signer. Byt til Lågen og signer. "
+                + "Byt tilbake, gjer svaret ferdig og merk det som sendt.",
+            "As Mjøsa, accept the two suggestions, then sign. Switch to Lågen and sign. "
+                + "Switch back, finalise the response and mark it as sent."];
         public string TryActivity => words["Arranger noe sammen", "Arranger noko saman", "Share an activity"];
         public string TryActivitySteps => words[
-            "Inviter et senter, bytt dit og bli med.",
-            "Inviter eit senter, byt dit og bli med.",
-            "Invite a centre to co-organise it."];
+            "Planlegg noe, inviter et annet senter og publiser. Bytt til det senteret og bli med.",
+            "Planlegg noko, inviter eit anna senter og publiser. Byt til det senteret og bli med.",
+            "Plan it, invite another centre and publish. Switch to that centre and co-organise."];
         public string NoRealDetails => words[
             "Dette er et eksempel, og skjer ikke på ordentlig. Ikke skriv ekte navn, nummer eller noe om helsa di. De som prøver nettstedet, kan lese det.",
             "Dette er eit eksempel, og skjer ikkje på ordentleg. Ikkje skriv ekte namn, nummer eller noko om helsa di. Dei som prøver nettstaden, kan lese det.",

@@ -18,4 +18,7 @@ public enum DeskIcon
     Back,
     Yes,
     Key,
+    Server,
+    Device,
+    Warning,
 }

@@ -29,8 +29,15 @@ internal static class OfferingEditWords
         public string NextTimes => words["De neste gangene", "Dei neste gongene", "Upcoming dates"];
         public string Cancelled => words["Avlyst", "Avlyst", "Cancelled"];
         public string CancelThisTime => words["Avlys denne gangen", "Avlys denne gongen", "Cancel this date"];
-        public string CancelOrMove => words[
-            "Avlys eller endre tiden", "Avlys eller endre tida", "Cancel or change time"];
+        public string ChooseDateToChange => words[
+            "Velg en dag for å avlyse eller endre tiden.",
+            "Vel ein dag for å avlyse eller endre tida.",
+            "Choose a date to cancel it or change its time."];
+        public string EditorsChangeDates => words[
+            "Du kan lese, men ikke endre.",
+            "Du kan lese, men ikkje endre.",
+            "You have read-only access."];
+        public string HasNewTime => words["Ny tid", "Ny tid", "New time"];
         public string CancelOn => words["Avlys", "Avlys", "Cancel for"];
         public string WhyOptional => words[
             "Hvorfor? Folk kan lese det. Du kan la det stå tomt.",
@@ -108,6 +115,25 @@ internal static class OfferingEditWords
             "What can people expect on their first visit?"];
         public string TheFirstTimeExample => words[
             "Kari møter deg i døra.", "Kari møter deg i døra.", "Kari will meet you at the door."];
+        public string JoiningLabel => words["Oppmøte", "Oppmøte", "How to join"];
+        public string SkipsHolidays => words["Ikke på helligdager", "Ikkje på heilagdagar", "Not on public holidays"];
+        public string VisitsAndOptions => words["Besøk og valg", "Besøk og val", "Visits and options"];
+        public string OtherCountedDates => words["Andre dager", "Andre dagar", "Other dates"];
+        public string AboutThisOffering => words["Om tilbudet", "Om tilbodet", "About the offering"];
+        public string AllOfferingDetails => words["Alle opplysninger", "Alle opplysningar", "All details"];
+        public string EditOfferingDetails => words[
+            "Endre navn, tider eller annet",
+            "Endre namn, tider eller anna",
+            "Edit the name, times or details"];
+        public string EditEndedOffering => words[
+            "Rett eller slett tekst",
+            "Rett eller slett tekst",
+            "Edit or erase the text"];
+        public string PauseOrEnd => words["Ta pause eller avslutt", "Ta pause eller avslutt", "Pause or end"];
+        public string PausingOrEndingMeans => words[
+            "Etter en pause kan dere starte igjen når som helst. Avslutter dere, kan dere ikke angre.",
+            "Etter ein pause kan de starte igjen når som helst. Avsluttar de, kan de ikkje angre.",
+            "You can resume a paused offering at any time. Ending it cannot be undone."];
         public string TakeABreak => words["Ta en pause", "Ta ein pause", "Pause offering"];
         public string PublishAgain => words["Publiser igjen", "Publiser igjen", "Resume offering"];
         public string EndForGood => words["Avslutt tilbudet", "Avslutt tilbodet", "End offering"];
@@ -146,6 +172,14 @@ internal static class OfferingEditWords
             "Skriv hvilken by eller kommune det er i, eller kryss av for nett eller telefon.",
             "Skriv kva by eller kommune det er i, eller kryss av for nett eller telefon.",
             "Enter a town or municipality, or tick ‘Online or by phone’."];
+
+        public string LabelOf(OfferingState state) => state switch
+        {
+            OfferingState.Draft => words["Utkast", "Utkast", "Draft"],
+            OfferingState.Paused => words.TakesABreak,
+            OfferingState.Ended => words.HasEnded,
+            _ => words["Publisert", "Publisert", "Published"],
+        };
 
         public string LabelOf(OfferingKind kind) => kind switch
         {
@@ -199,10 +233,15 @@ internal static class OfferingEditWords
         /// </summary>
         public string SummaryForVisitors(OfferingFacts facts) => string.Join(" · ", new[]
         {
-            words.LabelOf(facts.Access), facts.Price ?? words.Free,
-            facts.ForWhom.IsEmpty ? words.ForAll : string.Join(", ", facts.ForWhom.Select(words.LabelOf)),
+            words.LabelOf(facts.Access), words.DescribePriceAndAudience(facts),
             facts.Place.Town is null ? words.OnlineOrByTelephone : facts.Place.Address ?? $"{facts.Place.Town}. {words.AddressOnContact}",
         });
+
+        public string DescribePriceAndAudience(OfferingFacts facts)
+        {
+            var audience = string.Join(", ", facts.ForWhom.Select(words.LabelOf).DefaultIfEmpty(words.ForAll));
+            return $"{facts.Price ?? words.Free} · {audience}";
+        }
 
         /// <summary>
         /// Says when a time returns, e.g. "mandager og torsdager 18–20" or "første mandag i måneden 18–20".

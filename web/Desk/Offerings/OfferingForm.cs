@@ -111,14 +111,19 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             IsPublic = isPublic,
             IsPublicAfterRequest = it => isPublic || it.PressedButton == OfferingButtons.Publish,
         };
-        form.Add(Title(main, "") with { Placeholder = words.TitleExample })
+
+        // Written translations stand beside the original, so that nobody changes only one by mistake.
+        var translations = TextLanguages.Skip(1).ToLookup(it => TextInLanguage(it) is not null);
+        form.Add(Title(main) with { Placeholder = words.TitleExample })
+            .AddFields(StoredOffering is null ? [] : [Body(main)])
+            .AddFields(translations[true].SelectMany(Translation))
             .AddFields(
                 Enumerable
                     .Range(0, Math.Max(FewestTimes, Facts.Times.Times.Length + 1))
                     .Select(it => WeeklyTimeField(it, request.Context))
             )
             .BeginFold(words.MoreChoices)
-            .Add(Body(main, ""))
+            .AddFields(StoredOffering is null ? [Body(main)] : [])
             .BeginFold(words.HowOften)
             .Add(Field.Date(words.FirstTimeOn, "forste-dag", Facts.Times.From))
             .Add(Field.Date(words.LastTimeOn, "siste-dag", Facts.Times.Until))
@@ -217,12 +222,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                 ),
                 (it, typed) => it with { ShownIn = networks.ReadTicked(typed) }
             )
-            .BeginFold(words.InAnotherLanguage);
-        foreach (var language in TextLanguages.Skip(1))
-        {
-            var suffix = $" ({words.NameOfLanguage(language)})";
-            form.Add(Title(language, suffix) with { IsRequired = false }).Add(Body(language, suffix));
-        }
+            .BeginFold(words.InAnotherLanguage)
+            .AddFields(translations[false].SelectMany(Translation));
 
         return this with
         {
@@ -233,10 +234,12 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     : form,
         };
 
-        Field Title(string language, string suffix) =>
+        Field[] Translation(string language) => [Title(language) with { IsRequired = false }, Body(language)];
+
+        Field Title(string language) =>
             Field.ForDeclaredText(
                 UpdateTextFields.Title,
-                words.WhatIsItCalled + suffix,
+                $"{words.WhatIsItCalled} ({words.NameOfLanguage(language)})",
                 $"tittel-{language}",
                 TextInLanguage(language)?.Title
             ) with
@@ -244,10 +247,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                 TextLanguage = language,
             };
 
-        Field Body(string language, string suffix) =>
+        Field Body(string language) =>
             Field.ForDeclaredText(
                 UpdateTextFields.Body,
-                words.WhatHappens + suffix,
+                $"{words.WhatHappens} ({words.NameOfLanguage(language)})",
                 $"om-{language}",
                 TextInLanguage(language)?.Body
             ) with

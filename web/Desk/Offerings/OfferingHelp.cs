@@ -31,18 +31,24 @@ internal static class OfferingHelp
                     $"**{words.CancelThisTime}** gjeld berre neste gong. **{words.Undo}** tek det tilbake.",
                     $"**{words.CancelThisTime}** cancels the next date only. Press **{words.Undo}** if you change your mind."],
                 words[
-                    $"**{words.CancelOrMove}** er for andre dager, og for å endre tiden eller antallet plasser.",
-                    $"**{words.CancelOrMove}** er for andre dagar, og for å endre tida eller talet på plassar.",
-                    $"Use **{words.CancelOrMove}** for other dates, or to change the time or the number of places."]),
+                    $"Åpne tilbudet og velg en dag under **{words.NextTimes}** for å avlyse "
+                        + "den, eller endre tiden eller antallet plasser.",
+                    $"Opne tilbodet og vel ein dag under **{words.NextTimes}** for å avlyse "
+                        + "han, eller endre tida eller talet på plassar.",
+                    "To cancel another date, or change its time or places, open the offering "
+                        + $"and choose it under **{words.NextTimes}**."]),
             new(words["Holde lista riktig", "Halde lista rett", "Keep your offerings up to date"],
                 words[
                     "Etter 90 dager spør vi om det fortsatt stemmer. Uten svar forsvinner tilbudet fra listene etter 180 dager.",
                     "Etter 90 dagar spør vi om det framleis stemmer. Utan svar forsvinn tilbodet frå listene etter 180 dagar.",
                     "We will ask you to check the details after 90 days. If no one checks them, the offering is hidden from listings after 180 days."],
                 words[
-                    $"**{words.TakeABreak}** skjuler det en stund. **{words.EndForGood}** avslutter det.",
-                    $"**{words.TakeABreak}** gøymer det ei stund. **{words.EndForGood}** avsluttar det.",
-                    $"**{words.TakeABreak}** hides it temporarily. **{words.EndForGood}** removes it permanently."]),
+                    $"Åpne **{words.PauseOrEnd}**. **{words.TakeABreak}** skjuler det en stund. "
+                        + $"**{words.EndForGood}** avslutter det.",
+                    $"Opne **{words.PauseOrEnd}**. **{words.TakeABreak}** gøymer det ei stund. "
+                        + $"**{words.EndForGood}** avsluttar det.",
+                    $"Open **{words.PauseOrEnd}**. **{words.TakeABreak}** hides it temporarily. "
+                        + $"**{words.EndForGood}** removes it permanently."]),
             new(words[
                     "Telle og rydde etterpå",
                     "Telje og rydde etterpå",

@@ -41,6 +41,11 @@ internal static class MaintenanceWords
             $"Tryggingskopiane er ikkje kopierte til den andre maskina sidan {copied}. "
                 + "Går tenaren tapt, mistar de alt som er nyare. Sjå i loggen til den nattlege jobben.",
             $"Backups have not been copied to the other machine since {copied}. If you lose this server, all changes since then will be lost. Check the nightly job’s log."];
+        public string TurnOffWarning => words["Slå av et varsel", "Slå av eit varsel", "Turn off a warning"];
+        public string OnlyWithOtherBackups => words[
+            "Gjør dette bare hvis dere sikrer dataene på en annen måte.",
+            "Gjer dette berre om de sikrar dataa på ein annan måte.",
+            "Only do this if you keep your data safe in another way."];
         public string WeStoppedCopying => words[
             "Vi har sluttet å kopiere dit",
             "Vi har slutta å kopiere dit",

@@ -1,4 +1,3 @@
-using NetworkBackend.Centres;
 using NetworkBackend.Keys;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Web.Desk.Account;
@@ -12,12 +11,10 @@ namespace NetworkBackend.Web.Desk.Operation;
 
 /// <summary>The model of the operators' page.</summary>
 /// <param name="Centres">The centres that are not closed.</param>
-/// <param name="ApiKeys">The valid API keys of machine clients.</param>
 /// <param name="Sessions">The operator's own sessions.</param>
 /// <param name="InstallationHealth">The state of the installation.</param>
 public sealed record OperationModel(
     ImmutableArray<CentreSetup> Centres,
-    ImmutableArray<KeyView> ApiKeys,
     ImmutableArray<KeyView> Sessions,
     StatusModel InstallationHealth
 )
@@ -28,11 +25,8 @@ public sealed record OperationModel(
     /// <summary>True if a centre that is not closed coordinates the national network.</summary>
     public bool HasCoordinator { get; init; }
 
-    /// <summary>The id of the centre that is being added, until the operator has seen it.</summary>
-    public string? ProposedCentreId { get; init; }
-
-    /// <summary>The same for a member organisation.</summary>
-    public string? ProposedOrganisationId { get; init; }
+    /// <summary>True while an example centre exists.</summary>
+    public bool IsDemo { get; init; }
 }
 
 /// <summary>The state of the installation, as the operators' page shows it.</summary>
@@ -43,9 +37,20 @@ public sealed record StatusModel(
     InstallationStatus Status,
     bool ServesDashboard,
     ImmutableArray<ProxyFault> ProxyFaults
-);
+)
+{
+    /// <summary>The troubles of the installation and of this gateway, urgent ones first.</summary>
+    public ImmutableArray<TroubleKind> Troubles
+    {
+        get
+        {
+            TroubleKind[] ofGateway = ProxyFaults.IsEmpty ? [] : [TroubleKind.ProxyMisconfigured];
+            return [.. Status.Troubles.Union(ofGateway).OrderByDescending(it => it.IsUrgent())];
+        }
+    }
+}
 
-/// <summary>The operators' page.</summary>
+/// <summary>The operators' pages for the status, the API keys and their own devices.</summary>
 internal sealed class OperationPages(
     IGrainFactory grains,
     PageRenderer renderer,
@@ -60,8 +65,8 @@ internal sealed class OperationPages(
             {
                 OutageHandler = ShowStatusDuringOutage,
             },
-            new("addCentre", "POST", OperationPaths.Centres, Role.Operator, AddCentre),
-            new("addOrganisation", "POST", OperationPaths.Organisations, Role.Operator, AddOrganisation),
+            new("allKeysPage", "GET", OperationPaths.Keys, Role.Operator, ShowKeys),
+            new("operatorDevicesPage", "GET", OperationPaths.Devices, Role.Operator, ShowDevices),
             new("revokeKey", "POST", OperationPaths.RevokeKey(new("{id}")), Role.Operator, RevokeKey),
             new(
                 "askToMakeOperatorPasskey",
@@ -88,10 +93,7 @@ internal sealed class OperationPages(
         }
 
         var site = request.Context.Site;
-        var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
-        var centres = await Task.WhenAll(
-            site.Centres.Select(centre => CentreSetup.LoadForCentre(grains, request.By, centre, keys, cancellation))
-        );
+        var centres = await CentreSetup.LoadForCentres(grains, request.By, site.Centres, cancellation);
         var coordinators = site.NationalNetwork is { } national
             ? await NetworkSetupPages.LoadCurrentMembers(
                 grains,
@@ -101,8 +103,7 @@ internal sealed class OperationPages(
             )
             : [];
         OperationModel installation = new(
-            [.. centres],
-            ValidProgramKeys(keys, site.Now),
+            centres,
             await grains.KeyQueries.Sessions(request.By, cancellation),
             await LoadStatus(request.By, cancellation)
         )
@@ -110,8 +111,7 @@ internal sealed class OperationPages(
             HasCoordinator = coordinators.Any(coordinator =>
                 site.Centres.Any(centre => centre.Id == coordinator.Member)
             ),
-            ProposedCentreId = request.HasField("navn") ? ProposeId(request, "navn") : null,
-            ProposedOrganisationId = request.HasField("organisasjon") ? ProposeId(request, "organisasjon") : null,
+            IsDemo = site.Centres.Any(it => site.IsExampleCentre(it.Id)),
         };
         return await renderer.RenderDeskPage<OperationPage>(request.Context, installation);
     }
@@ -122,78 +122,17 @@ internal sealed class OperationPages(
     private async Task<StatusModel> LoadStatus(Caller by, CancellationToken cancellation) =>
         new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.RecentFaults);
 
-    /// <summary>
-    /// The typed id of a new organisation or network, or else one derived from its name. It is permanent, so the
-    /// operator sees it first.
-    /// </summary>
-    public static string ProposeId(DeskRequest request, string name) =>
-        request.ReadLineOrNull("adresse", 64) ?? SiteLinks.Slugify(request.ReadLine(name, 200));
-
-    /// <summary>Adds a centre after the operator has seen its id.</summary>
-    private async Task<DeskResponse> AddCentre(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowKeys(DeskRequest request, CancellationToken cancellation)
     {
-        var name = request.ReadLine("navn", 200);
-        if (!OrganisationId.TryFrom(ProposeId(request, "navn"), out var id))
-        {
-            return await ShowOperatorsPage(request.WithError(request.Context.Words.NameNeedsLetters), cancellation);
-        }
-
-        if (!request.HasField("adresse"))
-        {
-            return await ShowOperatorsPage(request.WithError(request.Context.Words.CheckTheAddress), cancellation);
-        }
-
-        CentreProfile profile = new(
-            Kind: request.HasField("regionalt") ? CentreKind.Regional : CentreKind.Local,
-            Name: name,
-            Summary: null,
-            Place: null,
-            Region: null,
-            Site: null,
-            Departments: [],
-            Values: [],
-            Board: null
-        );
-        var made = await grains.Centre(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
-        return made.Succeeded
-            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, OperationMessages.CentreAdded)
-            : await ShowOperatorsPage(request.WithError(made.Refusal), cancellation);
+        var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
+        var valid = ValidProgramKeys(keys, request.Context.Site.Now);
+        return await renderer.RenderDeskPage<AllKeysPage>(request.Context, valid);
     }
 
-    /// <summary>Adds a member organisation, which can participate in responses.</summary>
-    private async Task<DeskResponse> AddOrganisation(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowDevices(DeskRequest request, CancellationToken cancellation)
     {
-        var name = request.ReadLine("organisasjon", 200);
-        if (!OrganisationId.TryFrom(ProposeId(request, "organisasjon"), out var id))
-        {
-            return await ShowOperatorsPage(request.WithError(request.Context.Words.NameNeedsLetters), cancellation);
-        }
-
-        if (!request.HasField("adresse"))
-        {
-            return await ShowOperatorsPage(request.WithError(request.Context.Words.CheckTheAddress), cancellation);
-        }
-
-        if (request.Context.Site.OrganisationNames.Values.Contains(name, StringComparer.OrdinalIgnoreCase))
-        {
-            return await ShowOperatorsPage(
-                request.WithError(request.Context.Words.RefusalMessageFor("precondition.exists")),
-                cancellation
-            );
-        }
-
-        var chosen = request.ReadText("slag");
-        var kind = request.Context.Words.OrganisationKinds.Any(it => it.Kind == chosen) ? chosen : "ngo";
-        var made = await grains
-            .Member(id)
-            .Put(
-                request.CreateCommand(expected: 0),
-                new MemberProfile(kind, name, request.ReadLineOrNull("nummer", 20), null),
-                cancellation
-            );
-        return made.Succeeded
-            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, OperationMessages.OrganisationAdded)
-            : await ShowOperatorsPage(request.WithError(made.Refusal), cancellation);
+        var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
+        return await renderer.RenderDeskPage<OperatorDevicesPage>(request.Context, sessions);
     }
 
     private async Task<DeskResponse> BeginPasskeyRegistration(DeskRequest request, CancellationToken cancellation) =>
@@ -217,7 +156,7 @@ internal sealed class OperationPages(
         var revoked = await grains.ApiKey(id).Revoke(request.CreateCommand(), cancellation);
         if (!revoked.Succeeded)
         {
-            return await ShowOperatorsPage(request.WithError(revoked.Refusal), cancellation);
+            return await ShowKeys(request.WithError(revoked.Refusal), cancellation);
         }
 
         if (id == request.By.Key)
@@ -228,7 +167,8 @@ internal sealed class OperationPages(
             };
         }
 
-        return DeskResponse.Redirect(DeskLinks.Operation, OperationMessages.AccessRevoked);
+        var list = revoked.Value.Request.Purpose is null ? OperationPaths.Keys : OperationPaths.Devices;
+        return DeskResponse.Redirect(list, OperationMessages.AccessRevoked);
     }
 
     private static ImmutableArray<KeyView> ValidProgramKeys(ImmutableArray<KeyView> keys, DateTimeOffset now) =>

@@ -1,9 +1,10 @@
 using NetworkBackend.Keys;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Operation;
 
-/// <summary>The addresses of the operators' forms.</summary>
+/// <summary>The addresses of the operators' pages and forms.</summary>
 internal static class OperationPaths
 {
     public const string Clock = $"{DeskLinks.Operation}/klokke";
@@ -18,5 +19,31 @@ internal static class OperationPaths
 
     public const string Organisations = $"{DeskLinks.Operation}/organisasjoner";
 
-    public static string RevokeKey(KeyId id) => $"{DeskLinks.Operation}/nokler/{id}";
+    public const string Keys = $"{DeskLinks.Operation}/nokler";
+
+    public const string Devices = $"{DeskLinks.Operation}/enheter";
+
+    public static string RevokeKey(KeyId id) => $"{Keys}/{id}";
+
+    /// <summary>The section of the manual that says how to end a trouble.</summary>
+    public static string ManualFor(TroubleKind trouble)
+    {
+        var section = trouble switch
+        {
+            TroubleKind.DatabaseUnavailable => "runbook#the-database-is-down",
+            TroubleKind.DiskFull or TroubleKind.DiskLow => "runbook#the-disk-is-full",
+            TroubleKind.ClockDoubted => "runbook#the-clock-is-wrong",
+            TroubleKind.BackupMissing or TroubleKind.FirstBackupPending => "backup#nightly-backups",
+            TroubleKind.BackupOld => "runbook#the-last-backup-is-old",
+            TroubleKind.BackupCopyOld => "backup#copies-on-another-machine",
+            TroubleKind.BackupsLackRoom => "runbook#backups-lack-room",
+            TroubleKind.ErasureOverdue => "runbook#an-erasure-is-overdue",
+            TroubleKind.MailFailing => "runbook#e-mail-is-not-sent",
+            TroubleKind.SiloLost => "cluster#a-silo-is-lost",
+            TroubleKind.HearingsUnread => "runbook#hearings-cannot-be-read",
+            TroubleKind.ProxyMisconfigured => "runbook#links-have-the-wrong-address",
+            _ => "runbook",
+        };
+        return $"/docs/manual/operate/{section}";
+    }
 }

@@ -12,10 +12,13 @@ internal static class OperationWords
         public string TheInstallation => words["Drift av nettstedet", "Drift av nettstaden", "Site administration"];
         public string HowTheOperatorSignsIn => words[
             "Hvordan vil du logge inn neste gang?", "Korleis vil du logge inn neste gong?", "How will you sign in next time?"];
-        public string OperationLead => words[
-            "Her ser du hvem som er med, og hvilke programmer som har tilgang. Åpne et senter for å gjøre det som dets folk kan gjøre.",
-            "Her ser du kven som er med, og kva program som har tilgang. Opne eit senter for å gjere det som folka der kan gjere.",
-            "See which organisations are on the site and which apps have access. Open a centre to work on its behalf."];
+        public string OpenCentreToWork => words[
+            "Åpne et senter for å gjøre det som folkene der kan gjøre.",
+            "Opne eit senter for å gjere det som folka der kan gjere.",
+            "Open a centre to work on its behalf."];
+        public string NewMemberOrganisation => words["Ny organisasjon", "Ny organisasjon", "New organisation"];
+        public string KeysMenuLabel => words["API-nøkler", "API-nøklar", "API keys"];
+        public string DevicesMenuLabel => words["Enhetene dine", "Einingane dine", "Your devices"];
         public string LeadBy => words["Ledes av", "Blir leidd av", "Led by"];
         public string SourcesInTrouble => words[
             "Kilder som ikke virker", "Kjelder som ikkje verkar", "Failing sources"];

@@ -9,6 +9,47 @@ internal static class StatusWords
 {
     extension(DeskWords words)
     {
+        public string SummariseTroubles(int count) => count switch
+        {
+            0 => words["Alt virker.", "Alt verkar.", "Everything is working."],
+            1 => words["Du bør se på ett problem.", "Du bør sjå på eitt problem.", "One problem needs your attention."],
+            _ => words[
+                $"Du bør se på {count} problemer.",
+                $"Du bør sjå på {count} problem.",
+                $"{count} problems need your attention."],
+        };
+
+        public string HeadingOf(TroubleKind trouble) => trouble switch
+        {
+            TroubleKind.DatabaseUnavailable => words[
+                "Databasen er nede", "Databasen er nede", "The database is down"],
+            TroubleKind.DiskFull or TroubleKind.DiskLow => words[
+                "For lite diskplass", "For lite diskplass", "Not enough disk space"],
+            TroubleKind.ClockDoubted => words[
+                "Klokka kan gå feil", "Klokka kan gå feil", "The clock may be wrong"],
+            TroubleKind.BackupMissing or TroubleKind.FirstBackupPending => words[
+                "Sikkerhetskopi mangler", "Tryggingskopi manglar", "There is no backup yet"],
+            TroubleKind.BackupOld => words[
+                "Siste kopi er for gammel", "Siste kopi er for gammal", "The last backup is out of date"],
+            TroubleKind.BackupCopyOld => words[
+                "Den eksterne kopien er for gammel",
+                "Den eksterne kopien er for gammal",
+                "The off-site copy is out of date"],
+            TroubleKind.BackupsLackRoom => words[
+                "Kopiene får ikke plass", "Kopiane får ikkje plass", "Backups are running out of space"],
+            TroubleKind.ErasureOverdue => words[
+                "En sletting er forsinket", "Ei sletting er forseinka", "An erasure is overdue"],
+            TroubleKind.MailFailing => words[
+                "E-post blir ikke sendt", "E-post blir ikkje send", "E-mail is not being sent"],
+            TroubleKind.SiloLost => words[
+                "En silo er borte", "Ein silo er borte", "A silo is down"],
+            TroubleKind.HearingsUnread => words[
+                "Høringer kan mangle", "Høyringar kan mangle", "Consultations may be missing"],
+            TroubleKind.ProxyMisconfigured => words[
+                "Lenker får feil adresse", "Lenker får feil adresse", "Links have the wrong address"],
+            _ => trouble.ToString(),
+        };
+
         public string WarningFor(ProxyFault fault) => fault switch
         {
             ProxyFault.Host => words[
@@ -33,6 +74,12 @@ internal static class StatusWords
             "The server cannot read the pages below, so new consultations and deadlines may be missing. It "
                 + "retries every hour. In the meantime, ask a coordinator to keep an eye on them."];
 
+        public string HowToFix => words["Se løsning", "Sjå løysing", "How to fix"];
+        public string MailFailureCosts => words[
+            "Innloggingslenker og meldinger til deltakere kommer ikke fram.",
+            "Innloggingslenker og meldingar til deltakarar kjem ikkje fram.",
+            "Sign-in links and messages to participants are not getting through."];
+        public string BackupsHeading => words["Sikkerhetskopier", "Tryggingskopiar", "Backups"];
         public string StateOfServers => words["Servere og database", "Tenarar og database", "Servers and database"];
         public string OnlyTheStatus => words[
             "Sentre og nøkler kan ikke vises nå. Last siden på nytt om litt.",

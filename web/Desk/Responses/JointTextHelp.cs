@@ -21,9 +21,12 @@ internal static class JointTextHelp
                     $"Senteret som leier, opnar **{words.AskMore}**, og kryssar av for senter eller eit heilt nettverk. **{words.HandOverLead}** ligg under **{words.MoreChoices}**.",
                     $"If you are the lead, open **{words.AskMore}** and tick individual centres or a whole network. **{words.HandOverLead}** is under **{words.MoreChoices}**."],
                 words[
-                    $"Ingen kan fjerne andre. En leder hos dere kan velge **{words.LeaveText}**.",
-                    $"Ingen kan fjerne andre. Ein leiar hos dykk kan velje **{words.LeaveText}**.",
-                    "The lead can only remove organisations that have not contributed. If your centre no longer wants to take part, a leader can choose **{words.LeaveText}**."]),
+                    "Senteret som leder, kan bare ta ut dem som ikke har bidratt. "
+                        + $"Vil dere ikke være med lenger, kan en leder hos dere velge **{words.LeaveText}**.",
+                    "Senteret som leier, kan berre ta ut dei som ikkje har bidrege. "
+                        + $"Vil de ikkje vere med lenger, kan ein leiar hos dykk velje **{words.LeaveText}**.",
+                    "The lead can only remove organisations that have not contributed. "
+                        + $"If your centre no longer wants to take part, a leader can choose **{words.LeaveText}**."]),
             new(words[
                     "Når to endrer den samme setningen",
                     "Når to endrar den same setninga",

@@ -37,6 +37,17 @@ public sealed record CentreSetup(
             async (last, limit) => (await grains.KeyQueries.List(by, last?.Id.Value, limit, cancellation)).Value
         );
 
+    internal static async Task<ImmutableArray<CentreSetup>> LoadForCentres(
+        IGrainFactory grains,
+        Caller by,
+        IEnumerable<CentreView> centres,
+        CancellationToken cancellation
+    )
+    {
+        var keys = await LoadAllKeys(grains, by, cancellation);
+        return [.. await Task.WhenAll(centres.Select(it => LoadForCentre(grains, by, it, keys, cancellation)))];
+    }
+
     internal static async Task<CentreSetup> LoadForCentre(
         IGrainFactory grains,
         Caller by,

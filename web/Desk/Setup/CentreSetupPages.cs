@@ -22,7 +22,7 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
         var id = request.RouteId<OrganisationId>();
         if (site.Centres.Concat(site.ClosedCentres).FirstOrDefault(it => it.Id == id) is not { } centre)
         {
-            return DeskResponse.Redirect(DeskLinks.Operation);
+            return DeskResponse.Redirect(OperationPaths.Centres);
         }
 
         var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
@@ -62,12 +62,12 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
     {
         if (request.RouteId<OrganisationId>() is not { } id)
         {
-            return DeskResponse.Redirect(DeskLinks.Operation);
+            return DeskResponse.Redirect(OperationPaths.Centres);
         }
 
         var changed = await change(grains.Centre(id));
         return changed.Succeeded
-            ? DeskResponse.Redirect(DeskLinks.Operation, done)
+            ? DeskResponse.Redirect(OperationPaths.Centres, done)
             : await Show(request.WithError(changed.Refusal), cancellation);
     }
 }

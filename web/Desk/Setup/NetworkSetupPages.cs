@@ -68,14 +68,17 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
                 : Task.FromResult(DeskResponse.Redirect(DeskLinks.Operation));
 
     private async Task<DeskResponse> ShowNewNetworkForm(DeskRequest request) =>
-        await renderer.RenderDeskPage<NewNetworkPage>(request.Context, OperationPages.ProposeId(request, "navn"));
+        await renderer.RenderDeskPage<NewNetworkPage>(
+            request.Context,
+            OrganisationSetupPages.ProposeId(request, "navn")
+        );
 
     /// <summary>Adds a network after the operator has seen its id.</summary>
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
         var words = request.Context.Words;
         var profile = ReadProfile(request);
-        var hasId = NetworkId.TryFrom(OperationPages.ProposeId(request, "navn"), out var id);
+        var hasId = NetworkId.TryFrom(OrganisationSetupPages.ProposeId(request, "navn"), out var id);
         var question = request.Context.Site.NationalNetwork switch
         {
             _ when !hasId => words.NameNeedsLetters,

@@ -7,8 +7,7 @@ internal static class SetupWords
 {
     extension(DeskWords words)
     {
-        public string SetupHeading => words["Kom i gang", "Kom i gang", "Get started"];
-        public string StepIsDone => words["Gjort", "Gjort", "Done"];
+        public string SetupHeading => words["Fullfør oppsettet", "Fullfør oppsettet", "Finish setting up"];
         public string NameTheNetwork => words["Gi nettverket et navn", "Gi nettverket eit namn", "Name the network"];
         public string NameIsTheSites => words[
             "Nettstedet får det samme navnet.", "Nettstaden får det same namnet.", "This will also be the name of the site."];
@@ -31,6 +30,18 @@ internal static class SetupWords
             "Koordinatorene skriver «Om oss» og de andre faste sidene.",
             "Koordinatorane skriv «Om oss» og dei andre faste sidene.",
             "The coordinators write ‘About us’ and the other standard pages."];
+        public string BackupStepHint => words[
+            "Tar dere kopier på en annen måte, slår du av varselet under «Sikkerhetskopier».",
+            "Tek de kopiar på ein annan måte, slår du av varselet under «Tryggingskopiar».",
+            "If you use another method, turn off the warning under ‘Backups’."];
+        public string NameAContact => words[
+            "Oppgi en kontakt for nettverket",
+            "Oppgi ein kontakt for nettverket",
+            "Add a contact for the network"];
+        public string LeadersNeedContact => words[
+            "Ledere som ikke kommer inn, trenger noen å spørre.",
+            "Leiarar som ikkje kjem inn, treng nokon å spørje.",
+            "Leaders need someone to ask if they are locked out."];
         public string StillMissing => words["Mangler", "Manglar", "Missing:"];
         public string CentreIsReady => words[
             "Senteret har alt det trenger for å komme i gang.",

@@ -96,7 +96,8 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     {
         var path = request.ReadText("til");
         var isDeskPath =
-            path.StartsWith($"{DeskLinks.Choice}/", StringComparison.Ordinal) || path == DeskLinks.Operation;
+            path.StartsWith($"{DeskLinks.Choice}/", StringComparison.Ordinal)
+            || $"{path}/".StartsWith($"{DeskLinks.Operation}/", StringComparison.Ordinal);
         var isAllowed = isDeskPath && !path.Any(char.IsControl) && !path.Contains('\\', StringComparison.Ordinal);
         return isAllowed ? path : null;
     }

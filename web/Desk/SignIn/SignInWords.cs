@@ -25,10 +25,6 @@ internal static class SignInWords
             "Kontakt den som sendte deg den første lenken.",
             "Kontakt den som sende deg den første lenka.",
             "Contact the person who sent you your first link."];
-        public string NameAContact => words[
-            "Skriv hvem folk kan kontakte i nettverket. Ledere som ikke kommer inn, får se det.",
-            "Skriv kven folk kan kontakte i nettverket. Leiarar som ikkje kjem inn, får sjå det.",
-            "Add a contact for the network, so that leaders know who to ask if they are locked out."];
         public string WithoutPasskey => words[
             "Uten passnøkkel trenger du en ny lenke etter 12 timer for å se hvem som kommer, legge til kolleger eller lage passnøkkelen.",
             "Utan passnøkkel treng du ei ny lenke etter 12 timar for å sjå kven som kjem, leggje til kollegaer eller lage passnøkkelen.",

@@ -52,7 +52,7 @@ function askForPasskey(form) {
 }
 
 if (window.PublicKeyCredential) {
-  document.querySelectorAll('section[data-passkey]').forEach((it) => it.removeAttribute('hidden'));
+  document.querySelectorAll('[data-passkey][hidden]').forEach((it) => it.removeAttribute('hidden'));
   enhance('form[data-passkey]', askForPasskey);
   const { removed } = /** @type {HTMLElement | null} */ (document.querySelector('[data-removed]'))?.dataset ?? {};
   // The device forgets a passkey that was removed at the desk.

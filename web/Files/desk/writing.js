@@ -266,7 +266,7 @@ function edit(field) {
       tell();
       say(`${word} ${isOn() ? on : off}`, 'unseen');
     });
-    it.tabIndex = states.length ? -1 : 0;
+    it.tabIndex = -1;
     if (key) it.setAttribute('aria-keyshortcuts', `Control+${key}`);
     states.push([it, isOn]);
   };
@@ -349,7 +349,9 @@ function edit(field) {
     const next = states[at + (key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : NaN)];
     next?.[0].focus();
   });
-  bar.addEventListener('focusin', ({ target }) => states.forEach(([it]) => (it.tabIndex = it === target ? 0 : -1)));
+  // Tab goes from the title straight to the text, and Shift+Tab from the text to the toolbar.
+  text.addEventListener('focus', () => (states[0][0].tabIndex = 0));
+  text.addEventListener('blur', () => (states[0][0].tabIndex = -1));
   label.addEventListener('click', () => text.focus());
   field.form?.addEventListener('formdata', ({ formData }) => isChanged() && formData.set(`${field.name}~html`, parts()));
   begin();

@@ -1,6 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Web.Desk.Operation;
 
 namespace NetworkBackend.Tests.Monitoring;
 
@@ -40,7 +42,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         await BackupTimestamp.LastCopy.WriteTime(gateway.Services.GetRequiredService<IDatabase>(), copied);
 
         using var visitor = await SignedInOperator.At(gateway);
-        var aboveSections = visitor.Page.QuerySelectorAll("main .trouble, main h2").TakeWhile(it => it.TagName != "H2");
+        var aboveSections = visitor.Page.QuerySelectorAll(".troubles > li, .panel").TakeWhile(it => it.TagName == "LI");
         Assert.Contains(aboveSections, it => it.TextContent.Contains(Warning, StringComparison.Ordinal));
         var status = (await gateway.Operator.Get("/v1/status")).Json;
         Assert.Equal(copied, status.GetProperty("backup").GetProperty("lastCopy").GetDateTimeOffset());
@@ -73,6 +75,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         await visitor.Open("/drift");
 
         Assert.NotNull(visitor.Page.QuerySelector("form[action^='/drift/passnokkel']"));
+        await visitor.Follow("Enhetene dine");
         visitor.Shows("network-backend-admin --sign-in-link");
     }
 
@@ -87,6 +90,19 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         visitor.Shows("Disken mangler 3 MB til de neste sikkerhetskopiene");
         Assert.Equal(2_500_000, status.GetProperty("backup").GetProperty("shortfallBytes").GetInt64());
         Assert.NotEqual("sufficient", await StateOf("disk"));
+    }
+
+    [Fact]
+    public async Task every_trouble_links_to_an_existing_section_of_the_manual()
+    {
+        using var visitor = await SignedInOperator.At(gateway);
+        foreach (var trouble in Enum.GetValues<TroubleKind>())
+        {
+            var address = OperationPaths.ManualFor(trouble).Split('#');
+            await visitor.Open(address[0]);
+
+            Assert.True(visitor.Page.GetElementById(address[^1]) is not null, $"{trouble} has no section.");
+        }
     }
 
     private async Task<string?> StateOf(string part) =>

@@ -214,20 +214,20 @@ public class ClosingACentreForGood(RunningGateway gateway)
         ).IsStatus(201).Text("key");
         await visitor.Open($"/logg-inn?kode={link}");
         await visitor.Press("Logg inn");
-        await visitor.Open("/drift");
+        await visitor.Open("/drift/sentre");
         await visitor.Press("Legg til", ("navn", name));
         var proposed = visitor.Page.QuerySelector("input[name=adresse]")!.GetAttribute("value")!;
         Assert.Equal(name.ToLowerInvariant(), proposed);
         Assert.Equal(404, (await gateway.Public.Get($"/v1/centres/{proposed}")).Status);
 
         await Typist.Type(visitor, "adresse", ("adresse", $"{proposed}-sen"));
-        await visitor.Open("/drift");
+        await visitor.Open("/drift/sentre");
         Assert.Equal($"{proposed}-sen", Typist.ValueOf(visitor, "adresse"));
 
         await visitor.Press("Legg til", ("adresse", $"{proposed}-senter"));
         Assert.EndsWith($"/desk/{proposed}-senter/kolleger", visitor.Path, StringComparison.Ordinal);
 
-        await visitor.Open("/drift");
+        await visitor.Open("/drift/sentre");
         visitor.ShowsNo("Legg ned senteret");
         await visitor.Follow(name);
         await visitor.Press("Legg ned senteret");

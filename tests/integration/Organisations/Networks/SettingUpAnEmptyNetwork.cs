@@ -23,6 +23,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await NameTheNetwork(admin);
 
         Assert.Equal("Legg til sentrene", NextStep(admin));
+        await admin.Follow(NextStep(admin)!);
         List<string> links = [];
         foreach (var centre in centres)
         {
@@ -32,11 +33,11 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await ChooseMembers(admin);
         Assert.Equal("Ta den første sikkerhetskopien", NextStep(admin));
         await admin.Press("Vi tar kopier på en annen måte");
-        Assert.Null(NextStep(admin));
+        await admin.Follow("Sentre");
         admin.Shows("Mangler første innlogging, telefonnummer, adresse og åpningstider");
 
         await PublishTogether(links);
-        await admin.Open("/drift");
+        await admin.Open("/drift/sentre");
         admin.ShowsNo("første innlogging");
         await NameAContact(admin);
         await ManageAnotherNetwork(admin);
@@ -52,9 +53,11 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await lockedOut.Open("/logg-inn");
         lockedOut.Shows(centres[0]);
 
-        await admin.Follow("Skriv hvem folk kan kontakte i nettverket. Ledere som ikke kommer inn, får se det.");
+        await admin.Follow("Status");
+        await admin.Follow(NextStep(admin)!);
         await admin.Press("Lagre", ("kontakt", "Skriv til kari.nordmann@nettverket.example"));
         await admin.Open("/drift");
+        Assert.Null(NextStep(admin));
 
         await lockedOut.Open("/logg-inn");
         lockedOut.Shows("kari.nordmann@nettverket.example");
@@ -73,7 +76,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         admin.Page = otherTab;
         await admin.Press("Legg til", ("navn", "Et annet navn"));
         admin.Shows("Nettverket heter allerede Åpne dører");
-        await admin.Follow("Drift av nettstedet");
+        await admin.Follow("Status");
     }
 
     /// <summary>Returns the leader's link.</summary>
@@ -92,6 +95,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
 
     private async Task ChooseMembers(Visitor admin)
     {
+        await admin.Follow("Status");
         await admin.Follow(NextStep(admin)!);
         await admin.Press("Lagre");
         admin.Shows("Kryss av for minst ett");
@@ -102,7 +106,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
             ["member", "member", "coordinator", "member", "member"],
             members.Select(it => it.GetProperty("role").GetString())
         );
-        await admin.Follow("Drift av nettstedet");
+        await admin.Follow("Status");
     }
 
     private async Task PublishTogether(List<string> links)
@@ -132,7 +136,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
 
     private async Task ManageAnotherNetwork(Visitor admin)
     {
-        await admin.Follow("Nytt nettverk");
+        await admin.Follow("Nettverk");
         await admin.Press("Legg til", ("navn", "Fjorden"), ("slutt", "til våren"));
         admin.Shows("Velg en dato");
         await admin.Press("Legg til", ("slutt", "2099-06-30"), ("adresse", "apne-dorer"));

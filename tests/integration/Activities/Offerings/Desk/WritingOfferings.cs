@@ -134,11 +134,11 @@ public class WritingOfferings(RunningGateway gateway)
         await kari.Follow("Kafé");
         Assert.Equal(
             (8, 1),
-            (kari.Page.QuerySelectorAll(".found > li").Length, kari.Page.QuerySelectorAll(".found s").Length)
+            (kari.Page.QuerySelectorAll(".lines > li").Length, kari.Page.QuerySelectorAll(".lines s").Length)
         );
 
         await kari.Press("Angre");
-        Assert.Empty(kari.Page.QuerySelectorAll(".found s"));
+        Assert.Empty(kari.Page.QuerySelectorAll(".lines s"));
     }
 
     [Fact]

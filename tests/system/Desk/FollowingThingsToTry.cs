@@ -1,0 +1,111 @@
+using System.Globalization;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Playwright;
+using NetworkBackend.Silo.Demo;
+using NetworkBackend.Tests.Site;
+using NetworkBackend.Web.Desk.Demo;
+using static Microsoft.Playwright.Assertions;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>Does on a phone what the demo's tour says, and nothing else. A reworded step fails the test.</summary>
+public sealed class FollowingThingsToTry(SiteInAnOrdinaryWeek site) : IClassFixture<SiteInAnOrdinaryWeek>
+{
+    [BrowserFact]
+    public async Task the_tour_ends_with_a_joint_update_a_letter_with_two_signatures_and_a_joint_activity()
+    {
+        ViewportSize phone = new() { Width = 390, Height = 844 };
+        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = phone });
+        var page = await context.NewPageAsync();
+        var codes = await site.Services.GetRequiredService<DemoLeader>().IssueSignInLink(CancellationToken.None);
+        await page.GotoAsync(site.Address + DemoSignInPages.SignInPathFor(codes!, "en"));
+        await Press(page, "Sign in");
+
+        await page.Locator(".brand > summary").ClickAsync();
+        await page.Keyboard.PressAsync("Escape");
+        await Expect(page.Locator(".brand > ul")).ToBeHiddenAsync();
+
+        await PublishTogether(page);
+        await SignTogether(page);
+        await OrganiseTogether(page);
+    }
+
+    private async Task PublishTogether(IPage page)
+    {
+        await BeginStep(
+            page,
+            "Write an update, tick another centre and publish. Switch to that centre and co-publish."
+        );
+        await page.Locator("[name=tittel-en]").FillAsync("Open day");
+        await page.Keyboard.PressAsync("Tab");
+        await page.Keyboard.TypeAsync("Welcome in");
+        await page.Locator("[name=spor][value=eksempel-midt]").CheckAsync();
+        await Press(page, "Publish");
+        await SwitchTo(page, "Midt");
+        await Press(page, "Co-publish");
+
+        var newest = (await site.Public.Get("/v1/feeds/joint")).Items.First();
+        Assert.Equal("Welcome in", newest.GetProperty("summary").GetString());
+    }
+
+    private static async Task SignTogether(IPage page)
+    {
+        await BeginStep(
+            page,
+            "As Mjøsa, accept the two suggestions, then sign. Switch to Lågen and sign. "
+                + "Switch back, finalise the response and mark it as sent."
+        );
+        await Press(page, "Accept");
+        await Press(page, "Accept");
+        await Sign(page);
+        await SwitchTo(page, "Lågen");
+        await Sign(page);
+        await SwitchTo(page, "Mjøsa");
+        await page.Locator("summary", new() { HasText = "finalise" }).ClickAsync();
+        await Press(page, "Finalise the response");
+        await Press(page, "Mark as sent");
+
+        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "View on the site" }).First);
+        await Expect(page.Locator(".signatures")).ToContainTextAsync("Mjøsa");
+        await Expect(page.Locator(".signatures")).ToContainTextAsync("Lågen");
+        await page.GoBackAsync();
+    }
+
+    private static async Task OrganiseTogether(IPage page)
+    {
+        var day = TestClock.OrdinaryDay.AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        await BeginStep(page, "Plan it, invite another centre and publish. Switch to that centre and co-organise.");
+        await page.Locator("[name=tittel]").FillAsync("Waffle day");
+        await page.Locator("[name=fra]").FillAsync($"{day}T12:00");
+        await page.Locator("[name=hvor]").First.CheckAsync();
+        await page.GetByRole(AriaRole.Radio, new() { Name = "Drop in" }).CheckAsync();
+        await page.Pick("spor", "eksempel-fjell");
+        await Press(page, "Publish");
+        await SwitchTo(page, "Fjell");
+        await Press(page, "Co-organise");
+
+        await Expect(page.Locator("main > .done")).ToBeVisibleAsync();
+    }
+
+    private static async Task BeginStep(IPage page, string instruction)
+    {
+        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Things to try" }));
+        await SiteInABrowser.Follow(page.Locator(".suggestions li", new() { HasText = instruction }).Locator("a"));
+    }
+
+    private static async Task SwitchTo(IPage page, string centre)
+    {
+        await Expect(page.GetByText("Centres to call")).ToHaveCountAsync(0);
+        await page.Locator(".brand > summary").ClickAsync();
+        await SiteInABrowser.Follow(page.Locator(".brand a", new() { HasText = centre }));
+    }
+
+    private static async Task Sign(IPage page)
+    {
+        await page.Locator("[name=svar][value=Sign]").CheckAsync();
+        await Press(page, "Submit answer");
+    }
+
+    private static Task Press(IPage page, string button) =>
+        SiteInABrowser.Follow(page.Locator($"main button:text-is('{button}'):visible").First);
+}
