@@ -25,7 +25,7 @@ for argument in "$@"; do
 done
 
 # Checks the port before the build, which may take minutes. The server checks it again. Maintenance commands need no port and can run beside a server.
-port=${NETWORK_PORT:-8080} bind=${NETWORK_BIND:-127.0.0.1} data=${NETWORK_DATA:-./data} before='' starts=yes
+port=${NETWORK_PORT:-8080} bind=${NETWORK_BIND:-127.0.0.1} data=${NETWORK_DATA:-./data} before='' starts=yes link=--sign-in-link
 database=${NETWORK_DATABASE:-}${NETWORK_DATABASE_FILE:-}
 case " $* " in
   *' --sandbox '* | *' --sandbox=true '*) port=8081 data=./sandbox database='' ;;
@@ -36,6 +36,7 @@ for argument in "$@"; do
     --port=*) port=${argument#--port=} ;;
     --bind=*) bind=${argument#--bind=} ;;
     --data=*) data=${argument#--data=} ;;
+    --sign-in-link | --sign-in-link=*) link='' ;; # the server refuses an option that is given twice
     --database*) database=given ;;
     --verify* | --prepare* | --backup-to* | --restore-from* | --try-restore* | --move-to* | --take-back* | --record-copy* | --count-centres* | --choose-backup*) starts='' ;;
   esac
@@ -56,4 +57,4 @@ fi
 need_sdk
 build_program
 
-exec dotnet "$program" ${starts:+--sign-in-link} "$@"
+exec dotnet "$program" ${starts:+$link} "$@"

@@ -87,6 +87,7 @@ internal sealed partial class StartupBanner(
         var site = isEnglishFirst
             ? $"{BrowserUrl()}/en  (in Norwegian: {BrowserUrl()}/)"
             : $"{BrowserUrl()}/  (in English: {BrowserUrl()}/en)";
+        var feedQuery = isEnglishFirst ? "?lang=en" : "";
         Console.WriteLine(
             $"""
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
@@ -95,7 +96,7 @@ internal sealed partial class StartupBanner(
             Demo network      {demo}
 
             Site              {site}
-            Joint feed        {BrowserUrl()}/feeds/joint.rss
+            Joint feed        {BrowserUrl()}/feeds/joint.rss{feedQuery}
             API reference     {BrowserUrl()}/docs
             """
         );
@@ -117,7 +118,9 @@ internal sealed partial class StartupBanner(
 
         if (started.OperatorSignInSecret is { } key)
         {
-            Console.WriteLine($"Sign in           {BrowserUrl()}{DeskLinks.SignIn}?kode={key}");
+            // The code stays last, where scripts look for it.
+            var language = isEnglishFirst ? "sprak=en&" : "";
+            Console.WriteLine($"Sign in           {BrowserUrl()}{DeskLinks.SignIn}?{language}kode={key}");
             Console.WriteLine("                  This link works once, within a day.");
         }
     }

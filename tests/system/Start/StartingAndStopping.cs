@@ -56,7 +56,8 @@ public class StartingAndStopping
         await using var second = await Server.On(database, "--demo-network", "--sign-in-link");
 
         await Tests.Waiting.Until(() => second.Output.Contains("This link works once", StringComparison.Ordinal));
-        Assert.Matches("(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Sign in ", second.Output);
+        Assert.Matches("(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Sign in .*sprak=en", second.Output);
+        Assert.EndsWith("?lang=en", second.Line("Joint feed"), StringComparison.Ordinal);
         var link = new Uri(second.Line("In English")).PathAndQuery;
         Assert.Contains("Eksempelsenteret Fjell", await second.Client.GetStringAsync(link), StringComparison.Ordinal);
         var signInLines = second.Output.Split('\n').Where(it => it.Contains("/logg-inn", StringComparison.Ordinal));

@@ -28,7 +28,15 @@ public class TheRunScript
     public async Task the_run_script_forwards_signals_and_reports_a_port_in_use()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var first = Server.ByScript("--sandbox", "--port", "0", "--empty", "--data", database.Folder);
+        await using var first = Server.ByScript(
+            "--sandbox",
+            "--sign-in-link",
+            "--port",
+            "0",
+            "--empty",
+            "--data",
+            database.Folder
+        );
         await first.Started(building);
         Assert.Equal(HttpStatusCode.OK, (await first.Operator.GetAsync("/v1/keys")).StatusCode);
 
