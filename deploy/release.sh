@@ -11,10 +11,7 @@
 #
 # Write the release notes in releases.md. Say what is new, and what users must do when they upgrade.
 #
-# Renew the pictures if the pages have changed.
-# The README's pictures in docs/pictures are screenshots of a fresh demo in English, at 1,100 × 1,060 pixels and reduced
-# to 256 colours. They show the front page, the tasks of the example centre Mjøsa and its joint response with
-# suggestions, each about 1,280 pixels wide, and two pages of the site on a phone. The font is Inter.
+# If the pages have changed, retake the README's pictures with bash deploy/pictures.sh.
 #
 # After the release, run the test ChangingEachReleasedField, which edits each released API field in turn. A newly
 # released field that is not a plain string, Boolean or enum needs a test value in
