@@ -71,7 +71,8 @@ internal sealed class FirstOperatorKey(
     /// <summary>The secret of a link that signs the operator in at the desk, once and within a day.</summary>
     public async Task<string> IssueSignInLink(CancellationToken cancellation)
     {
-        KeyId id = new($"key-link{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 20)}");
+        // The id is no secret, and is short so that the printed link fits a terminal line.
+        KeyId id = new($"key-link{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 14)}");
         KeyRequest request = new(
             "Sign-in link of a start",
             Organisation: null,
