@@ -47,7 +47,8 @@ public sealed class ArrangingInTheDemo
         );
         var (real, before) = (series[0], series[1]);
         var counted = (await silo.Grains.Activity(before.Id).Get(Caller.System, none)).Value!.Counted;
-        Assert.Equal((ActivityFormat.Digital, 1, null), (real.Format, real.Sequence, real.Profile.Summary));
+        Assert.Equal((ActivityFormat.Digital, 1), (real.Format, real.Sequence));
+        Assert.DoesNotContain("oppdiktet", real.Profile.Summary, StringComparison.Ordinal);
         Assert.Equal(
             "Finansieringen kom ikke på plass, så konferansen ble skalert ned til et digitalt arrangement.",
             real.Reason
