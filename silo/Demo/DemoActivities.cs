@@ -205,7 +205,10 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 label
             );
             var outcome = await grain.Enter(
-                DemoSteps.CommandFor("enter", $"{activity.Id}/{number}"),
+                DemoSteps.CommandFor("enter", $"{activity.Id}/{number}") with
+                {
+                    IsFromDesk = true,
+                },
                 registration,
                 cancellation
             );
