@@ -186,7 +186,7 @@ internal static class Gateway
     private static void ConfigureKestrelLimits(KestrelServerOptions kestrel, GatewayOptions options)
     {
         kestrel.AddServerHeader = false;
-        kestrel.Limits.MaxRequestBodySize = BodyReader.Largest;
+        kestrel.Limits.MaxRequestBodySize = BodyReader.MaxBytes;
 
         // --body-seconds limits the time for a whole body. Kestrel's own limit would abort it after a pause of five
         // seconds.

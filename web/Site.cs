@@ -6,10 +6,10 @@ namespace NetworkBackend.Web;
 /// <summary>The public website: routes a URL to its page and renders it for anonymous readers. Thread-safe.</summary>
 internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory directory) : ISingleton
 {
-    private readonly ImmutableArray<ISiteSection> sections = [.. sections];
+    private readonly ImmutableArray<ISiteSection> _sections = [.. sections];
 
     /// <summary>The first path segments of all pages, without the language prefix.</summary>
-    public IEnumerable<string> RootSegments => sections.SelectMany(it => it.RootSegments);
+    public IEnumerable<string> RootSegments => _sections.SelectMany(it => it.RootSegments);
 
     /// <summary>Renders the page at a path.</summary>
     /// <param name="path">The path, with the language prefix.</param>
@@ -31,7 +31,7 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
         );
         var parts = here[1..].Split('/');
         return
-            sections.Select(it => it.RenderPage(parts, at, query, cancellation)).FirstOrDefault(it => it is not null)
+            _sections.Select(it => it.RenderPage(parts, at, query, cancellation)).FirstOrDefault(it => it is not null)
                 is { } page
             ? await page
             : SiteRefusals.NoSuchPage;
@@ -41,7 +41,7 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     public bool CanPageBeLarge(string path)
     {
         var parts = SplitLanguagePrefix(path).Path[1..].Split('/');
-        return sections.Any(it => it.CanPageBeLarge(parts));
+        return _sections.Any(it => it.CanPageBeLarge(parts));
     }
 
     /// <summary>The language that a path selects, and the path without its prefix.</summary>

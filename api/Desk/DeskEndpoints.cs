@@ -23,10 +23,10 @@ internal static partial class DeskEndpoints
     private const string OpenedCookie = "apnet";
 
     /// <summary>The largest form: a picture, and the longest text with it.</summary>
-    private const int LargestForm = PictureUpload.Largest + (2 * BodyReader.Largest);
+    private const int MaxFormBytes = PictureUpload.MaxBytes + (2 * BodyReader.MaxBytes);
 
     /// <summary>A list of 500 offerings has five fields in each row. The usual limit is 1,024.</summary>
-    private const int MostFields = 4000;
+    private const int MaxFields = 4000;
 
     public static void MapDesk(this IEndpointRouteBuilder routes)
     {
@@ -125,11 +125,11 @@ internal static partial class DeskEndpoints
             var caller = UnscopedCallerOrPublic(http);
             if (caller.MayEditFor(organisation))
             {
-                return await FormWithFiles.ReadFieldsAndStoreFiles(http, caller, organisation, LargestForm);
+                return await FormWithFiles.ReadFieldsAndStoreFiles(http, caller, organisation, MaxFormBytes);
             }
         }
 
-        return await ReadFormIntoMemory(http, page.MinimumRole == Role.None ? BodyReader.Largest : LargestForm);
+        return await ReadFormIntoMemory(http, page.MinimumRole == Role.None ? BodyReader.MaxBytes : MaxFormBytes);
     }
 
     /// <summary>
@@ -145,19 +145,19 @@ internal static partial class DeskEndpoints
     /// <summary>Reads the form into memory, within the limits for request bodies.</summary>
     private static async Task<(IFormCollection Form, Problem? Problem)> ReadFormIntoMemory(
         HttpContext http,
-        int largest
+        int maxBytes
     )
     {
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
-            limit.MaxRequestBodySize = largest;
+            limit.MaxRequestBodySize = maxBytes;
         }
 
         var (bytes, problem) = await BodyReader.ReadBytes(
             http.Request,
             it => it.HasFormContentType,
             GatewayProblems.MediaType,
-            largest
+            maxBytes
         );
         http.Request.Body = new MemoryStream(bytes);
         try
@@ -165,7 +165,7 @@ internal static partial class DeskEndpoints
             return (
                 problem is null && http.Request.HasFormContentType
                     ? await http.Request.ReadFormAsync(
-                        new FormOptions { ValueCountLimit = MostFields },
+                        new FormOptions { ValueCountLimit = MaxFields },
                         http.RequestAborted
                     )
                     : FormCollection.Empty,
@@ -265,7 +265,7 @@ internal static partial class DeskEndpoints
         var headers = http.Request.Headers;
         var isOwnRequest = headers["Sec-Fetch-Site"].ToString() is "same-origin" or "none";
         var coding = ContentCodings.Negotiate(headers.AcceptEncoding);
-        if (!isOwnRequest || coding == ContentCoding.Identity || page.Length < ContentCodings.Smallest)
+        if (!isOwnRequest || coding == ContentCoding.Identity || page.Length < ContentCodings.MinBytesToCompress)
         {
             return page;
         }

@@ -17,15 +17,15 @@ internal static class FormWithFiles
     /// The largest body: several files, and one that is too large and is read to its end, so that everything else in
     /// the form is kept. Beyond that, the connection ends.
     /// </summary>
-    private const long Largest = 10 * FileIntake.Largest;
+    private const long MaxBytes = 10 * FileIntake.Largest;
 
     /// <param name="by">An editor of the organisation.</param>
-    /// <param name="largest">The maximum size of everything besides the files, in bytes.</param>
+    /// <param name="maxBytes">The maximum size of everything besides the files, in bytes.</param>
     public static async Task<(IFormCollection Form, Problem? Problem)> ReadFieldsAndStoreFiles(
         HttpContext http,
         Caller by,
         OrganisationId organisation,
-        int largest
+        int maxBytes
     )
     {
         if (
@@ -36,7 +36,7 @@ internal static class FormWithFiles
             return (FormCollection.Empty, GatewayProblems.MediaType);
         }
 
-        await using StreamedBody body = new(http, Largest);
+        await using StreamedBody body = new(http, MaxBytes);
         var uploads = http.RequestServices.GetRequiredService<FileUploads>();
         KeyValueAccumulator fields = new();
         FormFileCollection files = [];
@@ -70,7 +70,7 @@ internal static class FormWithFiles
                 }
 
                 MemoryStream content = new();
-                var room = disposition.IsFileDisposition() ? largest - BodyReader.Largest : largest;
+                var room = disposition.IsFileDisposition() ? maxBytes - BodyReader.MaxBytes : maxBytes;
                 if (!await TryCopyWithinLimit(part.Body, content, room, http.RequestAborted))
                 {
                     if (disposition.IsFileDisposition())
@@ -80,10 +80,10 @@ internal static class FormWithFiles
                         continue;
                     }
 
-                    return (FormCollection.Empty, GatewayProblems.BodyTooLargeProblem(largest));
+                    return (FormCollection.Empty, GatewayProblems.BodyTooLargeProblem(maxBytes));
                 }
 
-                largest -= (int)content.Length;
+                maxBytes -= (int)content.Length;
                 if (disposition.IsFileDisposition())
                 {
                     files.Add(
@@ -127,14 +127,14 @@ internal static class FormWithFiles
     private static async Task<bool> TryCopyWithinLimit(
         Stream from,
         MemoryStream to,
-        int largest,
+        int maxBytes,
         CancellationToken cancellation
     )
     {
         var buffer = new byte[16 * 1024];
         while (await from.ReadAsync(buffer, cancellation) is > 0 and var count)
         {
-            if (to.Length + count > largest)
+            if (to.Length + count > maxBytes)
             {
                 return false;
             }

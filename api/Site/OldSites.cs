@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Site;
 /// </summary>
 internal sealed class OldSites(IGrainFactory grains) : ISingleton
 {
-    private const int Longest = 500;
+    private const int MaxSearchLength = 500;
 
     /// <summary>The program of WordPress, which a URL can name.</summary>
     private const string Program = "/index.php";
@@ -23,7 +23,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
     public async Task<string?> FindNewPath(HttpContext http, bool isOnlyOfHost)
     {
         var request = http.Request;
-        if (request.Path.Value is "/" or Program && request.Query["s"] is [{ Length: > 0 and < Longest } words])
+        if (request.Path.Value is "/" or Program && request.Query["s"] is [{ Length: > 0 and < MaxSearchLength } words])
         {
             return $"/sok?q={Uri.EscapeDataString(words)}";
         }
@@ -39,7 +39,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
         )
         {
             if (
-                address is { Length: > 0 and < Longest }
+                address is { Length: > 0 and < MaxSearchLength }
                 && await grains.PageQueries.MovedTo(address, request.Host.Host, isOnlyOfHost, http.RequestAborted)
                     is { } there
             )

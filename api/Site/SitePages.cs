@@ -21,7 +21,7 @@ internal sealed class SitePages(
         var address = PageAddress.Of(http.Request, path);
         var size = site.CanPageBeLarge(address.Path) ? OutputSize.Document : OutputSize.Page;
         Visit visit = new(address, http.Request.Host.Host, CacheRequest.Of(http, size));
-        if (outages.FindFallbackCopyForRequest(http.Request) is not { } copy)
+        if (outages.FindFallbackCopyForRequest(http.Request) is not { } snapshot)
         {
             await (await GetCachedOrRenderPage(visit, http.RequestAborted, http.RequestAborted)).ExecuteAsync(http);
             return;
@@ -29,10 +29,10 @@ internal sealed class SitePages(
 
         // A page that has begun is finished and cached, also if the copy has answered. Otherwise one that is always
         // late would never be shown.
-        var real = await outages.GetLivePageUnlessOutage(http, copy, waiting =>
+        var real = await outages.GetLivePageUnlessOutage(http, snapshot, waiting =>
             GetCachedOrRenderPage(visit, waiting, CancellationToken.None)
         );
-        await (real?.ExecuteAsync(http) ?? outages.ServeFromCopy(http, copy));
+        await (real?.ExecuteAsync(http) ?? outages.ServeFromCopy(http, snapshot));
     }
 
     /// <summary>

@@ -53,17 +53,17 @@ internal static class LoggingSetup
             logging.AddFilter(category, options.LogLevel > level ? options.LogLevel : level);
         }
 
-        ServerLifecycleState phase = new();
-        builder.Services.AddSingleton(phase);
+        ServerLifecycleState lifecycle = new();
+        builder.Services.AddSingleton(lifecycle);
         foreach (var category in whileServing)
         {
-            logging.AddFilter(category, level => phase.IsServing && level >= options.LogLevel);
+            logging.AddFilter(category, level => lifecycle.IsServing && level >= options.LogLevel);
         }
 
         foreach (var category in options.LogLevel > LogLevel.Debug ? untilStopping : [])
         {
             logging.AddFilter(category, level =>
-                level >= options.LogLevel && (!phase.IsStopping || level == LogLevel.Critical)
+                level >= options.LogLevel && (!lifecycle.IsStopping || level == LogLevel.Critical)
             );
         }
 
@@ -72,7 +72,7 @@ internal static class LoggingSetup
             builder
                 .Services.AddOptions<LoggerFilterOptions>()
                 .Configure<TimeProvider>(
-                    (filters, clock) => HideFirstConnectionAttempts(filters, phase, options.LogLevel, clock)
+                    (filters, clock) => HideFirstConnectionAttempts(filters, lifecycle, options.LogLevel, clock)
                 );
         }
 
@@ -103,7 +103,7 @@ internal static class LoggingSetup
     /// </summary>
     private static void HideFirstConnectionAttempts(
         LoggerFilterOptions filters,
-        ServerLifecycleState phase,
+        ServerLifecycleState lifecycle,
         LogLevel lowest,
         TimeProvider clock
     )
@@ -111,8 +111,8 @@ internal static class LoggingSetup
         var began = clock.GetTimestamp();
         filters.AddFilter("Orleans.Runtime.Messaging.ConnectionManager", level =>
         {
-            var expectsSilos = phase.IsServing || clock.GetElapsedTime(began) > usualStartOfSilos;
-            return expectsSilos && !phase.IsStopping && level >= lowest;
+            var expectsSilos = lifecycle.IsServing || clock.GetElapsedTime(began) > usualStartOfSilos;
+            return expectsSilos && !lifecycle.IsStopping && level >= lowest;
         });
     }
 }

@@ -18,7 +18,7 @@ internal sealed partial class StartupBanner(
     IServer server,
     StartOptions options,
     IHostApplicationLifetime lifetime,
-    ServerLifecycleState phase,
+    ServerLifecycleState lifecycle,
     Readiness readiness,
     ILogger<StartupBanner> log
 ) : IHostedLifecycleService
@@ -40,7 +40,7 @@ internal sealed partial class StartupBanner(
         }
 
         lifetime.ApplicationStarted.Register(() => MarkStartedAndPrintBanner(_started));
-        lifetime.ApplicationStopping.Register(phase.MarkStopping);
+        lifetime.ApplicationStopping.Register(lifecycle.MarkStopping);
     }
 
     /// <summary>
@@ -64,7 +64,7 @@ internal sealed partial class StartupBanner(
 
     private void MarkStartedAndPrintBanner(SiloStartSummary? started)
     {
-        phase.MarkStarted();
+        lifecycle.MarkStarted();
         if (options.Engine is not null || options.EngineReason is not null)
         {
             LogEngineIgnored();

@@ -23,10 +23,10 @@ public sealed class ContractNames : IIncrementalGenerator
             static (node, _) =>
                 node is RecordDeclarationSyntax { Parent: BaseNamespaceDeclarationSyntax } record
                 && record.Modifiers.Any(SyntaxKind.PartialKeyword),
-            static (found, _) =>
+            static (target, _) =>
                 (
-                    File: $"{found.TargetSymbol.ToDisplayString().Replace('<', '_').Replace('>', '_').Replace(", ", "_")}.g.cs",
-                    Text: Source((INamedTypeSymbol)found.TargetSymbol)
+                    File: $"{target.TargetSymbol.ToDisplayString().Replace('<', '_').Replace('>', '_').Replace(", ", "_")}.g.cs",
+                    Text: Source((INamedTypeSymbol)target.TargetSymbol)
                 )
         );
         context.RegisterSourceOutput(contracts, static (output, contract) =>

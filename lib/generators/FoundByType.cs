@@ -63,9 +63,9 @@ public sealed class FoundByType : IIncrementalGenerator
         var methods = context.SyntaxProvider.ForAttributeWithMetadataName(
             $"NetworkBackend.Generators.{attribute}",
             static (node, _) => node is MethodDeclarationSyntax,
-            (found, _) =>
-                found.TargetSymbol is IMethodSymbol method
-                    ? Source(method, body(found.SemanticModel.Compilation, method, found.Attributes[0]))
+            (target, _) =>
+                target.TargetSymbol is IMethodSymbol method
+                    ? Source(method, body(target.SemanticModel.Compilation, method, target.Attributes[0]))
                     : default
         );
         context.RegisterSourceOutput(methods, static (output, it) => output.AddSource(it.File, it.Text));

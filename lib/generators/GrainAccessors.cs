@@ -33,7 +33,7 @@ public sealed class GrainAccessors : IIncrementalGenerator
             .SyntaxProvider.ForAttributeWithMetadataName(
                 attribute,
                 static (node, _) => node is InterfaceDeclarationSyntax,
-                static (found, _) => Accessor(found.TargetSymbol, found.Attributes[0])
+                static (target, _) => Accessor(target.TargetSymbol, target.Attributes[0])
             )
             .Collect();
 

@@ -17,8 +17,8 @@ public sealed class IdMembers : IIncrementalGenerator
         var ids = context.SyntaxProvider.ForAttributeWithMetadataName(
             ContractNames.Contract,
             static (node, _) => node is RecordDeclarationSyntax,
-            static (found, _) =>
-                (Id: found.TargetSymbol.ToDisplayString(), Text: Source((INamedTypeSymbol)found.TargetSymbol))
+            static (target, _) =>
+                (Id: target.TargetSymbol.ToDisplayString(), Text: Source((INamedTypeSymbol)target.TargetSymbol))
         );
         context.RegisterSourceOutput(ids, static (output, id) =>
         {

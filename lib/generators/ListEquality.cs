@@ -17,8 +17,8 @@ public sealed class ListEquality : IIncrementalGenerator
         var contracts = context.SyntaxProvider.ForAttributeWithMetadataName(
             ContractNames.Contract,
             static (node, _) => node is RecordDeclarationSyntax,
-            static (found, _) =>
-                (Name: found.TargetSymbol.MetadataName, Text: Source((INamedTypeSymbol)found.TargetSymbol))
+            static (target, _) =>
+                (Name: target.TargetSymbol.MetadataName, Text: Source((INamedTypeSymbol)target.TargetSymbol))
         );
         context.RegisterSourceOutput(contracts, static (output, contract) =>
         {

@@ -13,7 +13,7 @@ internal static class DialledNumber
     private const string Abroad = "00";
 
     /// <summary>The longest number in the world, with its country code (E.164).</summary>
-    private const int Longest = 15;
+    private const int MaxDigits = 15;
 
     /// <summary>
     /// The first number of a text, with the country code so that it also works from abroad; empty if it has none. Short
@@ -70,6 +70,6 @@ internal static class DialledNumber
 
         var number = isInternational ? $"+{digits}" : $"+{digits[Abroad.Length..]}";
         var isNorwegian = number.StartsWith(Country, StringComparison.Ordinal);
-        return number.Length == (isNorwegian ? Country.Length + Norwegian : 1 + Longest);
+        return number.Length == (isNorwegian ? Country.Length + Norwegian : 1 + MaxDigits);
     }
 }

@@ -3,11 +3,11 @@ namespace NetworkBackend.Html;
 /// <summary>Finds e-mail addresses in a text, in linear time.</summary>
 internal static class EmailAddressFinder
 {
-    private const int LongestName = 64;
-    private const int LongestHost = 253;
+    private const int MaxNameLength = 64;
+    private const int MaxHostLength = 253;
 
     /// <summary>The maximum between two dots (RFC 1035, section 2.3.4). Markdown links no longer ones either.</summary>
-    private const int LongestPartOfHost = 63;
+    private const int MaxHostLabelLength = 63;
 
     /// <summary>Returns the position and length of each address, in order.</summary>
     public static IEnumerable<(int Start, int Length)> FindIn(string text)
@@ -18,7 +18,7 @@ internal static class EmailAddressFinder
             var start = at;
             while (
                 start > free
-                && at - start <= LongestName
+                && at - start <= MaxNameLength
                 && (char.IsLetterOrDigit(text[start - 1]) || text[start - 1] is '.' or '_' or '-' or '+')
             )
             {
@@ -28,7 +28,7 @@ internal static class EmailAddressFinder
             var end = at + 1;
             while (
                 end < text.Length
-                && end - at <= LongestHost
+                && end - at <= MaxHostLength
                 && (char.IsLetterOrDigit(text[end]) || text[end] is '.' or '-')
             )
             {
@@ -37,7 +37,7 @@ internal static class EmailAddressFinder
 
             start += text.AsSpan(start, at - start).IndexOfAnyExcept(".-+") is > 0 and var signs ? signs : 0;
             end = at + text.AsSpan(at, end - at).TrimEnd(".-").Length;
-            var hasValidLengths = at > start && at - start <= LongestName && end - at <= LongestHost;
+            var hasValidLengths = at > start && at - start <= MaxNameLength && end - at <= MaxHostLength;
             if (hasValidLengths && IsValidHost(text.AsSpan(at + 1, Math.Max(0, end - at - 1))))
             {
                 yield return (start, end - start);
@@ -64,7 +64,7 @@ internal static class EmailAddressFinder
     {
         foreach (var part in host.Split('.'))
         {
-            if (host[part] is not { Length: > 0 and <= LongestPartOfHost } name || name[0] == '-' || name[^1] == '-')
+            if (host[part] is not { Length: > 0 and <= MaxHostLabelLength } name || name[0] == '-' || name[^1] == '-')
             {
                 return false;
             }

@@ -13,25 +13,25 @@ namespace NetworkBackend.Html;
 internal static class HtmlSanitizer
 {
     /// <summary>The maximum nesting depth. Deeper elements are reduced to their text.</summary>
-    private const int Deepest = 60;
+    private const int MaxDepth = 60;
 
     /// <summary>
     /// The maximum number of table cells. Rows are padded to the widest one, so a short text could expand to millions
     /// of cells. A longer text may have one cell for every two characters.
     /// </summary>
-    private const int MostCells = 5_000;
+    private const int MaxCells = 5_000;
 
     /// <summary>
     /// The maximum number of characters that can start a link or emphasis. Parsing compares each with many others of
     /// its paragraph.
     /// </summary>
-    private const int MostMarks = 4_000;
+    private const int MaxMarks = 4_000;
 
     /// <summary>
-    /// The maximum number of such characters per paragraph in a text that exceeds <see cref="MostMarks"/>. Few per
+    /// The maximum number of such characters per paragraph in a text that exceeds <see cref="MaxMarks"/>. Few per
     /// paragraph are cheap, however long the text is.
     /// </summary>
-    private const int MostMarksOfLongTexts = 500;
+    private const int MaxMarksOfLongTexts = 500;
 
     [ThreadStatic]
     private static HtmlParser? parser;
@@ -46,8 +46,8 @@ internal static class HtmlSanitizer
     public static string RenderMarkdown(string written)
     {
         var markdown = UserText.AsMarkdown(written);
-        var weight = ParsingCost.Of(markdown);
-        if (weight.InlineMarkCount > MostMarks && weight.MostMarksInParagraph > MostMarksOfLongTexts)
+        var cost = ParsingCost.Of(markdown);
+        if (cost.InlineMarkCount > MaxMarks && cost.MostMarksInParagraph > MaxMarksOfLongTexts)
         {
             return RenderAsEscapedParagraph(written);
         }
@@ -57,7 +57,7 @@ internal static class HtmlSanitizer
             return SanitizeHtml(
                 UserText.RenderUnsanitisedHtml(
                     markdown,
-                    weight.MostTableCells <= Math.Max(MostCells, markdown.Length / 2)
+                    cost.MostTableCells <= Math.Max(MaxCells, markdown.Length / 2)
                 ),
                 linksAddresses: true
             );
@@ -116,7 +116,7 @@ internal static class HtmlSanitizer
             case IText text:
                 writer.WriteText(text.Data);
                 break;
-            case IElement element when depth >= Deepest:
+            case IElement element when depth >= MaxDepth:
                 writer.WriteText(element.TextContent);
                 break;
             case IElement { LocalName: "thead" } header when IsBlank(header):

@@ -22,7 +22,7 @@ internal static partial class RelativeLinks
     private static string ToAbsoluteUrl(string target, Uri page)
     {
         var isRelative = !NonPathTargetPattern().IsMatch(target) && LinkTarget.Normalise(target) is null;
-        return isRelative && Uri.TryCreate(page, target, out var whole) ? whole.AbsoluteUri : target;
+        return isRelative && Uri.TryCreate(page, target, out var absolute) ? absolute.AbsoluteUri : target;
     }
 
     /// <summary>

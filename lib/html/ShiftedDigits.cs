@@ -8,7 +8,7 @@ internal static class ShiftedDigits
     private const string Lowered = "₀₁₂₃₄₅₆₇₈₉₊₋₋₋₍₎";
 
     /// <summary>In characters. A longer text with letters is small print, whose URLs must stay as they are.</summary>
-    private const int LongestIndex = 12;
+    private const int MaxIndexLength = 12;
 
     /// <param name="shift">The element around it: <c>sup</c>, <c>sub</c>, or null for neither.</param>
     public static string ToSuperscriptOrSubscript(string text, string? shift)
@@ -19,7 +19,7 @@ internal static class ShiftedDigits
         }
 
         var shifted = shift == "sup" ? Raised : Lowered;
-        var isSmallPrint = text.Length > LongestIndex && text.Any(char.IsLetter);
+        var isSmallPrint = text.Length > MaxIndexLength && text.Any(char.IsLetter);
         var characters = text.ToCharArray();
         for (var i = 0; i < characters.Length; i++)
         {

@@ -8,7 +8,7 @@ namespace NetworkBackend.Html;
 /// </summary>
 internal static class WebAddressFinder
 {
-    private const int Longest = 2000;
+    private const int MaxLength = 2000;
     private static readonly SearchValues<string> beginnings = SearchValues.Create(
         ["https://", "http://", "www."],
         StringComparison.OrdinalIgnoreCase
@@ -41,7 +41,7 @@ internal static class WebAddressFinder
     /// </summary>
     private static int AddressLengthAt(string text, int start)
     {
-        var address = text.AsSpan(start, Math.Min(Longest, text.Length - start));
+        var address = text.AsSpan(start, Math.Min(MaxLength, text.Length - start));
         address = address.IndexOfAny(ends) is >= 0 and var end ? address[..end] : address;
         while (
             address.Length > 0

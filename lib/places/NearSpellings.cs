@@ -4,7 +4,7 @@ namespace NetworkBackend.Places;
 internal static class NearSpellings
 {
     /// <summary>In shorter names, one other letter is often another place.</summary>
-    private const int Shortest = 4;
+    private const int MinNameLength = 4;
 
     /// <summary>From this length on, two letters may be wrong: <c>trondhjem</c>.</summary>
     private const int Long = 8;
@@ -22,7 +22,7 @@ internal static class NearSpellings
     {
         var maxDistance = typed.Length switch
         {
-            < Shortest => 0,
+            < MinNameLength => 0,
             < Long => 1,
             _ => 2,
         };

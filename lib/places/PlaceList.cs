@@ -22,26 +22,26 @@ internal sealed class PlaceList
 
     private static readonly Lazy<PlaceList> all = new(() => new());
 
-    private readonly List<Place> places = [];
-    private readonly ILookup<string, Place> inFile;
-    private readonly Dictionary<Place, int> sizes;
-    private readonly Dictionary<string, ImmutableArray<Place>> names;
-    private readonly Dictionary<string, ImmutableArray<Place>> areas;
+    private readonly List<Place> _places = [];
+    private readonly ILookup<string, Place> _inFile;
+    private readonly Dictionary<Place, int> _sizes;
+    private readonly Dictionary<string, ImmutableArray<Place>> _names;
+    private readonly Dictionary<string, ImmutableArray<Place>> _areas;
 
     private PlaceList()
     {
         var series = LoadPlacesAndPostcodeSeries();
         Postcodes = new(series);
-        sizes = series
+        _sizes = series
             .GroupBy(it => it.Place)
             .ToDictionary(it => it.Key, it => it.Sum(one => one.LastCode - one.FirstCode + 1));
-        inFile = places.ToLookup(it => it.Name, StringComparer.Ordinal);
+        _inFile = _places.ToLookup(it => it.Name, StringComparer.Ordinal);
 
-        places.AddRange(ReadNamePairs(';').Select(it => PlaceNamedInDataFile(it.Other) with { Name = it.Name }));
-        var written = places
+        _places.AddRange(ReadNamePairs(';').Select(it => PlaceNamedInDataFile(it.Other) with { Name = it.Name }));
+        var written = _places
             .Select(it => (it.Name, Place: it))
-            .Concat(places.SelectMany(it => ShortForms(it.Name).Select(name => (Name: name, Place: it))))
-            .Concat(ReadNamePairs('=').Select(it => (it.Name, Place: places.First(place => place.Name == it.Other))));
+            .Concat(_places.SelectMany(it => ShortForms(it.Name).Select(name => (Name: name, Place: it))))
+            .Concat(ReadNamePairs('=').Select(it => (it.Name, Place: _places.First(place => place.Name == it.Other))));
         var byName = written
             .GroupBy(it => PlaceSpelling.LookupKeyOf(it.Name), it => it.Place)
             .ToDictionary(it => it.Key, MergeDuplicates);
@@ -52,8 +52,8 @@ internal sealed class PlaceList
                 it => it.Skip(1).Select(PlaceNamedInDataFile).ToImmutableArray()
             );
 
-        names = WithPlainSpellings(byName);
-        areas = WithPlainSpellings(byArea);
+        _names = WithPlainSpellings(byName);
+        _areas = WithPlainSpellings(byArea);
         PlacesWithAsciiKeys =
         [
             .. byName.SelectMany(it => it.Value.Select(place => (PlaceSpelling.ToPlainLetters(it.Key), place))),
@@ -64,7 +64,7 @@ internal sealed class PlaceList
     /// <summary>The one list, which is read at its first use.</summary>
     public static PlaceList Instance => all.Value;
 
-    public IReadOnlyList<Place> Places => places;
+    public IReadOnlyList<Place> Places => _places;
 
     public Postcodes Postcodes { get; }
 
@@ -72,10 +72,10 @@ internal sealed class PlaceList
     public ImmutableArray<(string Key, Place Place)> PlacesWithAsciiKeys { get; }
 
     /// <summary>The places of a name, the largest first; empty for none.</summary>
-    public ImmutableArray<Place> FindByKey(string key) => names.GetValueOrDefault(key, []);
+    public ImmutableArray<Place> FindByKey(string key) => _names.GetValueOrDefault(key, []);
 
     /// <summary>Some towns in a county or a part of the country; empty for no such area.</summary>
-    public ImmutableArray<Place> TownsInArea(string key) => areas.GetValueOrDefault(key, []);
+    public ImmutableArray<Place> TownsInArea(string key) => _areas.GetValueOrDefault(key, []);
 
     /// <summary>The places that lie in the county of one of these towns.</summary>
     public ImmutableArray<Place> FilterToCountiesOfTowns(
@@ -87,10 +87,10 @@ internal sealed class PlaceList
     public string CountyOf(Place place) =>
         Counties.All.Contains(place.CountyOrMunicipality)
             ? place.CountyOrMunicipality
-            : inFile[place.CountyOrMunicipality].FirstOrDefault()?.CountyOrMunicipality ?? place.CountyOrMunicipality;
+            : _inFile[place.CountyOrMunicipality].FirstOrDefault()?.CountyOrMunicipality ?? place.CountyOrMunicipality;
 
     /// <summary>About how many postcodes a place has, which says how large it is.</summary>
-    public int PostcodeCountOf(Place place) => sizes.GetValueOrDefault(place);
+    public int PostcodeCountOf(Place place) => _sizes.GetValueOrDefault(place);
 
     /// <summary>True if people all over the country think of this place when they hear its name.</summary>
     public bool IsWellKnownTown(Place place) => PostcodeCountOf(place) >= CodesOfTown;
@@ -140,7 +140,7 @@ internal sealed class PlaceList
             var latitude = double.Parse(fields[2], CultureInfo.InvariantCulture);
             var longitude = double.Parse(fields[3], CultureInfo.InvariantCulture);
             Place place = new(fields[0], fields[1], latitude, longitude);
-            places.Add(place);
+            _places.Add(place);
             series.AddRange(
                 fields.Skip(4).SelectMany(it => it.Split(' ')).Select(it => PostcodeSeries.Parse(it, place))
             );
@@ -153,7 +153,7 @@ internal sealed class PlaceList
     /// The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.
     /// </summary>
     private Place PlaceNamedInDataFile(string name) =>
-        inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
+        _inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
 
     /// <summary>
     /// Joins the entries that are one place. The first of them stays, and counts as large as the largest.
@@ -165,7 +165,7 @@ internal sealed class PlaceList
         {
             if (distinct.Find(it => CountyOf(it) == CountyOf(entry) && it.DistanceTo(entry) <= SamePlace) is { } same)
             {
-                sizes[same] = Math.Max(PostcodeCountOf(same), PostcodeCountOf(entry));
+                _sizes[same] = Math.Max(PostcodeCountOf(same), PostcodeCountOf(entry));
             }
             else
             {

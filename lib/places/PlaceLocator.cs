@@ -60,17 +60,17 @@ internal static class PlaceLocator
     /// </summary>
     public static ImmutableArray<Place> FindCandidates(string? town, string? address, string? region)
     {
-        var named = town is null ? PlaceMatch.None : PlaceNames.MatchExactSpelling(town, isPlaceAskedFor: true);
+        var namedMatch = town is null ? PlaceMatch.None : PlaceNames.MatchExactSpelling(town, isPlaceAskedFor: true);
         if (
-            named is { Certainty: >= PlaceCertainty.Certain, Places: [var only] }
-            && PlaceList.Instance.IsWellKnownTown(only)
+            namedMatch is { Certainty: >= PlaceCertainty.Certain, Places: [var onlyPlace] }
+            && PlaceList.Instance.IsWellKnownTown(onlyPlace)
         )
         {
-            return named.Places;
+            return namedMatch.Places;
         }
 
         var places = CombineTownAndAddress(
-            named,
+            namedMatch,
             address is null ? PlaceMatch.None : PlaceNames.MatchExactSpelling(address, isPlaceAskedFor: false)
         );
         return places.Length > 1 && region is not null

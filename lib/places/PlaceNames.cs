@@ -6,10 +6,10 @@ namespace NetworkBackend.Places;
 internal static class PlaceNames
 {
     /// <summary>How many places are offered for a name that nobody has.</summary>
-    private const int MostGuesses = 4;
+    private const int MaxGuesses = 4;
 
     /// <summary>From this length on, the beginning of a town's name is taken for it: <c>Trondh</c>.</summary>
-    private const int ShortestBeginning = 5;
+    private const int MinPrefixLength = 5;
 
     /// <summary>
     /// The places of a name or postcode, the largest first; empty if the text is none, or is a street address. A
@@ -68,11 +68,11 @@ internal static class PlaceNames
             .OrderBy(it => it.Wrong)
             .ThenBy(it => it.Key[0] != typed[0])
             .ThenByDescending(it => list.PostcodeCountOf(it.Place));
-        return [.. near.Select(it => it.Place).Distinct().Take(MostGuesses)];
+        return [.. near.Select(it => it.Place).Distinct().Take(MaxGuesses)];
     }
 
     private static int? CountWrongLetters(string typed, string key, Place place) =>
-        typed.Length >= ShortestBeginning
+        typed.Length >= MinPrefixLength
         && key.StartsWith(typed, StringComparison.Ordinal)
         && PlaceList.Instance.IsWellKnownTown(place)
             ? 1

@@ -9,16 +9,16 @@ namespace NetworkBackend.Places;
 internal sealed class PlacePhraseSplitter
 {
     /// <summary>No name has more words: <c>Møre og Romsdal</c>.</summary>
-    private const int LongestName = 3;
+    private const int MaxWordsInName = 3;
 
     /// <summary>No address has more words, numbers and commas.</summary>
-    private const int MostTokens = 60;
+    private const int MaxTokens = 60;
 
-    private readonly List<PlaceToken> tokens;
-    private readonly List<PlacePhrase> phrases = [];
-    private PlacePhrase current = new(PhraseStart.Part, Postcode: null, Terms: []);
+    private readonly List<PlaceToken> _tokens;
+    private readonly List<PlacePhrase> _phrases = [];
+    private PlacePhrase _current = new(PhraseStart.Part, Postcode: null, Terms: []);
 
-    private PlacePhraseSplitter(string text) => tokens = PlaceSpelling.Tokenise(text);
+    private PlacePhraseSplitter(string text) => _tokens = PlaceSpelling.Tokenise(text);
 
     /// <summary>The phrases of a text, none of them empty.</summary>
     /// <param name="text">What somebody wrote.</param>
@@ -27,20 +27,20 @@ internal sealed class PlacePhraseSplitter
     /// </param>
     public static ImmutableArray<PlacePhrase> SplitIntoPhrases(string text, bool isPlaceAskedFor)
     {
-        PlacePhraseSplitter reader = new(text);
-        for (var at = 0; at < Math.Min(reader.tokens.Count, MostTokens); )
+        PlacePhraseSplitter splitter = new(text);
+        for (var at = 0; at < Math.Min(splitter._tokens.Count, MaxTokens); )
         {
-            at += reader.ReadTokensAt(at);
+            at += splitter.ReadTokensAt(at);
         }
 
-        reader.BeginPhrase(PhraseStart.Part);
+        splitter.BeginPhrase(PhraseStart.Part);
         var first =
-            isPlaceAskedFor && reader.phrases.TrueForAll(it => it.HasOnlyPlaces)
-                ? reader.phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == PlaceTermKind.Name)
+            isPlaceAskedFor && splitter._phrases.TrueForAll(it => it.HasOnlyPlaces)
+                ? splitter._phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == PlaceTermKind.Name)
                 : null;
         return
         [
-            .. reader.phrases.Select(phrase =>
+            .. splitter._phrases.Select(phrase =>
                 phrase with
                 {
                     Terms =
@@ -76,17 +76,17 @@ internal sealed class PlacePhraseSplitter
     /// <summary>Reads from a token on, and returns how many it has used.</summary>
     private int ReadTokensAt(int at)
     {
-        if (tokens[at].IsWord)
+        if (_tokens[at].IsWord)
         {
             return TryReadName(at) ?? ReadWord(at);
         }
 
-        if (tokens[at].IsNumber)
+        if (_tokens[at].IsNumber)
         {
             return ReadNumber(at);
         }
 
-        BeginPhrase(tokens[at].Text == "/" ? PhraseStart.Preposition : PhraseStart.Part);
+        BeginPhrase(_tokens[at].Text == "/" ? PhraseStart.Preposition : PhraseStart.Part);
         return 1;
     }
 
@@ -95,10 +95,10 @@ internal sealed class PlacePhraseSplitter
     {
         (PlaceTerm Term, int Words)? longest = null;
         var key = "";
-        var isCapital = at > 0 && tokens[at].IsCapitalised;
-        for (var next = at; next < Math.Min(at + LongestName, tokens.Count) && tokens[next].IsWord; next++)
+        var isCapital = at > 0 && _tokens[at].IsCapitalised;
+        for (var next = at; next < Math.Min(at + MaxWordsInName, _tokens.Count) && _tokens[next].IsWord; next++)
         {
-            key += tokens[next].Text;
+            key += _tokens[next].Text;
             if (PlaceList.Instance.FindByKey(key) is { IsEmpty: false } places)
             {
                 longest = (new(key, PlaceTermKind.Name, places, isCapital), next - at + 1);
@@ -119,7 +119,7 @@ internal sealed class PlacePhraseSplitter
 
     private int ReadWord(int at)
     {
-        var word = tokens[at].Text;
+        var word = _tokens[at].Text;
         if (PlaceVocabulary.Prepositions.Contains(word))
         {
             BeginPhrase(PhraseStart.Preposition);
@@ -136,7 +136,7 @@ internal sealed class PlacePhraseSplitter
                     word,
                     places.IsEmpty ? PlaceTermKind.Other : PlaceTermKind.Name,
                     places,
-                    IsCapitalised: at > 0 && tokens[at].IsCapitalised
+                    IsCapitalised: at > 0 && _tokens[at].IsCapitalised
                 )
             );
         }
@@ -146,27 +146,27 @@ internal sealed class PlacePhraseSplitter
 
     private int ReadNumber(int at)
     {
-        var digits = tokens[at].Text;
-        var hasWords = current.Terms.Any(it => it.Kind != PlaceTermKind.Filler);
+        var digits = _tokens[at].Text;
+        var hasWords = _current.Terms.Any(it => it.Kind != PlaceTermKind.Filler);
         if (
             digits.Length == 4
-            && !(at > 0 && PlaceVocabulary.WordsBeforeNonPostcodes.Contains(tokens[at - 1].Text))
+            && !(at > 0 && PlaceVocabulary.WordsBeforeNonPostcodes.Contains(_tokens[at - 1].Text))
             && PlaceList.Instance.Postcodes.Find(int.Parse(digits, CultureInfo.InvariantCulture)) is { } postcode
         )
         {
-            BeginPhrase(hasWords || current.Postcode is not null ? PhraseStart.Words : current.PrecededBy);
-            current = current with { Postcode = postcode };
+            BeginPhrase(hasWords || _current.Postcode is not null ? PhraseStart.Words : _current.PrecededBy);
+            _current = _current with { Postcode = postcode };
             return 1;
         }
 
-        current = current with { IsFollowedByHouseNumber = hasWords };
+        _current = _current with { IsFollowedByHouseNumber = hasWords };
         BeginPhrase(hasWords ? PhraseStart.Street : PhraseStart.Words);
 
         // The letter of an entrance: 47 A.
-        return at + 1 < tokens.Count && tokens[at + 1].Text is [>= 'a' and <= 'h'] ? 2 : 1;
+        return at + 1 < _tokens.Count && _tokens[at + 1].Text is [>= 'a' and <= 'h'] ? 2 : 1;
     }
 
-    private void Add(PlaceTerm term) => current = current with { Terms = current.Terms.Add(term) };
+    private void Add(PlaceTerm term) => _current = _current with { Terms = _current.Terms.Add(term) };
 
     /// <summary>
     /// Ends the current phrase. A street is still before the next one if only a comma or the N of <c>N-2317</c> came
@@ -174,14 +174,14 @@ internal sealed class PlacePhraseSplitter
     /// </summary>
     private void BeginPhrase(PhraseStart start)
     {
-        var isEmpty = current.Postcode is null && current.Terms.All(it => it.Kind == PlaceTermKind.Filler);
+        var isEmpty = _current.Postcode is null && _current.Terms.All(it => it.Kind == PlaceTermKind.Filler);
         if (!isEmpty)
         {
-            phrases.Add(current);
+            _phrases.Add(_current);
         }
 
-        current = new(
-            isEmpty && current.PrecededBy == PhraseStart.Street && start != PhraseStart.Preposition
+        _current = new(
+            isEmpty && _current.PrecededBy == PhraseStart.Street && start != PhraseStart.Preposition
                 ? PhraseStart.Street
                 : start,
             Postcode: null,

@@ -15,10 +15,10 @@ internal static class PlaceRules
     private const int Within = 30;
 
     /// <summary>Among other words, shorter names are too often something else.</summary>
-    private const int ShortestTown = 4;
+    private const int MinTownNameLength = 4;
 
     /// <summary>The same for small places, of which there are many more.</summary>
-    private const int ShortestVillage = 5;
+    private const int MinVillageNameLength = 5;
 
     private static PlaceList AllPlaces => PlaceList.Instance;
 
@@ -214,13 +214,13 @@ internal static class PlaceRules
     private static bool IsTownOrPublicBuilding(PlaceTerm term, string? next) =>
         (next is not null && PlaceVocabulary.PublicBuildingWords.Contains(next))
         || (
-            term.LookupKey.Length >= ShortestTown
+            term.LookupKey.Length >= MinTownNameLength
             && !PlaceVocabulary.NamesThatAreEverydayWords.Contains(term.LookupKey)
             && AllPlaces.IsWellKnownTown(term.Places[0])
         );
 
     private static bool IsAcceptablePlaceName(PlaceTerm term, string? next) =>
-        term is { Kind: PlaceTermKind.Name, LookupKey.Length: >= ShortestVillage }
+        term is { Kind: PlaceTermKind.Name, LookupKey.Length: >= MinVillageNameLength }
         || IsTownOrPublicBuilding(term, next);
 
     private static PlaceMatch? MatchArea(ImmutableArray<PlacePhrase> phrases) =>

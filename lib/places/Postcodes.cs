@@ -21,27 +21,27 @@ internal sealed record Postcode(Place Place, bool IsExactMatch);
 /// <summary>The places of postcodes.</summary>
 internal sealed class Postcodes
 {
-    private readonly PostcodeSeries[] series;
-    private readonly int[] firsts;
+    private readonly PostcodeSeries[] _series;
+    private readonly int[] _firsts;
 
-    public Postcodes(IEnumerable<PostcodeSeries> all)
+    public Postcodes(IEnumerable<PostcodeSeries> allSeries)
     {
-        series = [.. all.OrderBy(it => it.FirstCode)];
-        firsts = [.. series.Select(it => it.FirstCode)];
+        _series = [.. allSeries.OrderBy(it => it.FirstCode)];
+        _firsts = [.. _series.Select(it => it.FirstCode)];
     }
 
     /// <summary>Looks up four digits; null for <c>0000</c>.</summary>
     public Postcode? Find(int code)
     {
-        var found = Array.BinarySearch(firsts, code);
+        var found = Array.BinarySearch(_firsts, code);
         var index = found >= 0 ? found : ~found - 1;
         if (index < 0)
         {
             return null;
         }
 
-        var before = series[index];
-        var after = series.ElementAtOrDefault(index + 1);
+        var before = _series[index];
+        var after = _series.ElementAtOrDefault(index + 1);
         if (code <= before.LastCode)
         {
             return new(before.Place, IsExactMatch: true);

@@ -10,7 +10,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, Im
     private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
     /// <summary>The place, if there is nothing else.</summary>
-    public SoughtPlace? OnlyPlace => this is { AroundPlaces: [var only], InCounties: [] } ? only : null;
+    public SoughtPlace? OnlyPlace => this is { AroundPlaces: [var onlyPlace], InCounties: [] } ? onlyPlace : null;
 
     public string CommaSeparatedNames => string.Join(", ", AroundPlaces.Select(it => it.Name).Concat(InCounties));
 

@@ -10,7 +10,7 @@ namespace NetworkBackend.Silo.Backups;
 /// <param name="say">Called with each line of output.</param>
 internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace?> measure, Action<string> say)
 {
-    private const long LargestReserve = 500_000_000;
+    private const long MaxReservedBytes = 500_000_000;
 
     /// <summary>Deletes backups if that makes room for the next, but never the newest whole one.</summary>
     /// <param name="retention">The regular backups in one folder.</param>
@@ -84,7 +84,7 @@ internal sealed class BackupDiskSpace(IDatabaseCopy copy, Func<string, DiskSpace
     }
 
     /// <summary>What should stay free for the server's own writes.</summary>
-    private static long ReservedBytes(DiskSpace disk) => Math.Min(disk.TotalBytes / 20, LargestReserve);
+    private static long ReservedBytes(DiskSpace disk) => Math.Min(disk.TotalBytes / 20, MaxReservedBytes);
 
     private static long SizeInBytes(DirectoryInfo backup) => backup.EnumerateFiles().Sum(it => it.Length);
 

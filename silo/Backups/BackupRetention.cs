@@ -28,7 +28,7 @@ internal sealed class BackupRetention(IReadOnlyList<DirectoryInfo> newestFirst, 
     }
 
     /// <summary>The backups to delete. Neither the newest nor a recent upgrade's is among them.</summary>
-    public IReadOnlyList<DirectoryInfo> Surplus(int kept)
+    public IReadOnlyList<DirectoryInfo> BackupsToDelete(int kept)
     {
         // Upgrades share one place in the count, or repeated installations in one afternoon would delete the week.
         var uncounted = newestFirst.Where(IsKeptForRollback).Skip(1).Count();

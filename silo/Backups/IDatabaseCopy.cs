@@ -32,7 +32,7 @@ internal interface IDatabaseCopy
     Task Restore(
         string backup,
         Manifest manifest,
-        RestoreTarget arrival,
+        RestoreTarget target,
         Action<string> say,
         CancellationToken cancellation
     );

@@ -55,9 +55,9 @@ internal sealed record Manifest(
     {
         try
         {
-            var found = JsonSerializer.Deserialize<Manifest>(File.ReadAllBytes(Path.Combine(folder, Name)), json);
-            return found is { Format: Newest }
-                ? found
+            var manifest = JsonSerializer.Deserialize<Manifest>(File.ReadAllBytes(Path.Combine(folder, Name)), json);
+            return manifest is { Format: Newest }
+                ? manifest
                 : throw new StartRefusedException(
                     $"The backup in '{folder}' has a format that this version does not support: restore it with the version that made it."
                 );

@@ -109,7 +109,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
     public async Task Restore(
         string backup,
         Manifest manifest,
-        RestoreTarget arrival,
+        RestoreTarget target,
         Action<string> say,
         CancellationToken cancellation
     )
@@ -117,7 +117,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         await PostgresDatabaseCreator.EnsureExists(options, cancellation);
         await using var database = CreateDatabaseClient(options);
         await database.Open(cancellation);
-        await using var held = await database.TryTakeProcessLock(alone: true, cancellation)
+        await using var heldLock = await database.TryTakeProcessLock(alone: true, cancellation)
             ?? throw new StartRefusedException(
                 "Another server uses this PostgreSQL database: stop it, or choose another database."
             );
@@ -145,9 +145,9 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         );
 
         var name = Guid.NewGuid().ToString("N");
-        arrival.WriteSecretsAnchorsAndDueFile(name);
+        target.WriteSecretsAnchorsAndDueFile(name);
         FailurePoint.TriggerIfSelected("restore-settled");
-        await VerifyRestoredJournal(database, manifest, arrival, say, cancellation);
+        await VerifyRestoredJournal(database, manifest, target, say, cancellation);
         await database.RunScript("ANALYZE");
         await database.RunInTransaction(async session =>
         {
@@ -218,16 +218,16 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
     private async Task VerifyRestoredJournal(
         PostgresDatabase database,
         Manifest manifest,
-        RestoreTarget arrival,
+        RestoreTarget target,
         Action<string> say,
         CancellationToken cancellation
     )
     {
-        var found = (
+        var state = (
             await database.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation)
         )[0];
-        var isIntact = found == manifest.Journal;
-        if (isIntact && arrival.JournalKey is { } key)
+        var isIntact = state == manifest.Journal;
+        if (isIntact && target.JournalKey is { } key)
         {
             var copy = options with { JournalKey = key, IsBackupCopy = true };
             isIntact = await JournalVerification.Run(copy, say, cancellation);

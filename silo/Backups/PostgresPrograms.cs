@@ -26,8 +26,11 @@ internal sealed partial class PostgresPrograms
         var places = PostgresEndpoint.ParseAll(builder);
         _environment =
         [
-            ("PGHOST", string.Join(',', places.Select(place => place.Host))),
-            ("PGPORT", string.Join(',', places.Select(place => place.Port.ToString(CultureInfo.InvariantCulture)))),
+            ("PGHOST", string.Join(',', places.Select(endpoint => endpoint.Host))),
+            (
+                "PGPORT",
+                string.Join(',', places.Select(endpoint => endpoint.Port.ToString(CultureInfo.InvariantCulture)))
+            ),
             ("PGTARGETSESSIONATTRS", places.Length > 1 ? "primary" : null),
             ("PGDATABASE", builder.Database ?? builder.Username),
             ("PGUSER", builder.Username),
@@ -61,11 +64,15 @@ internal sealed partial class PostgresPrograms
         SortedSet<int> others = [];
         foreach (var folder in folders.Where(it => programs.All(name => File.Exists(Path.Combine(it, name)))))
         {
-            PostgresPrograms found = new(folder, connection);
-            int[] versions = [await found.ReadMajorVersion(programs[0]), await found.ReadMajorVersion(programs[1])];
+            PostgresPrograms foundPrograms = new(folder, connection);
+            int[] versions =
+            [
+                await foundPrograms.ReadMajorVersion(programs[0]),
+                await foundPrograms.ReadMajorVersion(programs[1]),
+            ];
             if (versions.All(it => it == server))
             {
-                return found;
+                return foundPrograms;
             }
 
             others.UnionWith(versions.Where(it => it != server));

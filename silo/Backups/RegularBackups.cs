@@ -7,7 +7,7 @@ namespace NetworkBackend.Silo.Backups;
 /// A folder with a backup for each night, of which only the newest stay. What was erased is gone when the last backup
 /// from before the erasure is deleted.
 /// </summary>
-internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room, TimeProvider clock)
+internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace diskSpace, TimeProvider clock)
 {
     /// <summary>
     /// Adds a backup, and deletes others by <see cref="BackupRetention"/>: when it is complete, or before if it needs
@@ -30,7 +30,7 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
         var now = clock.GetUtcNow();
         var path = Path.Combine(folder, BackupOrder.FormatTimeAsName(now));
         var logicalTime = BackupOrder.NextLogicalTime(BackupFolders.ListAll(folder), now);
-        await room.DeleteToFitNext(RetentionIn(folder, now), cancellation);
+        await diskSpace.DeleteToFitNext(RetentionIn(folder, now), cancellation);
         try
         {
             await backup.Create(path, withSecrets, say, cancellation, logicalTime);
@@ -45,14 +45,14 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
             }
         }
 
-        foreach (var old in RetentionIn(folder, now).Surplus(kept))
+        foreach (var old in RetentionIn(folder, now).BackupsToDelete(kept))
         {
             old.Delete(recursive: true);
             say($"Deleted the old backup {old.FullName}");
         }
 
         var toCome = Math.Max(1, kept + 1 - FoldersMatching(folder, CompleteNamePattern()).Length);
-        await room.ForecastAndStoreShortfall(new DirectoryInfo(path), toCome, cancellation);
+        await diskSpace.ForecastAndStoreShortfall(new DirectoryInfo(path), toCome, cancellation);
     }
 
     private static BackupRetention RetentionIn(string folder, DateTimeOffset now) =>

@@ -39,10 +39,10 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
             await SqliteLeftover.DeleteIfWithoutEvents(options, cancellation);
         }
 
-        RestoreTarget arrival = new(options.DataFolder, backup, secrets, isKeyLost);
-        var hasErasures = arrival.HasErasureLog;
+        RestoreTarget target = new(options.DataFolder, backup, secrets, isKeyLost);
+        var hasErasures = target.HasErasureLog;
         PrivateFolder.Create(options.DataFolder);
-        await copy.Restore(backup, manifest, arrival, say, cancellation);
+        await copy.Restore(backup, manifest, target, say, cancellation);
         say(
             FormattableString.Invariant(
                 $"Restored the state of {manifest.Began:O}: {manifest.Journal.Events} events, up to position {manifest.Journal.Position}."
@@ -54,7 +54,7 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
                 ? $"It also erases again what {DataFiles.Erased} in '{options.DataFolder}' lists, and repeats its revocations, withdrawals and cancellations."
                 : $"People and texts that were erased after the backup are back. If you have the newest {DataFiles.Erased}, put it into '{options.DataFolder}' before you start the server, and they are erased again."
         );
-        if (!arrival.HasKeysSecret)
+        if (!target.HasKeysSecret)
         {
             say(
                 $"Before you start the server, put keys.secret into '{options.DataFolder}': API keys are derived from it, and the backup does not contain it."

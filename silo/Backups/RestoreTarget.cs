@@ -10,23 +10,23 @@ internal sealed class RestoreTarget
 {
     private readonly string _folder;
     private readonly string _backup;
-    private readonly Secrets _given;
+    private readonly Secrets _givenSecrets;
     private readonly Secrets _copied;
     private readonly bool _isKeyLost;
 
     /// <summary>Checks the folder and changes nothing.</summary>
     /// <param name="folder">The data folder.</param>
     /// <param name="backup">The folder of the backup.</param>
-    /// <param name="given">The secrets of the installation, as far as they are known.</param>
+    /// <param name="givenSecrets">The secrets of the installation, as far as they are known.</param>
     /// <param name="isKeyLost">True if the journal key is replaced after the restore.</param>
     /// <exception cref="StartRefusedException">
     /// It contains other files or other secrets, or there is no journal key.
     /// </exception>
-    public RestoreTarget(string folder, string backup, Secrets given, bool isKeyLost)
+    public RestoreTarget(string folder, string backup, Secrets givenSecrets, bool isKeyLost)
     {
         _folder = folder;
         _backup = backup;
-        _given = given;
+        _givenSecrets = givenSecrets;
         _copied = new(backup, journalKey: null, keysSecret: null);
         _isKeyLost = isKeyLost;
         StartRefusedException.ThrowIfReasonGiven(FindReasonToRefuseRestore());
@@ -43,17 +43,17 @@ internal sealed class RestoreTarget
             return $"The data folder '{_folder}' contains '{unexpected}', and a restore overwrites nothing: choose an empty folder with --data.";
         }
 
-        if (AreKnownAndDifferent(_given.JournalKey, _copied.JournalKey))
+        if (AreKnownAndDifferent(_givenSecrets.JournalKey, _copied.JournalKey))
         {
             return $"The journal.key in '{_folder}' differs from the one in the backup: remove the wrong one.";
         }
 
-        if (AreKnownAndDifferent(_given.KeysSecret, _copied.KeysSecret))
+        if (AreKnownAndDifferent(_givenSecrets.KeysSecret, _copied.KeysSecret))
         {
             return $"The keys.secret in '{_folder}' differs from the one in the backup: remove the wrong one.";
         }
 
-        if (_given.JournalKey is null && _copied.JournalKey is null && !_isKeyLost)
+        if (_givenSecrets.JournalKey is null && _copied.JournalKey is null && !_isKeyLost)
         {
             return $"The backup does not contain the secrets: put journal.key and keys.secret into '{_folder}', and restore again. If journal.key is lost, add --replace-journal-key.";
         }
@@ -67,10 +67,10 @@ internal sealed class RestoreTarget
     }
 
     /// <summary>The key to verify the event log with; null if it is lost.</summary>
-    public string? JournalKey => _isKeyLost ? null : (_given.JournalKey ?? _copied.JournalKey)!;
+    public string? JournalKey => _isKeyLost ? null : (_givenSecrets.JournalKey ?? _copied.JournalKey)!;
 
     /// <summary>True if the API key secret is available, too. The next start needs it.</summary>
-    public bool HasKeysSecret => _given.KeysSecret is not null || _copied.KeysSecret is not null;
+    public bool HasKeysSecret => _givenSecrets.KeysSecret is not null || _copied.KeysSecret is not null;
 
     private string TargetAnchorsPath => Path.Combine(_folder, DataFiles.Anchors);
 
@@ -96,8 +96,8 @@ internal sealed class RestoreTarget
     /// <param name="name">The name of this restore, which the database has, too.</param>
     public void WriteSecretsAnchorsAndDueFile(string name)
     {
-        WriteSecretIfMissing(DataFiles.JournalKey, _given.JournalKey, _copied.JournalKey);
-        WriteSecretIfMissing(DataFiles.KeysSecret, _given.KeysSecret, _copied.KeysSecret);
+        WriteSecretIfMissing(DataFiles.JournalKey, _givenSecrets.JournalKey, _copied.JournalKey);
+        WriteSecretIfMissing(DataFiles.KeysSecret, _givenSecrets.KeysSecret, _copied.KeysSecret);
         if (ContinuesOtherFile(TargetAnchorsPath, BackupAnchorsPath) == false)
         {
             File.Delete(TargetAnchorsPath);

@@ -51,7 +51,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     public async Task Restore(
         string backup,
         Manifest manifest,
-        RestoreTarget arrival,
+        RestoreTarget target,
         Action<string> say,
         CancellationToken cancellation
     )
@@ -66,15 +66,15 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
 
             // Not byte for byte, because the backups of earlier releases have remains.
             await CopyWithoutErasedData(backup, file);
-            arrival.CopyMostCompleteAnchors(scratch);
-            if (arrival.JournalKey is { } key)
+            target.CopyMostCompleteAnchors(scratch);
+            if (target.JournalKey is { } key)
             {
                 await VerifyCopy(scratch, key, say, cancellation);
             }
 
             await MarkDatabaseAsRestored(scratch, name);
             DurableFiles.SyncToDisk(file);
-            arrival.WriteSecretsAnchorsAndDueFile(name);
+            target.WriteSecretsAnchorsAndDueFile(name);
             FailurePoint.TriggerIfSelected("restore-settled");
             DurableFiles.Move(file, Path.Combine(options.DataFolder, DataFiles.Sqlite));
         }

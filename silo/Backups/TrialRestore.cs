@@ -37,7 +37,7 @@ internal sealed class TrialRestore(
         say($"Trying the backup {backup}");
         var manifest = Manifest.Read(backup);
         var database = manifest.Database == "sqlite" ? null : ScratchConnectionString(scratchDatabase);
-        var known = SecretsFor(backup);
+        var knownSecrets = SecretsFor(backup);
         var scratch = PrivateFolder.Create(Path.Combine(PrivateFolder.Create(options.DataFolder), BackupFiles.Trial));
         await using (LockScratchFolder(scratch))
         {
@@ -50,7 +50,7 @@ internal sealed class TrialRestore(
                     IsSingleProcess = true,
                     IsTrialRestore = true,
                 };
-                Task Work() => RestoreAndOpenCopy(backup, manifest, known, copy, cancellation);
+                Task Work() => RestoreAndOpenCopy(backup, manifest, knownSecrets, copy, cancellation);
                 await (database is null ? Work() : ScratchDatabase.RunThenEmptyDatabase(copy, Work, cancellation));
             }
             finally
@@ -168,7 +168,7 @@ internal sealed class TrialRestore(
     private async Task RestoreAndOpenCopy(
         string backup,
         Manifest manifest,
-        Secrets known,
+        Secrets knownSecrets,
         StorageOptions copy,
         CancellationToken cancellation
     )
@@ -180,19 +180,19 @@ internal sealed class TrialRestore(
 
         await manifest.VerifyFiles(backup, cancellation);
         DemandDiskSpace(backup, PrivateFolder.Create(copy.DataFolder));
-        copy = copy with { JournalKey = known.JournalKey };
+        copy = copy with { JournalKey = knownSecrets.JournalKey };
         IDatabaseCopy target = copy.PostgresConnectionString is null
-            ? new SqliteCopy(copy, known)
+            ? new SqliteCopy(copy, knownSecrets)
             : new PostgresCopy(copy);
         await target.Restore(
             backup,
             manifest,
-            new(copy.DataFolder, backup, known, isKeyLost: false),
+            new(copy.DataFolder, backup, knownSecrets, isKeyLost: false),
             say,
             cancellation
         );
         cancellation.ThrowIfCancellationRequested();
-        await OpenCopyAndVerifySecret(copy, known.DemandKeysSecret(), cancellation);
+        await OpenCopyAndVerifySecret(copy, knownSecrets.DemandKeysSecret(), cancellation);
     }
 
     /// <summary>The installation's own secrets come first, so that the backup of another one proves nothing.</summary>

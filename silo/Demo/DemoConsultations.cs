@@ -17,138 +17,138 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         Task.WhenAll((demo.Consultations ?? []).Select(it => PrepareWithoutPublishing(demo, it, cancellation)));
 
     /// <summary>When the response was signed and sent; null for one that is open.</summary>
-    public DateTimeOffset? SubmissionTimeOf(DemoFile.Consultation hearing)
+    public DateTimeOffset? SubmissionTimeOf(DemoFile.Consultation consultation)
     {
-        if (hearing.DaysAgo is not { } days)
+        if (consultation.DaysAgo is not { } days)
         {
-            return hearing.Deadline;
+            return consultation.Deadline;
         }
 
         var day = DemoDates.WorkingDayAgo(clock.GetUtcNow(), days);
         return Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(14, 0)));
     }
 
-    public async Task Submit(DemoFile.Consultation hearing, CancellationToken cancellation)
+    public async Task Submit(DemoFile.Consultation consultation, CancellationToken cancellation)
     {
-        var grain = GrainOf(hearing);
+        var grain = GrainOf(consultation);
         DemoSteps.ThrowIfRefused(
             await grain.Submit(
-                DemoSteps.CommandFor("submit", hearing.Id),
+                DemoSteps.CommandFor("submit", consultation.Id),
                 new NewSubmission(
                     ResponseFormat.Docx,
-                    hearing.Channel ?? hearing.Issuer,
+                    consultation.Channel ?? consultation.Issuer,
                     Receipt: null,
                     Reference: null,
                     PublishedUrl: null,
-                    SubmissionTimeOf(hearing)
+                    SubmissionTimeOf(consultation)
                 ),
                 cancellation
             )
         );
-        DemoSteps.ThrowIfRefused(await grain.Close(DemoSteps.CommandFor("close", hearing.Id), cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Close(DemoSteps.CommandFor("close", consultation.Id), cancellation));
 
         // Later items must be newer in the feeds.
         await DemoSteps.DeliverOutbox(grain, clock, cancellation);
     }
 
-    private IConsultationGrain GrainOf(DemoFile.Consultation hearing) =>
-        grains.Consultation(new($"con-{Digest.Of(hearing.Id, 20)}"));
+    private IConsultationGrain GrainOf(DemoFile.Consultation consultation) =>
+        grains.Consultation(new($"con-{Digest.Of(consultation.Id, 20)}"));
 
     private async Task PrepareWithoutPublishing(
         DemoFile demo,
-        DemoFile.Consultation hearing,
+        DemoFile.Consultation consultation,
         CancellationToken cancellation
     )
     {
-        var grain = GrainOf(hearing);
-        var lead = new OrganisationId(hearing.Lead);
-        var centres = DemoSteps.ToOrganisationIds(hearing.Centres);
+        var grain = GrainOf(consultation);
+        var lead = new OrganisationId(consultation.Lead);
+        var centres = DemoSteps.ToOrganisationIds(consultation.Centres);
         ConsultationProfile profile = new(
-            hearing.Title.Value,
-            hearing.Issuer,
+            consultation.Title.Value,
+            consultation.Issuer,
             null,
-            [.. (hearing.Documents ?? []).Select(it => new ConsultationDocument(it.Title, it.Url))],
-            [.. hearing.Questions ?? []]
+            [.. (consultation.Documents ?? []).Select(it => new ConsultationDocument(it.Title, it.Url))],
+            [.. consultation.Questions ?? []]
         );
         DemoSteps.ThrowIfRefused(
             await grain.Discover(
-                DemoSteps.CommandFor("discover", hearing.Id),
-                new NewConsultation(lead, profile, DeadlineOf(hearing), PlanRule.Usual),
+                DemoSteps.CommandFor("discover", consultation.Id),
+                new NewConsultation(lead, profile, DeadlineOf(consultation), PlanRule.Usual),
                 cancellation
             )
         );
-        DemoSteps.ThrowIfRefused(await grain.Open(DemoSteps.CommandFor("open", hearing.Id), cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Open(DemoSteps.CommandFor("open", consultation.Id), cancellation));
         NewResponse response = new(
             lead,
             centres,
-            hearing.Title.Language,
+            consultation.Title.Language,
             new Quorum(
-                hearing.IsSubmitted ? centres.Length : 1,
-                hearing.IsSubmitted ? [lead] : [],
+                consultation.IsSubmitted ? centres.Length : 1,
+                consultation.IsSubmitted ? [lead] : [],
                 IfMissed.SubmitForSigners
             ),
             false,
-            SectionsOf(demo, hearing)
+            SectionsOf(demo, consultation)
         )
         {
-            LeadFinishes = !hearing.IsSubmitted,
-            Asks = hearing.Signing,
-            IsLeadsDraft = hearing.Signing,
+            LeadFinishes = !consultation.IsSubmitted,
+            Asks = consultation.Signing,
+            IsLeadsDraft = consultation.Signing,
         };
         DemoSteps.ThrowIfRefused(
-            await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation)
+            await grain.BeginResponse(DemoSteps.CommandFor("respond", consultation.Id), response, cancellation)
         );
         await (
-            hearing.IsSubmitted
-                ? FreezeAndCollectSignatures(hearing, centres, cancellation)
-                : SuggestAmendments(hearing, cancellation)
+            consultation.IsSubmitted
+                ? FreezeAndCollectSignatures(consultation, centres, cancellation)
+                : SuggestAmendments(consultation, cancellation)
         );
     }
 
     /// <summary>An example's last written section ends by saying that it is one.</summary>
-    private static ImmutableArray<SectionText> SectionsOf(DemoFile demo, DemoFile.Consultation hearing)
+    private static ImmutableArray<SectionText> SectionsOf(DemoFile demo, DemoFile.Consultation consultation)
     {
-        var lastWritten = hearing.Sections.LastOrDefault(it => it.Text.Length > 0);
-        return [.. hearing.Sections.Select(it => new SectionText(it.Title, TextOf(it), Contributors: null))];
+        var lastWritten = consultation.Sections.LastOrDefault(it => it.Text.Length > 0);
+        return [.. consultation.Sections.Select(it => new SectionText(it.Title, TextOf(it), Contributors: null))];
 
         string TextOf(DemoFile.Section section) =>
             section == lastWritten
-                ? demo.AppendNoticeIfExample(hearing.Lead, section.Text, hearing.Title.Language)
+                ? demo.AppendNoticeIfExample(consultation.Lead, section.Text, consultation.Title.Language)
                 : section.Text;
     }
 
-    private async Task SuggestAmendments(DemoFile.Consultation hearing, CancellationToken cancellation)
+    private async Task SuggestAmendments(DemoFile.Consultation consultation, CancellationToken cancellation)
     {
-        foreach (var (i, suggestion) in (hearing.Suggestions ?? []).Index())
+        foreach (var (i, suggestion) in (consultation.Suggestions ?? []).Index())
         {
-            var start = hearing.Sections[0].Text.IndexOf(suggestion.Replace, StringComparison.Ordinal);
+            var start = consultation.Sections[0].Text.IndexOf(suggestion.Replace, StringComparison.Ordinal);
             ProposedAmendment amendment = new(BasedOn: 1, start, start + suggestion.Replace.Length, suggestion.With);
             Caller author = new(Person: null, new(suggestion.Centre), Role.Editor, Scopes: [], Key: null);
-            var command = DemoSteps.CommandFor("suggest", $"{hearing.Id}/{i}") with { By = author };
-            DemoSteps.ThrowIfRefused(await GrainOf(hearing).Propose(command, section: 1, amendment, cancellation));
+            var command = DemoSteps.CommandFor("suggest", $"{consultation.Id}/{i}") with { By = author };
+            DemoSteps.ThrowIfRefused(await GrainOf(consultation).Propose(command, section: 1, amendment, cancellation));
         }
     }
 
     private async Task FreezeAndCollectSignatures(
-        DemoFile.Consultation hearing,
+        DemoFile.Consultation consultation,
         ImmutableArray<OrganisationId> signers,
         CancellationToken cancellation
     )
     {
-        var grain = GrainOf(hearing);
-        DemoSteps.ThrowIfRefused(await grain.Freeze(DemoSteps.CommandFor("freeze", hearing.Id), cancellation));
-        var signing = await grain.BeginSigning(DemoSteps.CommandFor("signing", hearing.Id), cancellation);
+        var grain = GrainOf(consultation);
+        DemoSteps.ThrowIfRefused(await grain.Freeze(DemoSteps.CommandFor("freeze", consultation.Id), cancellation));
+        var signing = await grain.BeginSigning(DemoSteps.CommandFor("signing", consultation.Id), cancellation);
         DemoSteps.ThrowIfRefused(signing);
         GivenVerdict signature = new(
             Verdict.Sign,
             Except: [],
             Text: null,
             [.. signing.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))],
-            SubmissionTimeOf(hearing)
+            SubmissionTimeOf(consultation)
         );
         foreach (var centre in signers)
         {
-            var reservation = hearing.Reservations?.FirstOrDefault(it => it.Centre == centre.Value);
+            var reservation = consultation.Reservations?.FirstOrDefault(it => it.Centre == centre.Value);
             var verdict = reservation is null
                 ? signature
                 : signature with
@@ -157,7 +157,12 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
                     Text = reservation.Text,
                 };
             DemoSteps.ThrowIfRefused(
-                await grain.Judge(DemoSteps.CommandFor("sign", $"{hearing.Id}/{centre}"), centre, verdict, cancellation)
+                await grain.Judge(
+                    DemoSteps.CommandFor("sign", $"{consultation.Id}/{centre}"),
+                    centre,
+                    verdict,
+                    cancellation
+                )
             );
         }
     }

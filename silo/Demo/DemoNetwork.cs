@@ -137,14 +137,14 @@ internal sealed class DemoNetwork(
                 Exceptions: centre.Example ? DemoDates.AsUsualAnswersForSeasons(today) : [],
                 OnHolidays: hours.OnHolidays
             );
-            CentreHours written = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today)
+            CentreHours writtenHours = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today)
             {
                 StepFree = hours.StepFree,
             };
             DemoSteps.ThrowIfRefused(
                 await grains
                     .Hours(new OrganisationId(centre.Id))
-                    .Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation)
+                    .Put(DemoSteps.CommandFor("hours", centre.Id), writtenHours, cancellation)
             );
         }
     }

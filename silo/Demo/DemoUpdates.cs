@@ -84,11 +84,11 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
 
     private async Task WriteRecommendations(
         UpdateId report,
-        IReadOnlyList<DemoFile.Recommendation> all,
+        IReadOnlyList<DemoFile.Recommendation> allRecommendations,
         CancellationToken cancellation
     )
     {
-        if (all.Count == 0)
+        if (allRecommendations.Count == 0)
         {
             return;
         }
@@ -97,11 +97,18 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         DemoSteps.ThrowIfRefused(
             await grain.Write(
                 DemoSteps.CommandFor("recommend", report.Value),
-                [.. all.Select(it => new WrittenRecommendation(Number: null, it.Text, Service: null, it.Service))],
+                [
+                    .. allRecommendations.Select(it => new WrittenRecommendation(
+                        Number: null,
+                        it.Text,
+                        Service: null,
+                        it.Service
+                    )),
+                ],
                 cancellation
             )
         );
-        foreach (var (i, recommendation) in all.Index().Where(it => it.Item.Answer is not null))
+        foreach (var (i, recommendation) in allRecommendations.Index().Where(it => it.Item.Answer is not null))
         {
             DateOnly? again = recommendation.DaysAhead is { } days ? Oslo.DayOf(clock.GetUtcNow()).AddDays(days) : null;
             DemoSteps.ThrowIfRefused(

@@ -38,27 +38,27 @@ internal static class OrleansHosting
     /// </summary>
     private const int CachedGrainAddresses = 50_000;
 
-    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan responseTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// The default time-out of a grain call from a gateway. Orleans does not notify gateways when the silo that handles
     /// their call has died, only silos.
     /// </summary>
-    private static readonly TimeSpan GatewayTimeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan BetweenAttempts = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan gatewayTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan betweenAttempts = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan probeInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// How long a silo waits for a gateway whose connection has ended; it can take twice as long. Until then it holds
     /// back all responses to that gateway, also to calls that came through other silos. Orleans' default is a minute.
     /// </summary>
-    private static readonly TimeSpan GatewayDropTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan gatewayDropTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// How long a stopping silo tries to record that it stops. If the database is unavailable, the other silos detect
     /// its end by missing heartbeats.
     /// </summary>
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan farewell = TimeSpan.FromSeconds(3);
 
     public static void UseSilo(IHostApplicationBuilder builder, ClusterSettings? cluster)
     {
@@ -91,7 +91,7 @@ internal static class OrleansHosting
                     )
             );
             silo.AddActivityPropagation();
-            silo.Services.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = ResponseTimeout);
+            silo.Services.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = responseTimeout);
             silo.Configure<GrainDirectoryOptions>(options => options.CacheSize = CachedGrainAddresses);
         });
     }
@@ -107,13 +107,13 @@ internal static class OrleansHosting
                 services.GetRequiredService<ILogger<RespondingSilos>>(),
                 services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping
             ));
-            client.Services.Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = ProbeInterval);
-            client.Services.Configure<ClientMessagingOptions>(options => options.ResponseTimeout = GatewayTimeout);
+            client.Services.Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = probeInterval);
+            client.Services.Configure<ClientMessagingOptions>(options => options.ResponseTimeout = gatewayTimeout);
             client.UseConnectionRetryFilter(
                 async (_, cancellation) =>
                 {
                     // Without a limit: nothing signals when a silo becomes available.
-                    await Task.Delay(BetweenAttempts, cancellation)
+                    await Task.Delay(betweenAttempts, cancellation)
                         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                     return !cancellation.IsCancellationRequested;
                 }
@@ -154,7 +154,7 @@ internal static class OrleansHosting
     {
         silo.Configure<ClusterOptions>(SetClusterAndServiceId);
         silo.ConfigureEndpoints(cluster.AdvertisedAddress, cluster.SiloPort, cluster.GatewayPort);
-        silo.Configure<SiloMessagingOptions>(options => options.ClientDropTimeout = GatewayDropTimeout);
+        silo.Configure<SiloMessagingOptions>(options => options.ClientDropTimeout = gatewayDropTimeout);
         silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(UseProbeResponder));
         silo.UseAdoNetClustering(
             (OptionsBuilder<AdoNetClusteringSiloOptions> options) =>
@@ -184,7 +184,7 @@ internal static class OrleansHosting
         silo.Services.AddOptions<ClusterMembershipOptions>()
             .Configure<IHostApplicationLifetime>(
                 (options, lifetime) =>
-                    lifetime.ApplicationStopping.Register(() => options.MaxJoinAttemptTime = Farewell)
+                    lifetime.ApplicationStopping.Register(() => options.MaxJoinAttemptTime = farewell)
             );
     }
 

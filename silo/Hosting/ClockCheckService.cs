@@ -19,16 +19,16 @@ internal sealed partial class ClockCheckService(
 ) : BackgroundService
 {
     private static readonly TimeSpan between = TimeSpan.FromMinutes(1);
-    private readonly TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private DateTimeOffset last;
+    private readonly TaskCompletionSource _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private DateTimeOffset _last;
 
     /// <summary>The check at a start. The process before may have had any time.</summary>
     public async Task CheckAndCorrectAtStart(CancellationToken cancellation)
     {
-        last = clock.Now();
+        _last = clock.Now();
         metrics.IsClockDoubted = !await watch.VerifyClockAndStoreTime(cancellation);
-        await store.Write(FutureDatedTimes.CorrectionStatements(last), last, cancellation);
-        begun.TrySetResult();
+        await store.Write(FutureDatedTimes.CorrectionStatements(_last), _last, cancellation);
+        _begun.TrySetResult();
     }
 
     /// <summary>The check while the server runs.</summary>
@@ -36,7 +36,7 @@ internal sealed partial class ClockCheckService(
     {
         var now = clock.Now();
         metrics.IsClockDoubted = !await watch.VerifyClockAndStoreTime(cancellation);
-        if (now < last - ClockWatch.Tolerance)
+        if (now < _last - ClockWatch.Tolerance)
         {
             await store.Write(FutureDatedTimes.CorrectionStatements(now), now, cancellation);
 
@@ -53,12 +53,12 @@ internal sealed partial class ClockCheckService(
             );
         }
 
-        last = now;
+        _last = now;
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await begun.Task.WaitAsync(stoppingToken);
+        await _begun.Task.WaitAsync(stoppingToken);
         using PeriodicTimer timer = new(between, clock);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {

@@ -21,8 +21,8 @@ internal sealed class ClusterJoinDelay(
     public const int MissedSigns = 3;
 
     private const long Active = 3;
-    private static readonly TimeSpan Longest = BetweenSigns * MissedSigns;
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan maxDelay = BetweenSigns * MissedSigns;
+    private static readonly TimeSpan pollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
     /// Waits nine seconds at most: not at all for a single process, about three seconds beside living silos.
@@ -38,16 +38,16 @@ internal sealed class ClusterJoinDelay(
         var began = clock.GetTimestamp();
         var first = (await ReadOtherHeartbeats(cancellation)).ToImmutableDictionary(it => it.Silo, it => it.Alive);
         while (
-            clock.GetElapsedTime(began) <= Longest
+            clock.GetElapsedTime(began) <= maxDelay
             && (await ReadOtherHeartbeats(cancellation)).Any(it => IsInDoubt(it.Silo, it.Alive, it.Now))
         )
         {
             // Until each has written a new heartbeat or missed too many.
-            await Task.Delay(PollInterval, clock, cancellation);
+            await Task.Delay(pollInterval, clock, cancellation);
         }
 
         bool IsInDoubt(string silo, DateTimeOffset alive, DateTimeOffset now) =>
-            first.TryGetValue(silo, out var firstAlive) && firstAlive == alive && now - alive <= Longest;
+            first.TryGetValue(silo, out var firstAlive) && firstAlive == alive && now - alive <= maxDelay;
     }
 
     /// <summary>

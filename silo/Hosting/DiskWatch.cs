@@ -8,7 +8,7 @@ namespace NetworkBackend.Silo.Hosting;
 /// <summary>Logs a warning at the start, and every hour, while the disk with the data folder is almost full.</summary>
 internal sealed partial class DiskWatch(
     SiloSettings settings,
-    MaintenanceMetrics upkeep,
+    MaintenanceMetrics metrics,
     TimeProvider clock,
     ILogger<DiskWatch> log
 ) : BackgroundService
@@ -20,7 +20,7 @@ internal sealed partial class DiskWatch(
         using PeriodicTimer timer = new(between, clock);
         do
         {
-            if (upkeep.ReadDiskStatus() is { State: not DiskState.Sufficient, Free: { } free })
+            if (metrics.ReadDiskStatus() is { State: not DiskState.Sufficient, Free: { } free })
             {
                 AlmostFull(settings.DataFolder, free / (1024 * 1024));
             }

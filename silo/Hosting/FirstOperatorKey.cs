@@ -17,7 +17,7 @@ internal sealed class FirstOperatorKey(
     SiloSettings settings
 )
 {
-    private static readonly KeyId First = new("key-firstoperator");
+    private static readonly KeyId first = new("key-firstoperator");
 
     /// <summary>
     /// The key of an attempt whose outcome is unknown. The next one repeats it, so that no key is left valid that is
@@ -29,7 +29,7 @@ internal sealed class FirstOperatorKey(
 
     /// <summary>True after the first start has completed.</summary>
     public async Task<bool> HasBeenIssued(CancellationToken cancellation) =>
-        (await ReadOperatorKeys(cancellation)).Any(it => it.Id == First);
+        (await ReadOperatorKeys(cancellation)).Any(it => it.Id == first);
 
     public async Task EnsureIssued(CancellationToken cancellation)
     {
@@ -39,8 +39,8 @@ internal sealed class FirstOperatorKey(
             return; // the file is not written again after somebody has moved it to a safe place
         }
 
-        var id = _unfinished ??= keys.All(it => it.Id != First)
-            ? First
+        var id = _unfinished ??= keys.All(it => it.Id != first)
+            ? first
             : new($"key-operator{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16)}");
         Command command = new(Caller.System, $"operator-key:{id}", "");
 
@@ -51,7 +51,7 @@ internal sealed class FirstOperatorKey(
             .Issue(
                 command,
                 new KeyRequest(
-                    id == First ? "First operator" : "Operator, issued by a start",
+                    id == first ? "First operator" : "Operator, issued by a start",
                     Organisation: null,
                     Role.Operator,
                     Person: null,

@@ -8,12 +8,12 @@ namespace NetworkBackend.Silo.Hosting;
 internal static class FutureDatedTimes
 {
     /// <summary>No attempt or poll is planned further ahead.</summary>
-    private static readonly TimeSpan longestWait = TimeSpan.FromHours(30);
+    private static readonly TimeSpan maxWait = TimeSpan.FromHours(30);
 
     public static ImmutableArray<Statement> CorrectionStatements(DateTimeOffset now)
     {
         var latestLast = now + ClockWatch.Tolerance;
-        var latestNext = now + longestWait;
+        var latestNext = now + maxWait;
         var today = (long)Oslo.DayOf(latestLast).DayNumber;
         return
         [

@@ -25,7 +25,7 @@ internal static class JournalVerification
         try
         {
             await services.GetRequiredService<JournalKey>().LoadExisting();
-            var found = await services
+            var result = await services
                 .GetRequiredService<JournalVerifier>()
                 .Verify(cancellation, events =>
                 {
@@ -34,8 +34,8 @@ internal static class JournalVerification
                         say(string.Create(CultureInfo.InvariantCulture, $"{events} events verified"));
                     }
                 });
-            say(DescribeResult(found));
-            return found.Break is null;
+            say(DescribeResult(result));
+            return result.Break is null;
         }
         catch (DbException e)
         {
@@ -47,12 +47,12 @@ internal static class JournalVerification
         }
     }
 
-    private static string DescribeResult(JournalVerificationResult found) =>
-        found.Break switch
+    private static string DescribeResult(JournalVerificationResult result) =>
+        result.Break switch
         {
             null => string.Create(
                 CultureInfo.InvariantCulture,
-                $"The event log is intact: {found.EventCount} events in {found.StreamCount} streams, {found.TextCount} texts."
+                $"The event log is intact: {result.EventCount} events in {result.StreamCount} streams, {result.TextCount} texts."
             ),
             { Stream: { } stream, Version: { } version, Problem: var defect } => string.Create(
                 CultureInfo.InvariantCulture,

@@ -26,17 +26,17 @@ internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
 {
     private const string Letters = "abcdefghijklmnopqrstuvwxyz234567";
 
-    private readonly VerifiedSecret _kept = DefineMasterSecret(
+    private readonly VerifiedSecret _keptSecret = DefineMasterSecret(
         Path.Combine(settings.DataFolder, DataFiles.KeysSecret),
         settings.KeysSecret
     );
     private byte[]? _secret;
 
     /// <summary>Reads the master secret, or creates one if no keys were ever issued.</summary>
-    public async Task LoadOrCreate() => _secret = await _kept.FindOrCreate(database);
+    public async Task LoadOrCreate() => _secret = await _keptSecret.FindOrCreate(database);
 
     /// <inheritdoc cref="VerifiedSecret.VerifyOrRestoreFile"/>
-    public SecretFileState EnsureSecretFile() => _kept.VerifyOrRestoreFile(MasterSecret);
+    public SecretFileState EnsureSecretFile() => _keptSecret.VerifyOrRestoreFile(MasterSecret);
 
     /// <summary>Each purpose has its own derived key.</summary>
     public byte[] Bytes => HMACSHA256.HashData(MasterSecret, "findings of personal data"u8);

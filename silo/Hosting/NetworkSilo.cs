@@ -305,9 +305,9 @@ public static class NetworkSilo
     {
         var pictures = ActivatorUtilities.CreateInstance<PictureImporter>(services);
         var documents = ActivatorUtilities.CreateInstance<DocumentImporter>(services);
-        var written = ActivatorUtilities.CreateInstance<ImportHistory>(services);
+        var history = ActivatorUtilities.CreateInstance<ImportHistory>(services);
         return await ActivatorUtilities
-            .CreateInstance<WordPressImport>(services, written, pictures, documents)
+            .CreateInstance<WordPressImport>(services, history, pictures, documents)
             .Run(site, progress, cancellation);
     }
 

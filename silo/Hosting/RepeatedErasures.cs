@@ -110,9 +110,9 @@ internal sealed partial class RepeatedErasures(
     {
         ImmutableArray<string> hashes = [.. texts.Select(it => it.ErasedId)];
         await GrainOf(stream).EraseAgain(CommandFor(texts[0]), hashes, Reason, cancellation);
-        if ((await new TextVerifier(database).Verify(stream, hashes, cancellation)).Break is { } wrong)
+        if ((await new TextVerifier(database).Verify(stream, hashes, cancellation)).Break is { } journalBreak)
         {
-            NotRecorded(stream, wrong.Problem);
+            NotRecorded(stream, journalBreak.Problem);
         }
         else
         {

@@ -25,7 +25,7 @@ internal sealed partial class RepeatedRemovals(
 )
 {
     private const long Page = 100;
-    private const int MostLogged = 100;
+    private const int MaxLogged = 100;
 
     /// <summary>Does nothing except after a restore. Continues where an earlier process was interrupted.</summary>
     public async Task RepeatDueRemovals(CancellationToken cancellation)
@@ -60,7 +60,7 @@ internal sealed partial class RepeatedRemovals(
         restore.IsUnfinished = false;
 
         var repeated = await RemovalRows.ReadRepeatedRemovals(readModel, cancellation);
-        var first = repeated.Take(MostLogged).Select(it => $"{it.Stream} {it.Removal.ErasureLogKey}");
+        var first = repeated.Take(MaxLogged).Select(it => $"{it.Stream} {it.Removal.ErasureLogKey}");
         Restored(lost.From, repeated.Length, string.Join("; ", first));
     }
 

@@ -14,7 +14,7 @@ internal sealed partial class SecretsWatch(
     SiloSettings settings,
     StorageStart start,
     JournalKey journal,
-    KeySecrets keys,
+    KeySecrets secrets,
     TimeProvider clock,
     ILogger<SecretsWatch> log
 ) : BackgroundService
@@ -28,7 +28,7 @@ internal sealed partial class SecretsWatch(
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             VerifyOrRestoreSecretFile(DataFiles.JournalKey, journal.EnsureKeyFile);
-            VerifyOrRestoreSecretFile(DataFiles.KeysSecret, keys.EnsureSecretFile);
+            VerifyOrRestoreSecretFile(DataFiles.KeysSecret, secrets.EnsureSecretFile);
         }
     }
 

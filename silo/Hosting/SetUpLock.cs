@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.Hosting;
 internal sealed class SetUpLock(SiloSettings settings, StorageOptions options, TimeProvider clock)
 {
     private const long Key = PostgresDialect.ProcessLock + 100;
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan pollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
     /// Waits until no other silo sets up. Disposing the result releases the lock; null for a single process, which
@@ -52,7 +52,7 @@ internal sealed class SetUpLock(SiloSettings settings, StorageOptions options, T
         while (await command.ExecuteScalarAsync(cancellation) is not true)
         {
             // A statement that waits for the lock would run into the time limits of the connection.
-            await Task.Delay(PollInterval, clock, cancellation);
+            await Task.Delay(pollInterval, clock, cancellation);
         }
     }
 

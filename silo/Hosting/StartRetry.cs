@@ -14,9 +14,9 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
     /// <summary>
     /// Counted from the first failure of a step. Then a supervisor's new start is the better attempt.
     /// </summary>
-    public static readonly TimeSpan Longest = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan MaxRetryTime = TimeSpan.FromMinutes(2);
 
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan between = TimeSpan.FromMilliseconds(500);
 
     /// <inheritdoc cref="RunWithRetry{T}"/>
     public Task RunWithRetry(Func<CancellationToken, Task> step, CancellationToken cancellation) =>
@@ -50,7 +50,7 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
                     Waits(cause);
                 }
 
-                if (clock.GetElapsedTime(firstFailure.Value) >= Longest)
+                if (clock.GetElapsedTime(firstFailure.Value) >= MaxRetryTime)
                 {
                     throw new SiloRefusedException(
                         "This silo has joined the cluster, but its calls have failed for two minutes: check that it reaches the database and the other "
@@ -61,7 +61,7 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
             }
 
             // Nothing signals when the cluster has settled.
-            await Task.Delay(Between, clock, cancellation);
+            await Task.Delay(between, clock, cancellation);
         }
     }
 

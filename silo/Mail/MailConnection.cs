@@ -15,7 +15,7 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
     private const int Submission = 587;
 
     /// <summary>For a whole message. Each step has its own limit, and all of them together take less.</summary>
-    private static readonly TimeSpan longest = TimeSpan.FromHours(1);
+    private static readonly TimeSpan maxSendTime = TimeSpan.FromHours(1);
 
     /// <summary>The goodbye is worth no wait: the mail server has everything.</summary>
     private static readonly TimeSpan goodbye = TimeSpan.FromSeconds(2);
@@ -38,7 +38,7 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
             $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}\n{message.RecipientAddress}")))[..40]}@{server.ClientHostName}";
         mime.Headers.Add("Auto-Submitted", "auto-generated");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(longest);
+        limit.CancelAfter(maxSendTime);
         var isUsed = _client is { IsConnected: true };
         var client = isUsed ? _client! : await Reconnect(limit.Token);
         try

@@ -14,7 +14,7 @@ namespace NetworkBackend.Silo.Mail;
 /// </summary>
 internal static partial class MailFailures
 {
-    private const int Longest = 300;
+    private const int MaxLength = 300;
 
     /// <summary>The reason why nothing can be sent: no connection, or no sign-in.</summary>
     public static MailException ToServerFailure(Exception e) =>
@@ -121,7 +121,7 @@ internal static partial class MailFailures
     {
         var line = EmailAddressPattern()
             .Replace(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)), "…");
-        return new([.. line.Where(it => !char.IsControl(it)).Take(Longest)]);
+        return new([.. line.Where(it => !char.IsControl(it)).Take(MaxLength)]);
     }
 
     [GeneratedRegex(@"^\s*[45]\.\d{1,3}\.\d{1,3}\b")]

@@ -43,7 +43,7 @@ internal sealed class DatabaseMove(
     {
         var journalKey = secrets.DemandJournalKey();
         DemandNoEpochDue();
-        MoveFolder there = new(options.DataFolder, folder);
+        MoveFolder moveFolder = new(options.DataFolder, folder);
         await using var source = await OpenSource(options.DataFolder, cancellation);
         await new RestoreDueFile(options, source).DemandEpochBegun(cancellation);
         await PostgresDatabaseCreator.EnsureExists(options, cancellation);
@@ -52,7 +52,7 @@ internal sealed class DatabaseMove(
             NullLogger<PostgresDatabase>.Instance
         );
         await database.Open(cancellation);
-        await using var held = await database.TryTakeProcessLock(alone: true, cancellation)
+        await using var heldLock = await database.TryTakeProcessLock(alone: true, cancellation)
             ?? throw new StartRefusedException(
                 "Another server uses the PostgreSQL database: stop it, or choose another database with --to."
             );
@@ -77,7 +77,7 @@ internal sealed class DatabaseMove(
             );
         }
 
-        there.CopySecretsAndAnchors();
+        moveFolder.CopySecretsAndAnchors();
         await MoveSource.MarkFullyCopied(source);
         FailurePoint.TriggerIfSelected("move-settled");
         await target.MarkComplete();

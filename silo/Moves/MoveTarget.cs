@@ -149,7 +149,7 @@ internal sealed class MoveTarget(IDatabase database)
             );
         }
 
-        await using var held = await database.TryTakeProcessLock(alone: true, cancellation)
+        await using var heldLock = await database.TryTakeProcessLock(alone: true, cancellation)
             ?? throw new StartRefusedException(
                 "A server uses the PostgreSQL database: stop it, and run --take-back again."
             );

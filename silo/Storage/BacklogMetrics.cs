@@ -13,8 +13,8 @@ internal sealed class BacklogMetrics(
     StorageStart start,
     IDatabase database,
     Anchors anchors,
-    Diagnostics signals,
-    MaintenanceMetrics upkeep,
+    Diagnostics diagnostics,
+    MaintenanceMetrics metrics,
     TimeProvider clock
 ) : BackgroundService
 {
@@ -27,7 +27,7 @@ internal sealed class BacklogMetrics(
         using var timer = new PeriodicTimer(between, clock);
         do
         {
-            if (signals.HasBacklogListener)
+            if (diagnostics.HasBacklogListener)
             {
                 await RefreshBacklogMetrics(stoppingToken);
                 await RefreshBackupMetrics(stoppingToken);
@@ -40,14 +40,14 @@ internal sealed class BacklogMetrics(
         try
         {
             var (untold, oldest) = await DatabaseProbe.ReadOutboxBacklog(database, cancellation);
-            signals.ReportOutboxBacklog(untold, ElapsedSince(oldest));
+            diagnostics.ReportOutboxBacklog(untold, ElapsedSince(oldest));
             var next = anchors.LastAnchoredPosition() + 1;
             var unanchored = await database.Read(
                 Statement.Of($"SELECT at FROM journal WHERE position = {next}"),
                 row => row.TimeOrNull("at"),
                 cancellation
             );
-            signals.ReportOldestUnanchoredEvent(ElapsedSince(unanchored.FirstOrDefault()));
+            diagnostics.ReportOldestUnanchoredEvent(ElapsedSince(unanchored.FirstOrDefault()));
             var unheard = await database.Read(
                 Statement.Of(
                     $"SELECT at FROM change WHERE seq > (SELECT seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}) ORDER BY seq LIMIT 1"
@@ -55,7 +55,7 @@ internal sealed class BacklogMetrics(
                 row => row.TimeOrNull("at"),
                 cancellation
             );
-            signals.ReportWebhookBacklog(ElapsedSince(unheard.FirstOrDefault()));
+            diagnostics.ReportWebhookBacklog(ElapsedSince(unheard.FirstOrDefault()));
         }
         catch (Exception error) when (error is StorageException or IOException)
         {
@@ -67,13 +67,13 @@ internal sealed class BacklogMetrics(
     {
         try
         {
-            upkeep.CurrentBackupState = await BackupTimestamp.ReadBackupState(
+            metrics.CurrentBackupState = await BackupTimestamp.ReadBackupState(
                 database,
                 clock.GetUtcNow(),
                 cancellation
             );
-            upkeep.LastBackupStarted = await BackupTimestamp.LastBackup.ReadTime(database, cancellation);
-            upkeep.BackupShortfallBytes = await BackupShortfall.ReadMissingBytes(database, cancellation);
+            metrics.LastBackupStarted = await BackupTimestamp.LastBackup.ReadTime(database, cancellation);
+            metrics.BackupShortfallBytes = await BackupShortfall.ReadMissingBytes(database, cancellation);
         }
         catch (StorageException)
         {

@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.Storage;
 internal sealed class BackupTimestamp(string name)
 {
     /// <summary>A nightly backup may fail once.</summary>
-    private static readonly TimeSpan longestRecent = TimeSpan.FromDays(2);
+    private static readonly TimeSpan maxRecentAge = TimeSpan.FromDays(2);
 
     /// <summary>When the last complete backup began.</summary>
     public static BackupTimestamp LastBackup { get; } = new("backup");
@@ -36,7 +36,7 @@ internal sealed class BackupTimestamp(string name)
         return await LastBackup.ReadTime(database, cancellation) switch
         {
             null => BackupState.Missing,
-            { } last when (now - last).Duration() > longestRecent => BackupState.Old,
+            { } last when (now - last).Duration() > maxRecentAge => BackupState.Old,
             _ => BackupState.Recent,
         };
     }

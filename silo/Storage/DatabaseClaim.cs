@@ -22,7 +22,7 @@ namespace NetworkBackend.Silo.Storage;
 internal sealed partial class DatabaseClaim(
     StorageOptions options,
     IDatabase database,
-    KnownJournal known,
+    KnownJournal knownJournal,
     TimeProvider clock,
     ILogger<DatabaseClaim> log
 ) : IAsyncDisposable
@@ -32,27 +32,27 @@ internal sealed partial class DatabaseClaim(
 
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(100);
 
-    private readonly CancellationTokenSource lost = new();
-    private readonly CancellationTokenSource ending = new();
-    private readonly string name = options.IsSingleProcess ? Guid.NewGuid().ToString("N") : Sharing;
-    private Task? keeping;
-    private Task? stoppingOthers;
-    private string? whyLost;
+    private readonly CancellationTokenSource _lost = new();
+    private readonly CancellationTokenSource _ending = new();
+    private readonly string _name = options.IsSingleProcess ? Guid.NewGuid().ToString("N") : Sharing;
+    private Task? _keeping;
+    private Task? _stoppingOthers;
+    private string? _whyLost;
 
     /// <summary>
     /// Cancelled when another process has taken the database, or it was replaced by an older copy. This process must
     /// then exit.
     /// </summary>
-    public CancellationToken ClaimLostToken => lost.Token;
+    public CancellationToken ClaimLostToken => _lost.Token;
 
     /// <summary>Why the database was lost, as a sentence; null while it is not.</summary>
-    public string? LossReason => whyLost;
+    public string? LossReason => _whyLost;
 
     /// <summary>The owner in <c>journal_head</c> for as long as this process may write.</summary>
-    public string HolderName => name;
+    public string HolderName => _name;
 
     /// <summary>What this process knows about the event log.</summary>
-    public KnownJournal KnownJournalState => known;
+    public KnownJournal KnownJournalState => knownJournal;
 
     /// <summary>
     /// Opens the database, takes the lock and keeps it, and checks that no restore or migration is in progress. Does
@@ -62,15 +62,15 @@ internal sealed partial class DatabaseClaim(
     public async Task Acquire(CancellationToken cancellation)
     {
         await database.Open(cancellation);
-        if (keeping is null)
+        if (_keeping is null)
         {
-            var held = await TryLockWithRetry(cancellation)
+            var heldLock = await TryLockWithRetry(cancellation)
                 ?? throw new StartRefusedException(
                     options.IsSingleProcess
                         ? "Another server uses this PostgreSQL database, and a server without --advertise must be the only one: stop the other server first."
                         : "A server without --advertise uses this PostgreSQL database and must be the only one: stop it first."
                 );
-            keeping = KeepLockHeld(held);
+            _keeping = KeepLockHeld(heldLock);
         }
 
         StartRefusedException.ThrowIfReasonGiven(
@@ -86,7 +86,7 @@ internal sealed partial class DatabaseClaim(
         database.RunInTransaction(async session =>
         {
             await session.Execute(
-                $"UPDATE journal_head SET holder = {name} WHERE holder <> {LostCommitsMarker.Holder}"
+                $"UPDATE journal_head SET holder = {_name} WHERE holder <> {LostCommitsMarker.Holder}"
             );
             await session.Commit();
             return true;
@@ -96,13 +96,13 @@ internal sealed partial class DatabaseClaim(
     /// <exception cref="StorageException">This process has lost the database.</exception>
     public void DemandValidJournalEnd(JournalEnd end)
     {
-        var sentence = known.FindContradiction(end) ?? DescribeHolderConflict(end.HolderName);
+        var sentence = knownJournal.FindContradiction(end) ?? DescribeHolderConflict(end.HolderName);
         if (sentence is not null)
         {
             if (end.MismatchDescription is not null && !options.IsSingleProcess)
             {
                 // Not awaited: it needs the lock that this append holds.
-                stoppingOthers ??= Task.Run(StopOtherSilos);
+                _stoppingOthers ??= Task.Run(StopOtherSilos);
             }
 
             MarkLostAndSignalShutdown(sentence);
@@ -112,10 +112,10 @@ internal sealed partial class DatabaseClaim(
 
     public async ValueTask DisposeAsync()
     {
-        await (stoppingOthers ?? Task.CompletedTask);
-        await ending.CancelAsync();
-        await (keeping ?? Task.CompletedTask);
-        ending.Dispose();
+        await (_stoppingOthers ?? Task.CompletedTask);
+        await _ending.CancelAsync();
+        await (_keeping ?? Task.CompletedTask);
+        _ending.Dispose();
     }
 
     /// <summary>Another silo can mark lost commits just after this one has compared its events.</summary>
@@ -123,7 +123,7 @@ internal sealed partial class DatabaseClaim(
         holder switch
         {
             LostCommitsMarker.Holder => LostCommitsMarker.Sentence,
-            _ when holder == name => null,
+            _ when holder == _name => null,
             _ => Taken,
         };
 
@@ -131,7 +131,7 @@ internal sealed partial class DatabaseClaim(
     {
         try
         {
-            await known.FindContradiction(CancellationToken.None);
+            await knownJournal.FindContradiction(CancellationToken.None);
         }
         catch (StorageException error)
         {
@@ -139,25 +139,25 @@ internal sealed partial class DatabaseClaim(
         }
     }
 
-    private async Task KeepLockHeld(IProcessLock held)
+    private async Task KeepLockHeld(IProcessLock heldLock)
     {
         try
         {
-            for (IProcessLock? current = held; current is not null; current = await ReacquireLock())
+            for (IProcessLock? current = heldLock; current is not null; current = await ReacquireLock())
             {
                 await using (current)
                 {
-                    await current.WaitUntilBroken(ending.Token);
+                    await current.WaitUntilBroken(_ending.Token);
                 }
 
                 Broken();
 
                 // Immediately: the process may be killed before the database responds again, and the next start must
                 // still notice an older copy.
-                known.SaveNewestToFile();
+                knownJournal.SaveNewestToFile();
             }
         }
-        catch (OperationCanceledException) when (ending.IsCancellationRequested)
+        catch (OperationCanceledException) when (_ending.IsCancellationRequested)
         {
             // Disposed.
         }
@@ -178,7 +178,7 @@ internal sealed partial class DatabaseClaim(
         {
             try
             {
-                var again = await TryLockWithRetry(ending.Token);
+                var again = await TryLockWithRetry(_ending.Token);
                 if (await FindLossAndReleaseLock(again) is not { } sentence)
                 {
                     return again;
@@ -190,7 +190,7 @@ internal sealed partial class DatabaseClaim(
             catch (StorageException)
             {
                 // Nothing signals when the database is reachable again.
-                await Task.Delay(between, clock, ending.Token);
+                await Task.Delay(between, clock, _ending.Token);
             }
         }
     }
@@ -206,7 +206,7 @@ internal sealed partial class DatabaseClaim(
         {
             if (again is not null)
             {
-                sentence = await known.FindContradiction(ending.Token)
+                sentence = await knownJournal.FindContradiction(_ending.Token)
                     ?? DescribeHolderConflict(await ReadHolderName());
             }
 
@@ -224,7 +224,7 @@ internal sealed partial class DatabaseClaim(
     private async Task<string?> ReadHolderName()
     {
         var query = Statement.Of($"SELECT holder FROM journal_head");
-        var holders = await database.Read(query, row => row.Text("holder"), ending.Token);
+        var holders = await database.Read(query, row => row.Text("holder"), _ending.Token);
         return holders.SingleOrDefault();
     }
 
@@ -233,9 +233,9 @@ internal sealed partial class DatabaseClaim(
     {
         for (var began = clock.GetTimestamp(); ; )
         {
-            if (await database.TryTakeProcessLock(options.IsSingleProcess, cancellation) is { } held)
+            if (await database.TryTakeProcessLock(options.IsSingleProcess, cancellation) is { } heldLock)
             {
-                return held;
+                return heldLock;
             }
 
             if (clock.GetElapsedTime(began) > options.ProcessLockTimeout)
@@ -250,13 +250,13 @@ internal sealed partial class DatabaseClaim(
 
     private void MarkLostAndSignalShutdown(string sentence)
     {
-        if (Interlocked.CompareExchange(ref whyLost, sentence, null) is null)
+        if (Interlocked.CompareExchange(ref _whyLost, sentence, null) is null)
         {
             Ends(sentence);
-            known.SaveNewestToFile();
+            knownJournal.SaveNewestToFile();
 
             // Not awaited: the callbacks must not run under the lock of an append.
-            _ = lost.CancelAsync();
+            _ = _lost.CancelAsync();
         }
     }
 

@@ -4,11 +4,11 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>Reads what operators see of the database: never its host, name or user.</summary>
-internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkeep, TimeProvider clock) : IDatabaseProbe
+internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics metrics, TimeProvider clock) : IDatabaseProbe
 {
     public DatabaseEngine Engine => database.Dialect == "sqlite" ? DatabaseEngine.Sqlite : DatabaseEngine.Postgres;
 
-    public DiskStatus Disk => upkeep.ReadDiskStatus();
+    public DiskStatus Disk => metrics.ReadDiskStatus();
 
     /// <summary>Distributions append their own name to PostgreSQL's version.</summary>
     private Statement VersionAndSizeQuery =>

@@ -50,53 +50,53 @@ internal sealed partial class ErasureLog(
 {
     private const int Page = 1000;
     private static readonly TimeSpan pollInterval = TimeSpan.FromMinutes(1);
-    private readonly Channel<bool> due = Channel.CreateBounded<bool>(
+    private readonly Channel<bool> _due = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
-    private readonly ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
-    private long? last;
-    private long? lastRemoval;
-    private readonly SemaphoreSlim writing = new(1);
+    private readonly ErasureFile _file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
+    private long? _last;
+    private long? _lastRemoval;
+    private readonly SemaphoreSlim _writing = new(1);
 
     /// <summary>Called after something was erased.</summary>
-    public void RequestWrite() => due.Writer.TryWrite(true);
+    public void RequestWrite() => _due.Writer.TryWrite(true);
 
     /// <summary>Adds the erasures that the file lacks.</summary>
     public async Task WriteMissingEntries(CancellationToken cancellation)
     {
-        await writing.WaitAsync(cancellation);
+        await _writing.WaitAsync(cancellation);
         try
         {
             await AppendNewEntries(cancellation);
         }
         finally
         {
-            writing.Release();
+            _writing.Release();
         }
     }
 
     private async Task AppendNewEntries(CancellationToken cancellation)
     {
         // Also without any erasure, so that a missing file shows that somebody has left it behind.
-        if (!file.Exists)
+        if (!_file.Exists)
         {
-            file.AppendLines([]);
-            last = 0;
-            lastRemoval = 0;
+            _file.AppendLines([]);
+            _last = 0;
+            _lastRemoval = 0;
         }
 
-        last ??= file.ReadErasures().Select(it => it.SequenceNumber).DefaultIfEmpty().Max();
-        while (await ReadErasuresAfter(last.Value, cancellation) is [.., var newest] some)
+        _last ??= _file.ReadErasures().Select(it => it.SequenceNumber).DefaultIfEmpty().Max();
+        while (await ReadErasuresAfter(_last.Value, cancellation) is [.., var newest] some)
         {
-            file.AppendLines(some.Select(it => it.LogLine));
-            last = newest.SequenceNumber;
+            _file.AppendLines(some.Select(it => it.LogLine));
+            _last = newest.SequenceNumber;
         }
 
-        lastRemoval ??= file.ReadRemovals().Select(it => it.SequenceNumber).DefaultIfEmpty().Max();
-        while (await ReadRemovalsAfter(lastRemoval.Value, cancellation) is [.., var newest] some)
+        _lastRemoval ??= _file.ReadRemovals().Select(it => it.SequenceNumber).DefaultIfEmpty().Max();
+        while (await ReadRemovalsAfter(_lastRemoval.Value, cancellation) is [.., var newest] some)
         {
-            file.AppendLines(some.Select(it => it.LogLine));
-            lastRemoval = newest.SequenceNumber;
+            _file.AppendLines(some.Select(it => it.LogLine));
+            _lastRemoval = newest.SequenceNumber;
         }
     }
 
@@ -111,8 +111,8 @@ internal sealed partial class ErasureLog(
             }
             catch (Exception error) when (error is StorageException or IOException or UnauthorizedAccessException)
             {
-                last = null;
-                lastRemoval = null;
+                _last = null;
+                _lastRemoval = null;
                 NotWritten(error);
             }
 
@@ -123,12 +123,12 @@ internal sealed partial class ErasureLog(
     private async Task WaitUntilDue(CancellationToken cancellation)
     {
         await using var timer = clock.CreateTimer(
-            _ => due.Writer.TryWrite(true),
+            _ => _due.Writer.TryWrite(true),
             null,
             pollInterval,
             Timeout.InfiniteTimeSpan
         );
-        await due.Reader.ReadAsync(cancellation);
+        await _due.Reader.ReadAsync(cancellation);
     }
 
     private async Task<IReadOnlyList<Erasure>> ReadErasuresAfter(long after, CancellationToken cancellation) =>

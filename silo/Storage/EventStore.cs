@@ -10,7 +10,7 @@ internal sealed class EventStore(
     CommitQueue queue,
     SqliteErasurePurger erased,
     ErasureLog log,
-    MaintenanceMetrics upkeep
+    MaintenanceMetrics metrics
 ) : IEventStore
 {
     private const int HashesAtOnce = 100;
@@ -56,7 +56,7 @@ internal sealed class EventStore(
         }
         catch (StorageException error) when (error.IsFull)
         {
-            upkeep.NoteFullDisk();
+            metrics.NoteFullDisk();
             throw;
         }
         finally
@@ -76,13 +76,13 @@ internal sealed class EventStore(
     public async Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation)
     {
         var commands = await database.Read(JournalSql.SelectCommandById(id), JournalSql.ToCommand, cancellation);
-        var found = commands.FirstOrDefault();
-        if (found is not null)
+        var command = commands.FirstOrDefault();
+        if (command is not null)
         {
             await ConfirmReplication(cancellation);
         }
 
-        return found;
+        return command;
     }
 
     public async Task<ImmutableDictionary<string, StoredText>> ReadTexts(

@@ -14,7 +14,7 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
 {
     private const int Attempts = 10;
 
-    private readonly FeedEntries entries = new(readModel);
+    private readonly FeedEntries _entries = new(readModel);
 
     /// <summary>The outbox message of an update to its feeds. Its field names are stored in the database.</summary>
     internal sealed record LegacyFeedMessage(int Revision, ImmutableArray<FeedId> In, ImmutableArray<FeedId> Out);
@@ -65,7 +65,7 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
     public async Task<AppendResult> ApplyToFeeds(
         string stream,
         long version,
-        LegacyFeedMessage news,
+        LegacyFeedMessage message,
         CancellationToken cancellation
     )
     {
@@ -73,13 +73,13 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
         var at = clock.Now();
         var shared = ImmutableArray.CreateBuilder<SharedEvent>();
         foreach (
-            var (feed, belongs) in (news.In.IsDefault ? [] : news.In)
+            var (feed, belongs) in (message.In.IsDefault ? [] : message.In)
                 .Select(it => (it, true))
-                .Concat((news.Out.IsDefault ? [] : news.Out).Select(it => (it, false)))
+                .Concat((message.Out.IsDefault ? [] : message.Out).Select(it => (it, false)))
         )
         {
             if (
-                await RequiredFeedEvent(feed, update, version, belongs ? news.Revision : null, at, cancellation) is
+                await RequiredFeedEvent(feed, update, version, belongs ? message.Revision : null, at, cancellation) is
                 { } change
             )
             {
@@ -116,9 +116,9 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
         DateTimeOffset at,
         CancellationToken cancellation
     ) =>
-        (await entries.FindEntryPresence(feed, update, cancellation), revision) switch
+        (await _entries.FindEntryPresence(feed, update, cancellation), revision) switch
         {
-            ({ } known, _) when known.UpdateVersion >= version => null,
+            ({ } presence, _) when presence.UpdateVersion >= version => null,
             ({ IsPresent: true }, { } shown) => new EntryChanged(update, version, shown),
             ({ IsPresent: true }, null) => new EntryLeft(update, version),
             (_, { } shown) => new EntryJoined(
@@ -139,7 +139,7 @@ internal sealed class LegacyFeedOutbox(CommitQueue queue, IReadModel readModel, 
             cancellation
         );
         return times is [{ Published: { } published, Created: var created }] && created - published > FeedSortKey.Late
-            ? await entries.SortKeyForOldImport(feed, published, cancellation)
+            ? await _entries.SortKeyForOldImport(feed, published, cancellation)
             : null;
     }
 }

@@ -9,10 +9,10 @@ namespace NetworkBackend.Silo.Storage;
 /// </summary>
 internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
 {
-    private readonly SearchIndex index = new(database);
+    private readonly SearchIndex _index = new(database);
 
     /// <summary>Lazy, because the pool gets its size when the database is opened.</summary>
-    private readonly Lazy<SemaphoreSlim> connections = new(() => new(Math.Max(1, database.MaxConcurrentReads / 2)));
+    private readonly Lazy<SemaphoreSlim> _connections = new(() => new(Math.Max(1, database.MaxConcurrentReads / 2)));
 
     public Task<ImmutableArray<T>> Find<T>(
         Clause match,
@@ -20,25 +20,25 @@ internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
         int limit,
         Func<IRow, T> view,
         CancellationToken cancellation
-    ) => RunThrottled(() => index.Find(match, range, limit, view, cancellation), cancellation);
+    ) => RunThrottled(() => _index.Find(match, range, limit, view, cancellation), cancellation);
 
     public Task<ImmutableArray<string>> MatchingIdsAmong(
         Clause match,
         ThingKind kind,
         IReadOnlyCollection<string> ids,
         CancellationToken cancellation
-    ) => RunThrottled(() => index.MatchingIdsAmong(match, kind, ids, cancellation), cancellation);
+    ) => RunThrottled(() => _index.MatchingIdsAmong(match, kind, ids, cancellation), cancellation);
 
     private async Task<T> RunThrottled<T>(Func<Task<T>> search, CancellationToken cancellation)
     {
-        await connections.Value.WaitAsync(cancellation);
+        await _connections.Value.WaitAsync(cancellation);
         try
         {
             return await search();
         }
         finally
         {
-            connections.Value.Release();
+            _connections.Value.Release();
         }
     }
 }

@@ -44,7 +44,7 @@ internal sealed class MaintenanceMetrics : IDisposable
         );
         _meter.CreateObservableGauge<int>(
             "network.backup.missing",
-            () => CurrentBackupState is { } known ? MeasureFlag(known == BackupState.Missing) : [],
+            () => CurrentBackupState is { } knownState ? MeasureFlag(knownState == BackupState.Missing) : [],
             "{flag}",
             "1 if there is no backup, and the operator has not declared that they are made elsewhere."
         );

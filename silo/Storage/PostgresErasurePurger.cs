@@ -36,23 +36,23 @@ internal sealed partial class PostgresErasurePurger(
     private static readonly TimeSpan between = TimeSpan.FromMinutes(10);
 
     /// <summary>How long requests may wait for a table, in seconds. Less than they wait for a lock.</summary>
-    private const int Longest = 10;
+    private const int MaxWaitSeconds = 10;
 
     /// <summary>Requests queue behind a rewrite that waits for its lock, as it does during a backup.</summary>
     private const string LockTimeout = "500ms";
 
     /// <summary>The tables that are not tried again before the next night.</summary>
-    private readonly HashSet<string> failed = [];
+    private readonly HashSet<string> _failed = [];
 
     /// <summary>The tables that were in use, the latest last. They are tried after the others.</summary>
-    private readonly List<string> locked = [];
-    private volatile bool isErased = true;
+    private readonly List<string> _locked = [];
+    private volatile bool _isErased = true;
 
     /// <summary>A point after all erasures whose rows may still be in the files; null if there are none.</summary>
-    private ErasureHorizon? afterErasures;
+    private ErasureHorizon? _afterErasures;
 
     /// <summary>The files that may have those rows; null until a rewrite would leave the rows out.</summary>
-    private ImmutableArray<TableFile>? oldFiles;
+    private ImmutableArray<TableFile>? _oldFiles;
 
     // csharpier-ignore
     /// <summary>
@@ -66,7 +66,7 @@ internal sealed partial class PostgresErasurePurger(
     ];
 
     /// <summary>Called after something was erased.</summary>
-    public void RequestPurge() => isErased = true;
+    public void RequestPurge() => _isErased = true;
 
     /// <summary>Writes the tables anew if that is due, and possible now. One call at a time.</summary>
     /// <param name="now">The time, which decides whether it is night.</param>
@@ -81,7 +81,7 @@ internal sealed partial class PostgresErasurePurger(
         {
             // Also for a view that the provider has closed: an exception from here would stop the server.
             NotChecked(error);
-            isErased = true;
+            _isErased = true;
             return false;
         }
     }
@@ -96,13 +96,13 @@ internal sealed partial class PostgresErasurePurger(
         }
 
         var isWhole = true;
-        foreach (var table in tables.OrderBy(it => locked.IndexOf(it)))
+        foreach (var table in tables.OrderBy(it => _locked.IndexOf(it)))
         {
             var result = await VacuumFull(pool, table, cancellation);
             if (result == RewriteResult.Locked)
             {
-                locked.Remove(table);
-                locked.Add(table);
+                _locked.Remove(table);
+                _locked.Add(table);
 
                 // A backup holds the other tables too, and a request would wait for each of them in turn.
                 return false;
@@ -110,7 +110,7 @@ internal sealed partial class PostgresErasurePurger(
 
             if (result == RewriteResult.Failed)
             {
-                failed.Add(table);
+                _failed.Add(table);
                 isWhole = false;
             }
         }
@@ -133,11 +133,11 @@ internal sealed partial class PostgresErasurePurger(
         var isNight = Oslo.TimeOf(now).IsBetween(night.From, night.To);
         if (!isNight)
         {
-            failed.Clear();
+            _failed.Clear();
         }
 
         await AdvanceErasureHorizon(cancellation);
-        if (afterErasures is not { } horizon)
+        if (_afterErasures is not { } horizon)
         {
             return true;
         }
@@ -157,19 +157,19 @@ internal sealed partial class PostgresErasurePurger(
             return false;
         }
 
-        var files = oldFiles
+        var files = _oldFiles
             ?? await ErasureProgress.RecordErasuresCoveredByRewrite(database, horizon.LastErasureNumber);
-        oldFiles = files;
+        _oldFiles = files;
         if (isNight)
         {
             var due = await TablesNotYetRewritten(files, cancellation);
-            await VacuumFull(due.RemoveAll(failed.Contains), cancellation);
+            await VacuumFull(due.RemoveAll(_failed.Contains), cancellation);
         }
 
         var left = await TablesNotYetRewritten(files, cancellation);
         if (left.IsEmpty)
         {
-            afterErasures = null;
+            _afterErasures = null;
         }
 
         return left.IsEmpty;
@@ -179,13 +179,13 @@ internal sealed partial class PostgresErasurePurger(
     private async Task AdvanceErasureHorizon(CancellationToken cancellation)
     {
         // Before the query: something can be erased meanwhile.
-        var isErasedHere = Interlocked.Exchange(ref isErased, false);
+        var isErasedHere = Interlocked.Exchange(ref _isErased, false);
         var horizon = await CurrentHorizon(cancellation);
-        var isNew = horizon.LastErasureNumber != afterErasures?.LastErasureNumber;
+        var isNew = horizon.LastErasureNumber != _afterErasures?.LastErasureNumber;
         if (isErasedHere || (isNew && (await ErasureProgress.ReadBacklog(database, cancellation)).Waiting > 0))
         {
-            afterErasures = horizon;
-            oldFiles = null;
+            _afterErasures = horizon;
+            _oldFiles = null;
         }
     }
 
@@ -256,7 +256,7 @@ internal sealed partial class PostgresErasurePurger(
             await using var connection = await pool.DataSource.OpenConnectionAsync(cancellation);
             try
             {
-                var timeouts = $"SET lock_timeout = '{LockTimeout}'; SET statement_timeout = '{Longest}s'";
+                var timeouts = $"SET lock_timeout = '{LockTimeout}'; SET statement_timeout = '{MaxWaitSeconds}s'";
                 await ExecuteScalar(connection, timeouts, cancellation);
                 var fileQuery = $"SELECT pg_relation_filenode('{table}')::bigint";
                 var oldFile = await ExecuteScalar(connection, fileQuery, cancellation);

@@ -131,7 +131,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     /// <summary>Keeps the state of a stream only until its last event, so that years of news fit in memory.</summary>
     private sealed class StreamReplays(Dictionary<string, IReplay> concepts, HashSet<long> lastPositions)
     {
-        private readonly Dictionary<string, IStreamReplay> open = new(StringComparer.Ordinal);
+        private readonly Dictionary<string, IStreamReplay> _open = new(StringComparer.Ordinal);
 
         public IEnumerable<BatchStatement> ProjectEvent(string stream, RecordedEvent recorded)
         {
@@ -140,14 +140,14 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
                 return [];
             }
 
-            if (!open.Remove(stream, out var replay))
+            if (!_open.Remove(stream, out var replay))
             {
                 replay = concept.StartStream(stream);
             }
 
             if (!lastPositions.Contains(recorded.Position))
             {
-                open.Add(stream, replay);
+                _open.Add(stream, replay);
             }
 
             return replay

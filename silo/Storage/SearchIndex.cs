@@ -210,7 +210,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         return clause switch
         {
             Clause.Term term => Has($"{term.Text} "),
-            Clause.TermPrefix beginning => Has(beginning.Text),
+            Clause.TermPrefix prefix => Has(prefix.Text),
             Clause.Phrase phrase => Has($"{string.Join(' ', phrase.Terms)} "),
             Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => ToSqliteCondition(part, values)))})",
             Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => ToSqliteCondition(part, values)))})",
@@ -222,7 +222,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         clause switch
         {
             Clause.Term term => term.Text,
-            Clause.TermPrefix beginning => $"{beginning.Text}:*",
+            Clause.TermPrefix prefix => $"{prefix.Text}:*",
             Clause.Phrase phrase => $"({string.Join(" <-> ", phrase.Terms)})",
             Clause.All all => $"({string.Join(" & ", all.Clauses.Select(ToTsQuery))})",
             Clause.Any any => $"({string.Join(" | ", any.Clauses.Select(ToTsQuery))})",
@@ -234,7 +234,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         clause switch
         {
             Clause.Term term => $"\"{term.Text}\"",
-            Clause.TermPrefix beginning => $"\"{beginning.Text}\" *",
+            Clause.TermPrefix prefix => $"\"{prefix.Text}\" *",
             Clause.Phrase phrase => $"\"{string.Join(' ', phrase.Terms)}\"",
             Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(ToUnflattenedFts5Query))})",
             Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(ToFts5Query))})",

@@ -12,12 +12,12 @@ internal sealed class SqliteErasurePurger(
     StorageStart start,
     IDatabase database,
     ErasureLog log,
-    PostgresErasurePurger tables,
+    PostgresErasurePurger purger,
     TimeProvider clock
 ) : BackgroundService
 {
     private static readonly TimeSpan retryDelay = TimeSpan.FromMilliseconds(200);
-    private readonly Channel<bool> purgeRequests = Channel.CreateBounded<bool>(
+    private readonly Channel<bool> _purgeRequests = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
 
@@ -25,15 +25,15 @@ internal sealed class SqliteErasurePurger(
     public void RequestPurge()
     {
         log.RequestWrite();
-        tables.RequestPurge();
-        purgeRequests.Writer.TryWrite(true);
+        purger.RequestPurge();
+        _purgeRequests.Writer.TryWrite(true);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await start.WhenReady.WaitAsync(stoppingToken);
         RequestPurge();
-        while (await purgeRequests.Reader.ReadAsync(stoppingToken))
+        while (await _purgeRequests.Reader.ReadAsync(stoppingToken))
         {
             while (!await database.TryPurgeErased())
             {

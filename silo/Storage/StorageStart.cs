@@ -18,15 +18,15 @@ internal sealed class StorageStart(
     RestoreDetector restore,
     SearchTermsRebuild terms,
     ReadModelRebuild rebuild,
-    LegacyFeedOutbox news,
+    LegacyFeedOutbox outbox,
     LegacyJointFeedRepair joint,
     LegacySummaryRepair summaries
 )
 {
-    private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Completes when the storage is ready.</summary>
-    public Task WhenReady => ready.Task;
+    public Task WhenReady => _ready.Task;
 
     /// <summary>
     /// Opens and locks the database, migrates its schema, reads the journal key, compares the event log with its
@@ -42,10 +42,10 @@ internal sealed class StorageStart(
             await restore.BeginEpochOrVerify(cancellation);
             await terms.RunIfDue(cancellation, progress);
             await rebuild.RebuildIfDue(cancellation, progress);
-            await news.DeliverAll(cancellation);
+            await outbox.DeliverAll(cancellation);
             await joint.RemoveUnsharedUpdates(cancellation);
             await summaries.RunIfDue();
-            ready.TrySetResult();
+            _ready.TrySetResult();
             return new StorageStartResult(version, fresh);
         });
 
@@ -68,7 +68,7 @@ internal sealed class StorageStart(
             await restore.VerifyUnlessRestoreDeclared(cancellation);
             await terms.RunIfDue(cancellation, progress);
             var rebuilt = await rebuild.RebuildIfDue(cancellation, progress) > 0;
-            await news.DeliverAll(cancellation);
+            await outbox.DeliverAll(cancellation);
             await joint.RemoveUnsharedUpdates(cancellation);
             await summaries.RunIfDue();
             return (applied.ToImmutableArray(), rebuilt);

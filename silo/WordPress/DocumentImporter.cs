@@ -10,7 +10,7 @@ namespace NetworkBackend.Silo.WordPress;
 internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
 {
     /// <summary>The maximum number of files of an update.</summary>
-    private const int MostInPost = 20;
+    private const int MaxFilesPerPost = 20;
 
     private readonly ConcurrentDictionary<FileId, Lazy<Task<(AttachedFile? File, string? Why)>>> _stored = [];
     private int _added;
@@ -26,14 +26,14 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
     /// <param name="text">The text, or an upload itself.</param>
     /// <param name="owner">Its centre.</param>
     /// <param name="uploads">Its files.</param>
-    /// <param name="left">What stays behind.</param>
+    /// <param name="skipped">What stays behind.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
     public async Task<ImmutableArray<AttachedFile>> ImportLinkedDocuments(
         ImportedText text,
         OrganisationId owner,
         ImportedSite site,
         Uploads uploads,
-        SkippedItems left,
+        SkippedItems skipped,
         bool mayStore,
         CancellationToken cancellation
     )
@@ -45,10 +45,10 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
         foreach (var document in linked.Where(it => !Uploads.IsPicture(it)))
         {
             var against = uploads.RestrictionReason(document)
-                ?? (taken.Count == MostInPost ? "a post can have 20 files here" : null);
+                ?? (taken.Count == MaxFilesPerPost ? "a post can have 20 files here" : null);
             if (!IsDocument(document) || against is not null)
             {
-                left.AddSkippedUpload(document, text.Item, text.Title, against);
+                skipped.AddSkippedUpload(document, text.Item, text.Title, against);
                 continue;
             }
 
@@ -60,7 +60,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
                 : ((await grains.FileQueries.OfOwner(owner, [id], cancellation)).FirstOrDefault(), null);
             if (file is null)
             {
-                left.AddSkippedUpload(document, text.Item, text.Title, why);
+                skipped.AddSkippedUpload(document, text.Item, text.Title, why);
                 continue;
             }
 
@@ -82,9 +82,9 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
         CancellationToken cancellation
     )
     {
-        if (await grains.FileQueries.OfOwner(owner, [id], cancellation) is [var known])
+        if (await grains.FileQueries.OfOwner(owner, [id], cancellation) is [var knownFile])
         {
-            return (known, null);
+            return (knownFile, null);
         }
 
         if (uploads.FindLocalFile(document.Upload!) is not { } path)

@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.WordPress;
 /// <summary>The paths that posts had before their slug or date was changed, which WordPress redirects.</summary>
 internal sealed partial class EarlierPaths(WordPressExport export)
 {
-    private readonly HashSet<string> current = [.. export.Items.Select(CurrentPathOf)];
+    private readonly HashSet<string> _current = [.. export.Items.Select(CurrentPathOf)];
 
     /// <summary>Those of one item, except where something else has the path now.</summary>
     public IEnumerable<string> FormerPathsOf(WordPressItem item)
@@ -19,7 +19,7 @@ internal sealed partial class EarlierPaths(WordPressExport export)
             .Append(path);
         return renamed
             .SelectMany(named => item.OldDates.Select(date => WithDate(named, date)).Append(named))
-            .Where(it => !current.Contains(it))
+            .Where(it => !_current.Contains(it))
             .Distinct();
     }
 

@@ -20,8 +20,8 @@ internal sealed record ImportedSite(
     ImmutableArray<CentreView> Centres
 )
 {
-    private const int LongestTag = UpdateContentLimits.Tags;
-    private const int MostTags = UpdateContentLimits.TagsItems;
+    private const int MaxTagLength = UpdateContentLimits.Tags;
+    private const int MaxTags = UpdateContentLimits.TagsItems;
 
     /// <summary>The path of a site that shares its host with others, as in a network of sites; else empty.</summary>
     public string BasePath { get; } = Export.HomeUrl?.AbsolutePath.TrimEnd('/') ?? "";
@@ -38,7 +38,7 @@ internal sealed record ImportedSite(
     /// </summary>
     public string UniqueHashOf(WordPressItem item, string more = "", bool isOld = false) =>
         Digest.Of(
-            $"{(Uri.TryCreate(item.Url, UriKind.Absolute, out var at) ? at.Host : "")}{(isOld ? "" : BasePath)} {(item.Id == 0 ? item.Url : item.Id)} {more}",
+            $"{(Uri.TryCreate(item.Url, UriKind.Absolute, out var url) ? url.Host : "")}{(isOld ? "" : BasePath)} {(item.Id == 0 ? item.Url : item.Id)} {more}",
             24
         );
 
@@ -85,7 +85,7 @@ internal sealed record ImportedSite(
                 .Where(it => it.Length > 0)
                 .Distinct(),
         ];
-        ImmutableArray<string> taken = [.. all.Where(it => it.Length <= LongestTag).Take(MostTags)];
+        ImmutableArray<string> taken = [.. all.Where(it => it.Length <= MaxTagLength).Take(MaxTags)];
         return (taken, [.. all.Except(taken)]);
     }
 

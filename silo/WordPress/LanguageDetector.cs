@@ -13,10 +13,10 @@ namespace NetworkBackend.Silo.WordPress;
 internal static partial class LanguageDetector
 {
     /// <summary>So many words have to be of one language, and so many times as many as of any other.</summary>
-    private const int Least = 4;
+    private const int MinEvidence = 4;
 
     /// <summary>Later words do not change the answer.</summary>
-    private const int MostWords = 2000;
+    private const int MaxWords = 2000;
 
     /// <summary>Frequent words that the other languages do not have.</summary>
     private static readonly FrozenDictionary<string, string> languages = new Dictionary<string, string>
@@ -40,7 +40,7 @@ internal static partial class LanguageDetector
     {
         var counts = WordPattern()
             .Matches(plain)
-            .Take(MostWords)
+            .Take(MaxWords)
             .Select(it => languages.GetValueOrDefault(it.Value))
             .OfType<string>()
             .CountBy(it => it)
@@ -48,8 +48,8 @@ internal static partial class LanguageDetector
             .ToArray();
         var isClear =
             counts.Length > 0
-            && counts[0].Value >= Least
-            && (counts.Length == 1 || counts[0].Value >= Least * counts[1].Value);
+            && counts[0].Value >= MinEvidence
+            && (counts.Length == 1 || counts[0].Value >= MinEvidence * counts[1].Value);
         if (isClear)
         {
             return counts[0].Key;

@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.WordPress;
 /// </summary>
 internal static partial class PageIds
 {
-    private const int Longest = 64;
+    private const int MaxLength = 64;
 
     /// <summary>The name of the desk's form for a new page.</summary>
     private const string New = "ny";
@@ -33,10 +33,10 @@ internal static partial class PageIds
         var name =
             $"{(centre is null ? "" : $"{centre}-")}{NonAlphanumericPattern().Replace(path, "-").Trim('-')}".Trim('-');
         string Ended(string end) =>
-            $"{(name.Length + end.Length < Longest ? name : name[..(Longest - end.Length - 1)].TrimEnd('-'))}-{end}".TrimStart(
+            $"{(name.Length + end.Length < MaxLength ? name : name[..(MaxLength - end.Length - 1)].TrimEnd('-'))}-{end}".TrimStart(
                 '-'
             );
-        var isWhole = name.Length is > 0 and <= Longest && !path.Any(it => char.IsLetter(it) && !char.IsAscii(it));
+        var isWhole = name.Length is > 0 and <= MaxLength && !path.Any(it => char.IsLetter(it) && !char.IsAscii(it));
         return new[] { isWhole ? name : "", Ended(page.Id.ToString(CultureInfo.InvariantCulture)), Ended(digest[..12]) }
             .Select(it => PageId.TryFrom(it, out var id) ? id : default)
             .Where(it => it != default && it.Value != New && !PageId.Fixed.Contains(it));

@@ -9,10 +9,10 @@ namespace NetworkBackend.Silo.WordPress;
 internal sealed class PageImporter(
     IGrainFactory grains,
     IEventStore store,
-    ImportHistory written,
+    ImportHistory history,
     SiteRedirects redirects,
     ImportedSite site,
-    SkippedItems left
+    SkippedItems skipped
 )
 {
     private const string Stream = "page/g:";
@@ -34,7 +34,7 @@ internal sealed class PageImporter(
                 { } centre when text.RenderedText.UnsupportedShortcodesAndBlocks.IsEmpty => $"/nyheter?senter={centre}",
                 { } centre => $"/sentre/{centre}",
             };
-            left.Add(text, $"it has no text of its own; its URL leads to {instead}");
+            skipped.Add(text, $"it has no text of its own; its URL leads to {instead}");
             return instead;
         }
 
@@ -92,7 +92,7 @@ internal sealed class PageImporter(
             refusal = outcome.Refusal;
         }
 
-        left.Add(text, refusal?.Detail ?? "pages with all its possible names exist");
+        skipped.Add(text, refusal?.Detail ?? "pages with all its possible names exist");
         return null;
     }
 
@@ -131,12 +131,12 @@ internal sealed class PageImporter(
             return;
         }
 
-        var isOurs = await written.IsUnchangedSinceImport("page", id.Value, cancellation);
+        var isOurs = await history.IsUnchangedSinceImport("page", id.Value, cancellation);
         if (PageId.Fixed.Contains(id))
         {
             if (isOurs)
             {
-                left.Add(
+                skipped.Add(
                     text,
                     $"an earlier import made it the page {id.Path} of the whole network; write that page anew if this is wrong"
                 );
@@ -145,8 +145,8 @@ internal sealed class PageImporter(
             return;
         }
 
-        var wanted = isOurs ? texts : page.Texts;
-        if (!wanted.SequenceEqual(page.Texts) || (page.Centre is null && site.OwningCentre is not null))
+        var wantedTexts = isOurs ? texts : page.Texts;
+        if (!wantedTexts.SequenceEqual(page.Texts) || (page.Centre is null && site.OwningCentre is not null))
         {
             var command = site.CommandFor(
                 string.Create(CultureInfo.InvariantCulture, $"page-{page.Version}"),
@@ -155,8 +155,8 @@ internal sealed class PageImporter(
             {
                 Expected = page.Version,
             };
-            left.SucceededOrRecordRefusal(
-                await grains.Page(id).Bring(command, page.Centre ?? site.OwningCentre, wanted, cancellation),
+            skipped.SucceededOrRecordRefusal(
+                await grains.Page(id).Bring(command, page.Centre ?? site.OwningCentre, wantedTexts, cancellation),
                 text
             );
         }

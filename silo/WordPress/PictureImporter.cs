@@ -25,7 +25,7 @@ namespace NetworkBackend.Silo.WordPress;
 internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding encode)
 {
     /// <summary>In pixels. Narrower pictures within a text are icons and logos.</summary>
-    private const int Narrowest = 300;
+    private const int MinWidth = 300;
 
     private readonly ConcurrentDictionary<PictureId, Lazy<Task<Outcome<PictureView>?>>> _stored = [];
 
@@ -37,7 +37,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
     /// <summary>Takes the pictures of a post with their captions, and reports those that cannot be taken.</summary>
     /// <param name="owner">Its centre.</param>
     /// <param name="uploads">Its files.</param>
-    /// <param name="left">What stays behind.</param>
+    /// <param name="skipped">What stays behind.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
     /// <param name="takesLead">False if a mirror decides on the lead picture.</param>
     /// <returns>The pictures, and the places in the text whose captions they have taken along.</returns>
@@ -46,7 +46,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
         OrganisationId owner,
         ImportedSite site,
         Uploads uploads,
-        SkippedItems left,
+        SkippedItems skipped,
         bool mayStore,
         bool takesLead,
         CancellationToken cancellation
@@ -60,7 +60,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
             if (skipsNext && await CanBeLeadPicture(picture, uploads, cancellation))
             {
                 skipsNext = false;
-                left.AddSkippedUpload(picture.Upload, post.Item, post.Title, "the mirror chooses the main picture");
+                skipped.AddSkippedUpload(picture.Upload, post.Item, post.Title, "the mirror chooses the main picture");
                 continue;
             }
 
@@ -72,7 +72,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
             var stored = why is null ? await FindOrStore(id, picture, owner, uploads, mayStore, cancellation) : null;
             if (stored is not { Succeeded: true })
             {
-                left.AddSkippedUpload(
+                skipped.AddSkippedUpload(
                     picture.Upload,
                     post.Item,
                     post.Title,
@@ -84,7 +84,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
             var caption = UpdatePictureFields.Caption.Truncate(picture.Caption ?? "");
             if (caption.Length < picture.Caption?.Length)
             {
-                left.Add(post, $"the end of this long caption is not taken: {picture.Caption}");
+                skipped.Add(post, $"the end of this long caption is not taken: {picture.Caption}");
             }
 
             taken.Add(new UpdatePicture(id, caption));
@@ -123,7 +123,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
         }
 
         var sizes = await encode(await File.ReadAllBytesAsync(file, cancellation), cancellation);
-        return !sizes.IsEmpty && (!picture.MayBeIcon || sizes[^1].Width >= Narrowest);
+        return !sizes.IsEmpty && (!picture.MayBeIcon || sizes[^1].Width >= MinWidth);
     }
 
     /// <summary>The picture; null if there is no such file, or if it is an icon.</summary>
@@ -136,16 +136,16 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
         CancellationToken cancellation
     )
     {
-        var narrowest = picture.MayBeIcon ? Narrowest : 1;
+        var minWidth = picture.MayBeIcon ? MinWidth : 1;
         var known = await grains.Picture(id).Get(cancellation);
         if (known.Succeeded || !mayStore)
         {
-            return known.Value?.Picture.Width < narrowest ? null : known;
+            return known.Value?.Picture.Width < minWidth ? null : known;
         }
 
         var file = uploads.FindLocalFile(picture.Upload.Upload!);
         var sizes = file is null ? [] : await encode(await File.ReadAllBytesAsync(file, cancellation), cancellation);
-        if (sizes.IsEmpty || sizes[^1].Width < narrowest)
+        if (sizes.IsEmpty || sizes[^1].Width < minWidth)
         {
             return null;
         }

@@ -11,38 +11,38 @@ namespace NetworkBackend.Silo.WordPress;
 /// </summary>
 internal sealed class PostImporter(
     IGrainFactory grains,
-    ImportHistory written,
+    ImportHistory history,
     PictureImporter pictures,
     DocumentImporter documents,
     SiteRedirects redirects,
     ImportedSite site,
     Uploads uploads,
     WrongPictures wrongPictures,
-    SkippedItems left
+    SkippedItems skipped
 )
 {
-    private int added,
-        known;
+    private int _added,
+        _known;
 
     /// <summary>The number of posts that were not here before.</summary>
-    public int AddedCount => added;
+    public int AddedCount => _added;
 
     /// <summary>The number of posts that an earlier import had brought.</summary>
-    public int AlreadyImportedCount => known;
+    public int AlreadyImportedCount => _known;
 
     /// <summary>Returns where the content of a post is now; null if it could not be taken.</summary>
     public async Task<string?> ImportAndReturnPath(ImportedText text, CancellationToken cancellation)
     {
         if (site.OwnerOf(text.Item) is not { } centre)
         {
-            left.Add(text, "none of its categories is a centre; name the owner with --import-owner");
+            skipped.Add(text, "none of its categories is a centre; name the owner with --import-owner");
             return null;
         }
 
         var (tags, others) = site.SplitTakenAndSkippedTags(text.Item);
         if (others.Length > 0)
         {
-            left.Add(text, $"these tags are too long or too many: {string.Join(", ", others)}");
+            skipped.Add(text, $"these tags are too long or too many: {string.Join(", ", others)}");
         }
 
         var id = await ResolveUpdateId(text.Item, cancellation);
@@ -50,24 +50,24 @@ internal sealed class PostImporter(
         {
             Texts = [new(text.Language, text.Title, text.CleanedText.Markdown)],
         };
-        var kept = await grains.Intake(centre).ReconcileExport(original, cancellation);
-        var updates = await written.FindCopiesOfPost(centre, id, cancellation);
+        var keptUpdate = await grains.Intake(centre).ReconcileExport(original, cancellation);
+        var updates = await history.FindCopiesOfPost(centre, id, cancellation);
         var update = updates.LastOrDefault();
-        if (update is null && await written.WasRemovedAfterBackup(original, cancellation))
+        if (update is null && await history.WasRemovedAfterBackup(original, cancellation))
         {
-            left.Add(text, "it was withdrawn or erased here after the backup that was restored");
+            skipped.Add(text, "it was withdrawn or erased here after the backup that was restored");
             return null;
         }
 
         var wrong = await wrongPictures.FindAndRememberForReport(text, updates.FirstOrDefault(), cancellation);
         var isOurs = update is null || update.History.CanBeOverwrittenByExport;
-        if (kept != id && !isOurs)
+        if (keptUpdate != id && !isOurs)
         {
-            left.Add(
+            skipped.Add(
                 text,
-                $"it was written, changed or removed here, and its URL leads to that update: {PublicPathOf(kept)}"
+                $"it was written, changed or removed here, and its URL leads to that update: {PublicPathOf(keptUpdate)}"
             );
-            return PublicPathOf(kept);
+            return PublicPathOf(keptUpdate);
         }
 
         var takesLead = update?.TextWrittenBy != PostWriter.Mirror;
@@ -76,7 +76,7 @@ internal sealed class PostImporter(
             centre,
             site,
             uploads,
-            left,
+            skipped,
             mayStore: isOurs,
             takesLead,
             cancellation
@@ -86,7 +86,7 @@ internal sealed class PostImporter(
             centre,
             site,
             uploads,
-            left,
+            skipped,
             mayStore: isOurs,
             cancellation
         );
@@ -109,10 +109,10 @@ internal sealed class PostImporter(
         }.WithPictures(gallery);
         if (update is not null)
         {
-            Interlocked.Add(ref known, text.Item.Upload is null ? 1 : 0);
+            Interlocked.Add(ref _known, text.Item.Upload is null ? 1 : 0);
             return isOurs && !await SyncFromWordPressAndPublish(update.View, text, content, cancellation)
                 ? null
-                : PublicPathOf(kept);
+                : PublicPathOf(keptUpdate);
         }
 
         UpdateDraft draft = new(centre, content, [], text.Item.PublishedAt)
@@ -120,11 +120,11 @@ internal sealed class PostImporter(
             Files = [.. content.Files.Select(file => file.Id)],
         };
         if (
-            !left.SucceededOrRecordRefusal(
+            !skipped.SucceededOrRecordRefusal(
                 await grains.Update(id).Draft(site.CommandFor("draft", text.Item), draft, cancellation),
                 text
             )
-            || !left.SucceededOrRecordRefusal(
+            || !skipped.SucceededOrRecordRefusal(
                 await grains.Update(id).Publish(site.CommandFor("publish", text.Item), cancellation),
                 text
             )
@@ -134,7 +134,7 @@ internal sealed class PostImporter(
         }
 
         await grains.Intake(centre).ReconcileExport(original, cancellation);
-        Interlocked.Add(ref added, text.Item.Upload is null ? 1 : 0);
+        Interlocked.Add(ref _added, text.Item.Upload is null ? 1 : 0);
         return PublicPathOf(id);
     }
 
@@ -144,7 +144,7 @@ internal sealed class PostImporter(
         var id = await ResolveUpdateId(post, cancellation);
         if (
             site.OwnerOf(post) is { } owner
-            && await written.FindCopiesOfPost(owner, id, cancellation) is [.., var update]
+            && await history.FindCopiesOfPost(owner, id, cancellation) is [.., var update]
         )
         {
             id = update.Id;
@@ -174,7 +174,7 @@ internal sealed class PostImporter(
             Files = [.. content.Files.Select(file => file.Id)],
             Then = Publication.Now,
         };
-        return left.SucceededOrRecordRefusal(
+        return skipped.SucceededOrRecordRefusal(
             await grains.Update(update.Id).FollowExport(command, change, cancellation),
             text
         );

@@ -27,26 +27,26 @@ internal sealed record PostPicture(
             .ResolveByUrl(post.RenderedText, figures.Select(it => it.Url))
             .Zip(figures)
             .ToLookup(it => it.First.Upload!.Url, it => it.Second);
-        var shown = uploads.PicturesShownIn(post.Item, post.RenderedText, post.CleanedText.PictureUrls);
-        foreach (var upload in shown.Prepend(featured).OfType<WordPressItem>().DistinctBy(it => it.Upload!.Url))
+        var shownItems = uploads.PicturesShownIn(post.Item, post.RenderedText, post.CleanedText.PictureUrls);
+        foreach (var upload in shownItems.Prepend(featured).OfType<WordPressItem>().DistinctBy(it => it.Upload!.Url))
         {
-            var own = byUpload[upload.Upload!.Url];
+            var ownFigures = byUpload[upload.Upload!.Url];
             var isInGallery = inGalleries.Contains(upload);
 
             // Only galleries show the caption from the media library. Elsewhere, it can be a note that nobody was meant
             // to see.
             var ofLibrary = isInGallery ? ImportedSite.ToPlainText(upload.Excerpt) : null;
-            var fitting = own.Select(it => it.Caption).Where(it => it?.Length <= UpdatePictureLimits.Caption);
+            var fitting = ownFigures.Select(it => it.Caption).Where(it => it?.Length <= UpdatePictureLimits.Caption);
             var caption = FirstNonEmpty([ofLibrary, .. fitting]);
             var alt = FirstNonEmpty([
                 ImportedSite.ToPlainText(upload.Upload.AltText ?? ""),
-                .. own.Select(it => it.Alt),
+                .. ownFigures.Select(it => it.Alt),
             ]);
             yield return new(
                 upload,
                 alt ?? "",
                 caption,
-                [.. own.Where(it => caption is not null && it.Caption == caption)],
+                [.. ownFigures.Where(it => caption is not null && it.Caption == caption)],
                 MayBeIcon: upload != featured && !isInGallery && caption is null
             );
         }

@@ -7,25 +7,25 @@ internal sealed class ReusedBlocks(WordPressExport export)
 {
     public const string Type = "wp_block";
 
-    private readonly ImmutableDictionary<long, WordPressItem> all = export
+    private readonly ImmutableDictionary<long, WordPressItem> _all = export
         .Items.Where(it => it is { Type: Type, Status: "publish", HasPassword: false, RestrictingField: null })
         .ToImmutableDictionary(it => it.Id);
 
-    private readonly ConcurrentDictionary<long, bool> used = [];
+    private readonly ConcurrentDictionary<long, bool> _used = [];
 
     /// <summary>The stored text of a block; null if there is none.</summary>
     public string? ReadAndMarkUsed(long id)
     {
-        used[id] = true;
-        return all.GetValueOrDefault(id)?.Content;
+        _used[id] = true;
+        return _all.GetValueOrDefault(id)?.Content;
     }
 
     /// <summary>Reports the blocks that no text shows.</summary>
-    public void ReportUnused(SkippedItems left)
+    public void ReportUnused(SkippedItems skipped)
     {
-        foreach (var block in all.Values.Where(it => !used.ContainsKey(it.Id)))
+        foreach (var block in _all.Values.Where(it => !_used.ContainsKey(it.Id)))
         {
-            left.Add(block, ImportedSite.ToPlainText(block.TitleHtml), "no imported text uses this reusable block");
+            skipped.Add(block, ImportedSite.ToPlainText(block.TitleHtml), "no imported text uses this reusable block");
         }
     }
 }

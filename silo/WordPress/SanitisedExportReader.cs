@@ -12,10 +12,10 @@ namespace NetworkBackend.Silo.WordPress;
 internal sealed partial class SanitisedExportReader : TextReader
 {
     /// <summary>In characters. PHP writes some lines before the document at most.</summary>
-    private const int LongestPreamble = 64 * 1024;
+    private const int MaxPreambleLength = 64 * 1024;
 
     private readonly StreamReader _file;
-    private readonly char[] _begun = new char[LongestPreamble];
+    private readonly char[] _begun = new char[MaxPreambleLength];
     private int _next,
         _end;
 

@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.WordPress;
 internal static partial class SiteMenus
 {
     /// <summary>Names each menu with its entries, so that somebody can see what it led to.</summary>
-    public static void ReportSkipped(WordPressExport export, SkippedItems left)
+    public static void ReportSkipped(WordPressExport export, SkippedItems skipped)
     {
         var titles = export.Items.ToDictionary(it => it.Id, it => ImportedSite.ToPlainText(it.TitleHtml));
         var older =
@@ -33,7 +33,7 @@ internal static partial class SiteMenus
         }
 
         void Add(string name, IEnumerable<string> entries) =>
-            left.Add(
+            skipped.Add(
                 "menu",
                 name,
                 $"menus are not taken; it had {string.Join(", ", entries.Where(it => it.Length > 0))}"

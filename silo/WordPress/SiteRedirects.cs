@@ -16,19 +16,19 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     /// <summary>Queries with which WordPress accepts the id of any text or file.</summary>
     private static readonly string[] ids = ["p", "page_id", "attachment_id"];
 
-    private readonly ConcurrentDictionary<long, string> targets = [];
-    private readonly EarlierPaths earlier = new(site.Export);
+    private readonly ConcurrentDictionary<long, string> _targets = [];
+    private readonly EarlierPaths _earlier = new(site.Export);
 
     /// <summary>Redirects all URLs of a post or page.</summary>
     public Task RedirectItem(WordPressItem item, string there, CancellationToken cancellation)
     {
         if (item.Id > 0)
         {
-            targets[item.Id] = there;
+            _targets[item.Id] = there;
         }
 
         return SaveRedirects(
-            OldAddressesOf(item).Concat(earlier.FormerPathsOf(item)).Select(it => (site.Host, it, there)),
+            OldAddressesOf(item).Concat(_earlier.FormerPathsOf(item)).Select(it => (site.Host, it, there)),
             cancellation
         );
     }
@@ -42,7 +42,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         foreach (var upload in uploads.All.Concat(uploads.ImportedWithPaths.Select(it => it.Upload)).Distinct())
         {
             var file = uploads.ImportedPathOf(upload);
-            var there = targets.GetValueOrDefault(upload.Id) ?? targets.GetValueOrDefault(upload.ParentId);
+            var there = _targets.GetValueOrDefault(upload.Id) ?? _targets.GetValueOrDefault(upload.ParentId);
             await SaveRedirects(
                 [
                     .. RedirectsTo(there ?? file, OldAddressesOf(upload)),
@@ -96,11 +96,15 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     /// <summary>
     /// Reports texts that an earlier import published, and that somebody has deleted in WordPress since.
     /// </summary>
-    public async Task ReportDeletedInWordPress(ImportHistory written, SkippedItems left, CancellationToken cancellation)
+    public async Task ReportDeletedInWordPress(
+        ImportHistory history,
+        SkippedItems skipped,
+        CancellationToken cancellation
+    )
     {
         var there = site.Export.Items.Select(it => it.Id).ToHashSet();
         var types = site.Export.Items.Select(it => it.Type).ToHashSet(); // an export can have posts only
-        var before = await written.ListRedirectedItems(site.Host, site.BasePath, cancellation);
+        var before = await history.ListRedirectedItems(site.Host, site.BasePath, cancellation);
         foreach (var text in before.GroupBy(it => it.There).Where(it => !it.Any(old => there.Contains(old.Id))))
         {
             var (type, title) = text.Key.Split('/') switch
@@ -119,7 +123,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
             };
             if (title is not null && types.Contains(type))
             {
-                left.AddWronglyPublicText(
+                skipped.AddWronglyPublicText(
                     type,
                     text.Min(it => it.Id),
                     title,

@@ -111,12 +111,12 @@ internal sealed partial class Uploads
     }
 
     /// <summary>The uploads of the site that a text links to.</summary>
-    public IEnumerable<WordPressItem> UploadsLinkedInText(WordPressText text, Uri? at) =>
+    public IEnumerable<WordPressItem> UploadsLinkedInText(WordPressText text, Uri? baseUrl) =>
         (
             from link in LinkHrefPattern().Matches(text.Html)
-            let address = Uri.TryCreate(at, WebUtility.HtmlDecode(link.Groups[1].Value), out var whole)
-            && whole.IsAbsoluteUri
-                ? whole
+            let address = Uri.TryCreate(baseUrl, WebUtility.HtmlDecode(link.Groups[1].Value), out var absolute)
+            && absolute.IsAbsoluteUri
+                ? absolute
                 : null
             where
                 address is not null
@@ -209,11 +209,11 @@ internal sealed partial class Uploads
     /// The path of an upload for comparisons, without the host of a service that delivers its pictures.
     /// </summary>
     public static string ComparablePath(string address) =>
-        Uri.TryCreate(address, UriKind.Absolute, out var whole)
+        Uri.TryCreate(address, UriKind.Absolute, out var absolute)
             ? LegacyUrlRedirects.NormalisePath(
-                JetpackHostPattern().IsMatch(whole.IdnHost)
-                    ? FirstPathSegmentPattern().Replace(whole.AbsolutePath, "")
-                    : whole.AbsolutePath
+                JetpackHostPattern().IsMatch(absolute.IdnHost)
+                    ? FirstPathSegmentPattern().Replace(absolute.AbsolutePath, "")
+                    : absolute.AbsolutePath
             )
             : "";
 
@@ -270,12 +270,14 @@ internal sealed partial class Uploads
 
     private static string ComparableHostOf(string address)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var whole))
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var absolute))
         {
             return "";
         }
 
-        var host = JetpackHostPattern().IsMatch(whole.IdnHost) ? whole.AbsolutePath.Split('/')[1] : whole.IdnHost;
+        var host = JetpackHostPattern().IsMatch(absolute.IdnHost)
+            ? absolute.AbsolutePath.Split('/')[1]
+            : absolute.IdnHost;
         return LegacyUrlRedirects
             .NormaliseHost(host)
             .Replace(".files.wordpress.com", ".wordpress.com", StringComparison.Ordinal);

@@ -68,8 +68,8 @@ internal sealed partial record WordPressExport(
         List<WordPressItem> items = [];
         try
         {
-            using SanitisedExportReader text = new(File.OpenRead(file));
-            using var xml = XmlReader.Create(text, settings);
+            using SanitisedExportReader reader = new(File.OpenRead(file));
+            using var xml = XmlReader.Create(reader, settings);
             while (!xml.EOF)
             {
                 if (xml is { NodeType: XmlNodeType.Element, Depth: 2 })

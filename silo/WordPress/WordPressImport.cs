@@ -57,16 +57,16 @@ public sealed record WordPressReport(
 internal sealed class WordPressImport(
     IGrainFactory grains,
     IEventStore store,
-    ImportHistory written,
+    ImportHistory history,
     PictureImporter pictures,
     DocumentImporter documents,
     TimeProvider clock
 )
 {
     private const int AtOnce = 4;
-    private const int MostCentres = 1000;
+    private const int MaxCentres = 1000;
 
-    private readonly SkippedItems left = new();
+    private readonly SkippedItems _skipped = new();
 
     /// <param name="source">The site to import.</param>
     /// <param name="progress">Called with the number of finished items, and of all items.</param>
@@ -82,9 +82,19 @@ internal sealed class WordPressImport(
         Uploads uploads = new(site.Export, source.UploadsFolder);
         ReusedBlocks blocks = new(site.Export);
         SiteRedirects redirects = new(grains, store, clock, site);
-        PageImporter pages = new(grains, store, written, redirects, site, left);
+        PageImporter pages = new(grains, store, history, redirects, site, _skipped);
         WrongPictures wrongPictures = new(grains, site, uploads);
-        PostImporter posts = new(grains, written, pictures, documents, redirects, site, uploads, wrongPictures, left);
+        PostImporter posts = new(
+            grains,
+            history,
+            pictures,
+            documents,
+            redirects,
+            site,
+            uploads,
+            wrongPictures,
+            _skipped
+        );
         var rest = site
             .Export.Items.Where(it =>
                 it.Upload is null && it.Type != ReusedBlocks.Type && !SkippedItems.IsSiteSetting(it)
@@ -117,13 +127,13 @@ internal sealed class WordPressImport(
 
         foreach (var upload in uploads.All.Where(it => uploads.ImportedPathOf(it) is null))
         {
-            left.AddSkippedUpload(upload);
+            _skipped.AddSkippedUpload(upload);
         }
 
-        await wrongPictures.AddToImportReport(left, cancellation);
-        blocks.ReportUnused(left);
-        SiteMenus.ReportSkipped(site.Export, left);
-        await redirects.ReportDeletedInWordPress(written, left, cancellation);
+        await wrongPictures.AddToImportReport(_skipped, cancellation);
+        blocks.ReportUnused(_skipped);
+        SiteMenus.ReportSkipped(site.Export, _skipped);
+        await redirects.ReportDeletedInWordPress(history, _skipped, cancellation);
         await redirects.RedirectUploads(uploads, cancellation);
         await redirects.RedirectListsAndFrontPage(source.ServerUrl, cancellation);
         return new(
@@ -131,12 +141,12 @@ internal sealed class WordPressImport(
             pages.AddedCount,
             pictures.AddedCount,
             posts.AlreadyImportedCount + pages.AlreadyImportedCount,
-            left.ReportLines(uploads),
+            _skipped.ReportLines(uploads),
             documents.AddedCount,
-            left.WronglyPublicTextCount
+            _skipped.WronglyPublicTextCount
         )
         {
-            WrongPictureCount = left.WrongPictureCount,
+            WrongPictureCount = _skipped.WrongPictureCount,
         };
 
         async Task Take(WordPressItem item, CancellationToken token)
@@ -152,11 +162,11 @@ internal sealed class WordPressImport(
                 };
                 if (copy is null)
                 {
-                    left.Add(text, reason);
+                    _skipped.Add(text, reason);
                 }
                 else
                 {
-                    left.AddWronglyPublicText(item.Type, item.Id, text.Title, reason, copy);
+                    _skipped.AddWronglyPublicText(item.Type, item.Id, text.Title, reason, copy);
                 }
             }
             else if (
@@ -169,10 +179,10 @@ internal sealed class WordPressImport(
             )
             {
                 await redirects.RedirectItem(item, there, token);
-                left.AddUnsupportedParts(text, uploads);
+                _skipped.AddUnsupportedParts(text, uploads);
                 if (item.Type == "page")
                 {
-                    ofPages.AddRange(left.SkipUploadsAndReturnDocuments(text, uploads));
+                    ofPages.AddRange(_skipped.SkipUploadsAndReturnDocuments(text, uploads));
                 }
             }
         }
@@ -185,7 +195,7 @@ internal sealed class WordPressImport(
             region: null,
             closed: false,
             after: null,
-            MostCentres,
+            MaxCentres,
             cancellation
         );
         if (source.OwningCentreId is not null && centres.All(it => it.Id.Value != source.OwningCentreId))
@@ -198,7 +208,7 @@ internal sealed class WordPressImport(
         var export = WordPressExport.Read(source.ExportPath);
         foreach (var item in export.Items.Where(it => it.Id == 0))
         {
-            left.Add(item, ImportedSite.ToPlainText(item.TitleHtml), "it has no id in the file");
+            _skipped.Add(item, ImportedSite.ToPlainText(item.TitleHtml), "it has no id in the file");
         }
 
         return new(
@@ -245,25 +255,25 @@ internal sealed record ImportedText(
 {
     public static ImportedText Of(WordPressItem item, ImportedSite site, ReusedBlocks blocks)
     {
-        var at = Uri.TryCreate(item.Url, UriKind.Absolute, out var link) ? link : site.Export.HomeUrl;
+        var baseUrl = Uri.TryCreate(item.Url, UriKind.Absolute, out var link) ? link : site.Export.HomeUrl;
         var text = WordPressText.Render(item.Content, blocks.ReadAndMarkUsed);
-        var clean = ToCleanText(item, text.Html, at);
+        var clean = ToCleanText(item, text.Html, baseUrl);
         var title = ImportedSite.TitleOf(item, clean.Plain);
-        return new(item, title, site.LanguageOf(item, $"{title}\n{clean.Plain}"), text, clean, at);
+        return new(item, title, site.LanguageOf(item, $"{title}\n{clean.Plain}"), text, clean, baseUrl);
     }
 
     /// <summary>The text as Markdown, without the captions that now stand below their pictures.</summary>
     public string MarkdownWithoutCaptions(IReadOnlyCollection<HtmlFigure> figures) =>
         ToCleanText(Item, HtmlFigures.WithoutCaptions(RenderedText.Html, BaseUrl, figures), BaseUrl).Markdown;
 
-    private static CleanText ToCleanText(WordPressItem item, string html, Uri? at)
+    private static CleanText ToCleanText(WordPressItem item, string html, Uri? baseUrl)
     {
-        var clean = CleanText.FromHtml(html, at, null);
-        var summary = CleanText.FromHtml(item.Excerpt, at, null);
+        var clean = CleanText.FromHtml(html, baseUrl, null);
+        var summary = CleanText.FromHtml(item.Excerpt, baseUrl, null);
 
         // Lists showed the summary instead of the beginning of the text, and do so here if it is that.
         return summary.IsEmpty || clean.ContainsText(summary)
             ? clean
-            : CleanText.FromHtml($"<p>{item.Excerpt}</p>\n{html}", at, null);
+            : CleanText.FromHtml($"<p>{item.Excerpt}</p>\n{html}", baseUrl, null);
     }
 }

@@ -17,7 +17,7 @@ internal sealed partial record WordPressText(
 )
 {
     /// <summary>Reusable blocks can contain others, and also themselves.</summary>
-    private const int DeepestBlock = 5;
+    private const int MaxBlockDepth = 5;
 
     /// <summary>The ids of the pictures that a gallery of all pictures leaves out.</summary>
     public ImmutableArray<long> ExcludedPictureIds { get; private init; } = [];
@@ -63,7 +63,7 @@ internal sealed partial record WordPressText(
 
     private static string ExpandReusedBlocks(string text, Func<long, string?> reused, int depth)
     {
-        return depth == DeepestBlock ? text : ReusedBlockPattern().Replace(text, Expand);
+        return depth == MaxBlockDepth ? text : ReusedBlockPattern().Replace(text, Expand);
 
         string Expand(Match reference)
         {

@@ -64,7 +64,7 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         return wrong;
     }
 
-    public async Task AddToImportReport(SkippedItems left, CancellationToken cancellation)
+    public async Task AddToImportReport(SkippedItems skipped, CancellationToken cancellation)
     {
         foreach (var (post, update, picture) in _wrong)
         {
@@ -75,7 +75,7 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
                 ? "another post did show it, so it need not be erased"
                 : $"erase it with DELETE /v1/pictures/{picture}";
             var finding = $"an earlier import took the picture {picture}, which the post may not have shown";
-            left.AddWrongPicture(post, $"{finding}; /nyheter/{update} {state} it; {advice}");
+            skipped.AddWrongPicture(post, $"{finding}; /nyheter/{update} {state} it; {advice}");
         }
     }
 }

@@ -57,7 +57,9 @@ internal static class Appends
     {
         var (run, count) = (Guid.NewGuid().ToString("N"), 0);
         return async () =>
-            Store.Must(await store.Append(Request($"bench/b:{run}-{caller}-{count++}", 0), CancellationToken.None));
+            Store.EnsureAppended(
+                await store.Append(Request($"bench/b:{run}-{caller}-{count++}", 0), CancellationToken.None)
+            );
     }
 
     private static async Task<double> Hot(IEventStore store, TimeSpan time)
@@ -72,7 +74,7 @@ internal static class Appends
             });
     }
 
-    private static async Task Appended(Task<AppendResult> append) => Store.Must(await append);
+    private static async Task Appended(Task<AppendResult> append) => Store.EnsureAppended(await append);
 
     private static async Task<(double Brief, double Lengthy)> LongAgainstShort(IEventStore store, TimeSpan time)
     {
@@ -88,12 +90,15 @@ internal static class Appends
         {
             briefRate +=
                 await Measure(time / Turns, 1, _ =>
-                    async () => Store.Must(await store.Append(Request(brief, briefVersion++), CancellationToken.None))
+                    async () =>
+                        Store.EnsureAppended(await store.Append(Request(brief, briefVersion++), CancellationToken.None))
                 ) / Turns;
             lengthyRate +=
                 await Measure(time / Turns, 1, _ =>
                     async () =>
-                        Store.Must(await store.Append(Request(lengthy, lengthyVersion++), CancellationToken.None))
+                        Store.EnsureAppended(
+                            await store.Append(Request(lengthy, lengthyVersion++), CancellationToken.None)
+                        )
                 ) / Turns;
         }
 
@@ -105,7 +110,7 @@ internal static class Appends
         for (var version = 0L; version < to; )
         {
             NewEvent[] events = [.. Enumerable.Range(0, (int)Math.Min(500, to - version)).Select(_ => Event())];
-            Store.Must(
+            Store.EnsureAppended(
                 await store.Append(
                     Request(stream, version) with
                     {

@@ -10,7 +10,7 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class Baseline
 {
-    private static readonly HashSet<string> OfTheConnection = new(
+    private static readonly HashSet<string> ofTheConnection = new(
         ["Transfer-Encoding", "Connection", "Date", "Content-Length", "Keep-Alive"],
         StringComparer.OrdinalIgnoreCase
     );
@@ -24,7 +24,7 @@ internal static class Baseline
         var body = await answer.Content.ReadAsByteArrayAsync();
         var fields = answer
             .Headers.Concat(answer.Content.Headers)
-            .Where(it => !OfTheConnection.Contains(it.Key))
+            .Where(it => !ofTheConnection.Contains(it.Key))
             .Select(it => KeyValuePair.Create(it.Key, new StringValues(string.Join(", ", it.Value))))
             .ToArray();
 

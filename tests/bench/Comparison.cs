@@ -6,7 +6,7 @@ namespace NetworkBackend.Bench;
 /// <summary>Times calls and their references alternately, so that other load on the machine affects both.</summary>
 internal static class Comparison
 {
-    private const int MostWarmUps = 10;
+    private const int MaxWarmUps = 10;
 
     /// <summary>The warm-up ends when neither side gets faster than this share of its time before.</summary>
     private const double Level = 0.95;
@@ -36,7 +36,7 @@ internal static class Comparison
         );
     }
 
-    public static async Task<double> Milliseconds(Func<Task> call)
+    public static async Task<double> MeasureMilliseconds(Func<Task> call)
     {
         var began = Stopwatch.GetTimestamp();
         await call();
@@ -49,7 +49,7 @@ internal static class Comparison
     private static async Task WarmUp(IReadOnlyList<Pair> calls)
     {
         var before = await Measure(calls);
-        for (var round = 1; round < MostWarmUps; round++)
+        for (var round = 1; round < MaxWarmUps; round++)
         {
             var next = await Measure(calls);
             if (next.Subject >= Level * before.Subject && next.Reference >= Level * before.Reference)
@@ -67,8 +67,8 @@ internal static class Comparison
         List<double> references = [];
         foreach (var pair in calls)
         {
-            subjects.Add(await Milliseconds(pair.Subject));
-            references.Add(await Milliseconds(pair.Reference));
+            subjects.Add(await MeasureMilliseconds(pair.Subject));
+            references.Add(await MeasureMilliseconds(pair.Reference));
         }
 
         return new(Percentile(subjects, 0.5), Percentile(references, 0.5));

@@ -11,12 +11,12 @@ internal sealed class ConsultationCosts(Costing costing, string body)
     private readonly string[] _tags = new string[costing.Number];
     private readonly object[][] _read = new object[costing.Number][];
 
-    public async Task All()
+    public async Task MeasureAll()
     {
-        await costing.Each("register a consultation", Discover);
-        await costing.Each("open it", i => Act(i, "kbt", "/open"));
-        await costing.Each("begin its response of 3 × 750 characters", Begin);
-        await costing.Each("edit a section", i =>
+        await costing.Measure("register a consultation", Discover);
+        await costing.Measure("open it", i => Act(i, "kbt", "/open"));
+        await costing.Measure("begin its response of 3 × 750 characters", Begin);
+        await costing.Measure("edit a section", i =>
             costing.Send(
                 HttpMethod.Put,
                 $"{_addresses[i]}/response/sections/1",
@@ -25,17 +25,17 @@ internal sealed class ConsultationCosts(Costing costing, string body)
                 new { title = "Del 1", text = $"{body}{body}" }
             )
         );
-        await costing.Each("comment on it", i =>
+        await costing.Measure("comment on it", i =>
             Act(i, "sagatun", "/response/sections/1/comments", new { text = "Dette er vi enige i." })
         );
-        await costing.Each("freeze the text", i => Act(i, "kbt", "/response/freeze"));
-        await costing.Each("start signing", Sign);
-        await costing.Each("sign it", i => Judge(i, centres[0]));
-        await costing.Quietly(i => Judge(i, centres[1]));
-        await costing.Each("submit it as a document, with a joint update", i =>
+        await costing.Measure("freeze the text", i => Act(i, "kbt", "/response/freeze"));
+        await costing.Measure("start signing", Sign);
+        await costing.Measure("sign it", i => Judge(i, centres[0]));
+        await costing.RunUnmeasured(i => Judge(i, centres[1]));
+        await costing.Measure("submit it as a document, with a joint update", i =>
             Act(i, "kbt", "/response/submit", new { format = "docx", channel = "regjeringen.no" })
         );
-        await costing.Each("read the submission", i =>
+        await costing.Measure("read the submission", i =>
             costing.Send(HttpMethod.Get, $"{_addresses[i]}/submission", null, null, null)
         );
     }

@@ -23,23 +23,23 @@ internal sealed class Costing(
     /// <summary>The number of repetitions.</summary>
     public int Number => number;
 
-    public async Task Each(string what, Func<int, Task> act)
+    public async Task Measure(string what, Func<int, Task> act)
     {
         if (meters is null)
         {
-            await Quietly(act);
+            await RunUnmeasured(act);
             return;
         }
 
         // Reading takes eleven seconds, so the end of one operation is the beginning of the next.
         var (began, received) = (_last ?? await meters.Read(), Interlocked.Read(ref _received));
-        await Quietly(act);
+        await RunUnmeasured(act);
         _last = await meters.Read();
         Console.WriteLine(_last.Value.Since(began, Interlocked.Read(ref _received) - received, number).Row(what));
     }
 
     /// <summary>The same for preparations, whose cost is not printed.</summary>
-    public async Task Quietly(Func<int, Task> act)
+    public async Task RunUnmeasured(Func<int, Task> act)
     {
         _last = null;
         ConcurrentQueue<int> left = new(Enumerable.Range(0, number));

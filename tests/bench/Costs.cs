@@ -49,7 +49,7 @@ internal static class Costs
 
     private static async Task All(Costing costing)
     {
-        await new NewsCosts(costing, body).All();
-        await new ConsultationCosts(costing, body).All();
+        await new NewsCosts(costing, body).MeasureAll();
+        await new ConsultationCosts(costing, body).MeasureAll();
     }
 }

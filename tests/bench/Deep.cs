@@ -12,10 +12,10 @@ internal static class Deep
     {
         using SocketsHttpHandler handler = new();
         using HttpMessageInvoker client = new(handler);
-        var at = new Uri(address);
+        var url = new Uri(address);
         for (var left = int.Parse(pages, CultureInfo.InvariantCulture); left > 0; left--)
         {
-            using HttpRequestMessage request = new(HttpMethod.Get, at);
+            using HttpRequestMessage request = new(HttpMethod.Get, url);
             using var answer = await client.SendAsync(request, CancellationToken.None);
             using var page = JsonDocument.Parse(await answer.Content.ReadAsStreamAsync());
             if (page.RootElement.GetProperty("next").GetString() is not { } next)
@@ -23,10 +23,10 @@ internal static class Deep
                 break;
             }
 
-            at = new Uri(at, next);
+            url = new Uri(url, next);
         }
 
-        Console.WriteLine(at);
+        Console.WriteLine(url);
         return 0;
     }
 }

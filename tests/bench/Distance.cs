@@ -13,7 +13,7 @@ namespace NetworkBackend.Bench;
 internal sealed class Distance(int target, int milliseconds)
 {
     private static readonly BlockingCollection<Packet> underWay = [];
-    private volatile int delay = milliseconds;
+    private volatile int _delay = milliseconds;
 
     public static async Task<int> Run(string port, string target, string milliseconds)
     {
@@ -34,7 +34,7 @@ internal sealed class Distance(int target, int milliseconds)
     {
         while (Console.ReadLine() is { } line)
         {
-            delay = Number(line);
+            _delay = Number(line);
         }
     }
 
@@ -69,7 +69,7 @@ internal sealed class Distance(int target, int milliseconds)
 
     private Task Travel()
     {
-        if (delay == 0)
+        if (_delay == 0)
         {
             return Task.CompletedTask;
         }
@@ -86,7 +86,7 @@ internal sealed class Distance(int target, int milliseconds)
     {
         foreach (var packet in underWay.GetConsumingEnumerable())
         {
-            var left = (int)Math.Round(delay - Stopwatch.GetElapsedTime(packet.Sent).TotalMilliseconds);
+            var left = (int)Math.Round(_delay - Stopwatch.GetElapsedTime(packet.Sent).TotalMilliseconds);
             if (left > 0)
             {
 #pragma warning disable RS0030 // See the summary.

@@ -15,10 +15,10 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class FileCosts
 {
-    private static readonly int Reports = Scale.Of(300, tiny: 2);
-    private static readonly int ReportSize = Scale.Of(5_000_000, tiny: 100_000);
-    private static readonly int LargeSize = Scale.Of(40_000_000, tiny: 1_000_000);
-    private static readonly int Rounds = Scale.Of(5, tiny: 1);
+    private static readonly int reports = Scale.Of(300, tiny: 2);
+    private static readonly int reportSize = Scale.Of(5_000_000, tiny: 100_000);
+    private static readonly int largeSize = Scale.Of(40_000_000, tiny: 1_000_000);
+    private static readonly int rounds = Scale.Of(5, tiny: 1);
     private static readonly OrganisationId owner = new("kbt");
     private static readonly CancellationToken none = CancellationToken.None;
 
@@ -37,26 +37,26 @@ internal static class FileCosts
                 )
         ).Value;
 
-        var large = RandomNumberGenerator.GetBytes(LargeSize);
+        var large = RandomNumberGenerator.GetBytes(largeSize);
         List<double> stored = [],
             written = [];
-        for (var round = 0; round < Rounds; round++)
+        for (var round = 0; round < rounds; round++)
         {
             stored.Add(await Took(() => Store(silo, $"large{round}", large)));
             written.Add(await Took(() => Write(Path.Combine(folder, $"large{round}"), large)));
         }
 
-        var (one, other) = (stored.Order().ElementAt(Rounds / 2), written.Order().ElementAt(Rounds / 2));
+        var (one, other) = (stored.Order().ElementAt(rounds / 2), written.Order().ElementAt(rounds / 2));
         Row(
-            $"a file of {LargeSize / 1_000_000} MB is received and stored, {kind}",
+            $"a file of {largeSize / 1_000_000} MB is received and stored, {kind}",
             string.Create(CultureInfo.InvariantCulture, $"{one:0.00} s"),
             $"written to a folder: {other:0.00} s",
             one / other
         );
 
-        for (var number = 0; number < Reports; number++)
+        for (var number = 0; number < reports; number++)
         {
-            var report = RandomNumberGenerator.GetBytes(ReportSize);
+            var report = RandomNumberGenerator.GetBytes(reportSize);
             await Store(silo, $"report{number:000}", report);
             await Write(Path.Combine(plain, $"{number}"), report);
         }
@@ -73,7 +73,7 @@ internal static class FileCosts
         var copied = await Took(() => Copy(plain, Path.Combine(folder, "copied")));
         var size = Directory.GetFiles(backup).Sum(it => new FileInfo(it).Length) / 1e9;
         Row(
-            $"backup with {Reports} reports of {ReportSize / 1_000_000} MB, {kind}",
+            $"backup with {reports} reports of {reportSize / 1_000_000} MB, {kind}",
             string.Create(CultureInfo.InvariantCulture, $"{all:0.0} s, {size:0.00} GB"),
             $"copying and hashing the reports: {copied:0.0} s",
             all / copied

@@ -13,7 +13,7 @@ namespace NetworkBackend.Bench;
 internal static class Fill
 {
     private const int AtOnce = 250;
-    private static readonly DateTimeOffset Start = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset start = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     public static async Task<int> Run(string folder, string database, string updates)
     {
@@ -42,25 +42,25 @@ internal static class Fill
                 .ToArray();
             foreach (var result in await Task.WhenAll(writing))
             {
-                Store.Must(result);
+                Store.EnsureAppended(result);
             }
 
             var events = new List<NewEvent>();
             foreach (var id in ids)
             {
-                EntryJoined joined = new(id, 2, 1, Start.AddMinutes(version));
+                EntryJoined joined = new(id, 2, 1, start.AddMinutes(version));
                 var next = feed.With(joined);
                 events.Add(
                     new(
                         EventJson<FeedEvent>.NameOf(joined),
                         EventJson<FeedEvent>.Write(joined),
-                        feedConcept.ReadModelRows(new("topics/hope", joined, feed, next, ++version, Start))
+                        feedConcept.ReadModelRows(new("topics/hope", joined, feed, next, ++version, start))
                     )
                 );
                 feed = next;
             }
 
-            Store.Must(
+            Store.EnsureAppended(
                 await store.Append(
                     new(
                         "feed/f:topics/hope",
@@ -71,7 +71,7 @@ internal static class Fill
                         null,
                         null,
                         Caller.System,
-                        Start
+                        start
                     ),
                     CancellationToken.None
                 )
@@ -95,9 +95,9 @@ internal static class Fill
             [],
             []
         );
-        var (said, stored) = UpdateTexts.ToHashesAndTexts(content);
-        var at = Start.AddMinutes(number);
-        UpdateDrafted drafted = new(new("kbt"), said, null, at);
+        var (hashes, storedTexts) = UpdateTexts.ToHashesAndTexts(content);
+        var at = start.AddMinutes(number);
+        UpdateDrafted drafted = new(new("kbt"), hashes, null, at);
         UpdatePublished published = new(at);
         var first = Update.None.With(drafted);
         var second = first.With(published);
@@ -116,7 +116,7 @@ internal static class Fill
                     concept.ReadModelRows(new(id.Value, published, first, second, 2, at))
                 ),
             ],
-            stored,
+            storedTexts,
             [],
             null,
             null,

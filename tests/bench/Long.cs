@@ -17,11 +17,11 @@ namespace NetworkBackend.Bench;
 internal static class Long
 {
     private const int Chunk = 50_000;
-    private static readonly int Few = Scale.Of(1_000, tiny: 50);
+    private static readonly int few = Scale.Of(1_000, tiny: 50);
 
     /// <summary>An even number, so that each of a pair is activated first equally often.</summary>
-    private static readonly int Starts = Scale.Of(12, tiny: 1);
-    private static readonly int Rounds = Scale.Of(25, tiny: 1);
+    private static readonly int starts = Scale.Of(12, tiny: 1);
+    private static readonly int rounds = Scale.Of(25, tiny: 1);
     private const int Page = 20;
     private static readonly string[] tables =
     [
@@ -44,8 +44,8 @@ internal static class Long
         var most = long.Parse(entries, CultureInfo.InvariantCulture);
         var lengths = new Dictionary<FeedId, long>
         {
-            [warm] = Few,
-            [small] = Few,
+            [warm] = few,
+            [small] = few,
             [large] = most,
         };
         var watch = Stopwatch.StartNew();
@@ -60,7 +60,7 @@ internal static class Long
             await CompareWithStatistics(folder, database, most, turns);
         }
 
-        for (var i = 0; i < Starts; i++)
+        for (var i = 0; i < starts; i++)
         {
             using var silo = await RunningSilo.Start(folder, database);
             await Wake(silo.Grains, warm);
@@ -71,7 +71,7 @@ internal static class Long
             await silo.Grains.FeedQueries.Page(large, long.MaxValue, IFeedGrain.WindowSize + 1, none);
             await Wake(silo.Grains, i % 2 == 0 ? small : large);
             await Wake(silo.Grains, i % 2 == 0 ? large : small);
-            for (var round = 0; round < Rounds; round++)
+            for (var round = 0; round < rounds; round++)
             {
                 await Use(silo.Grains, small, lengths[small]);
                 await Use(silo.Grains, large, lengths[large]);
@@ -132,7 +132,7 @@ internal static class Long
         }
 
         const string Id = "'upd-bench' || CAST(1000000000 + i AS TEXT)";
-        var updates = lengths.Values.Max() + Few;
+        var updates = lengths.Values.Max() + few;
         for (var from = 1L; from <= updates; from += Chunk)
         {
             object?[] numbers = [from, Math.Min(from + Chunk - 1, updates), start];

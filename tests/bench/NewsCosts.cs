@@ -7,9 +7,9 @@ internal sealed class NewsCosts(Costing costing, string body)
 {
     private readonly List<(string Id, string Tag)> _updates = [];
 
-    public async Task All()
+    public async Task MeasureAll()
     {
-        await costing.Each("write a draft of 750 characters", async _ =>
+        await costing.Measure("write a draft of 750 characters", async _ =>
         {
             var draft = await costing.Send(
                 HttpMethod.Post,
@@ -38,11 +38,11 @@ internal sealed class NewsCosts(Costing costing, string body)
                 _updates.Add((json.RootElement.GetProperty("id").GetString()!, draft.Tag!));
             }
         });
-        await costing.Each("publish it in four feeds", i => Step(i, "kbt", HttpMethod.Post, "/publish", new { }));
-        await costing.Each("accept it as another centre, one feed more", i =>
+        await costing.Measure("publish it in four feeds", i => Step(i, "kbt", HttpMethod.Post, "/publish", new { }));
+        await costing.Measure("accept it as another centre, one feed more", i =>
             Step(i, "sagatun", HttpMethod.Post, "/consents/sagatun", new { answer = "accept" })
         );
-        await costing.Each("revise it", i => Step(
+        await costing.Measure("revise it", i => Step(
                 i,
                 "kbt",
                 HttpMethod.Patch,
@@ -60,30 +60,30 @@ internal sealed class NewsCosts(Costing costing, string body)
                     },
                 }
             ));
-        await costing.Each("read it", i =>
+        await costing.Measure("read it", i =>
             costing.Send(HttpMethod.Get, $"/v1/updates/{_updates[i].Id}", null, null, null)
         );
-        await costing.Each("read a cached feed page of 20", _ =>
+        await costing.Measure("read a cached feed page of 20", _ =>
             costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, null, null)
         );
         var tag = (await costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, null, null)).Tag!;
-        await costing.Each("conditional request without a change (304)", _ =>
+        await costing.Measure("conditional request without a change (304)", _ =>
             costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, tag, null)
         );
         var older = await Older();
-        await costing.Each("read an older page of 20, with a key", _ =>
+        await costing.Measure("read an older page of 20, with a key", _ =>
             costing.Send(HttpMethod.Get, older, "kbt", null, null)
         );
-        await costing.Each("list updates of a centre, 20, with a key", _ =>
+        await costing.Measure("list updates of a centre, 20, with a key", _ =>
             costing.Send(HttpMethod.Get, "/v1/updates?centre=kbt&limit=20", "kbt", null, null)
         );
-        await costing.Each("follow changes, 100", _ =>
+        await costing.Measure("follow changes, 100", _ =>
             costing.Send(HttpMethod.Get, "/v1/changes?limit=100", null, null, null)
         );
-        await costing.Each("withdraw it", i =>
+        await costing.Measure("withdraw it", i =>
             Step(i, "kbt", HttpMethod.Post, "/withdraw", new { reason = "Flyttet" })
         );
-        await costing.Each("register an organisation", i =>
+        await costing.Measure("register an organisation", i =>
             costing.Send(
                 HttpMethod.Put,
                 $"/v1/members/m-{Guid.NewGuid():N}",

@@ -16,9 +16,9 @@ internal static class Offerings
 {
     private const int Here = 20;
     private const int QuietRounds = 5;
-    private static readonly int Everywhere = Scale.Of(2000, tiny: 40);
-    private static readonly int Calls = Scale.Of(400, tiny: 3);
-    private static readonly int MostRounds = Scale.Of(100, tiny: 1);
+    private static readonly int everywhere = Scale.Of(2000, tiny: 40);
+    private static readonly int calls = Scale.Of(400, tiny: 3);
+    private static readonly int maxRounds = Scale.Of(100, tiny: 1);
 
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly DateOnly today = Oslo.DayOf(ProcessClock.Current.GetUtcNow());
@@ -53,12 +53,12 @@ internal static class Offerings
             ?? throw new InvalidOperationException("the centre was refused");
         await Create(silo.Grains, 0, Here, _ => "Hamar");
         var alone = await MeasureWhenCompiled(silo.Grains);
-        await Create(silo.Grains, Here, Everywhere, number => farAway[number % farAway.Length]);
+        await Create(silo.Grains, Here, everywhere, number => farAway[number % farAway.Length]);
         var among = await MeasureWhenCompiled(silo.Grains);
         var name = database == "sqlite" ? "SQLite" : "PostgreSQL";
         Console.WriteLine(
             FormattableString.Invariant(
-                $"| week of one town among {Everywhere:N0} offerings, {name} | {among:0.00} ms | among {Here}: {alone:0.00} ms | {among / alone:0.00} × the time |"
+                $"| week of one town among {everywhere:N0} offerings, {name} | {among:0.00} ms | among {Here}: {alone:0.00} ms | {among / alone:0.00} × the time |"
             )
         );
         return 0;
@@ -99,7 +99,7 @@ internal static class Offerings
     private static async Task<double> MeasureWhenCompiled(IGrainFactory grains)
     {
         var quiet = 0;
-        for (var round = 0; round < MostRounds && quiet < QuietRounds; round++)
+        for (var round = 0; round < maxRounds && quiet < QuietRounds; round++)
         {
             var compiled = JitInfo.GetCompiledMethodCount();
             await Measure(grains);
@@ -112,8 +112,8 @@ internal static class Offerings
     /// <summary>The median time of a call in milliseconds.</summary>
     private static async Task<double> Measure(IGrainFactory grains)
     {
-        var times = ImmutableArray.CreateBuilder<double>(Calls);
-        for (var call = 0; call < Calls; call++)
+        var times = ImmutableArray.CreateBuilder<double>(calls);
+        for (var call = 0; call < calls; call++)
         {
             var begun = Stopwatch.GetTimestamp();
             if (
@@ -128,6 +128,6 @@ internal static class Offerings
             times.Add(Stopwatch.GetElapsedTime(begun).TotalMilliseconds);
         }
 
-        return times.Order().ElementAt(Calls / 2);
+        return times.Order().ElementAt(calls / 2);
     }
 }

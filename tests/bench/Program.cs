@@ -50,7 +50,7 @@ return args switch
     ),
     ["streams", var address, var keyFile, var server, var bareAddress, var bareServer, var readers] =>
         await Streams.Run(address, keyFile, server, bareAddress, bareServer, readers),
-    ["bare-streams", var port] => await Streams.Bare(port),
+    ["bare-streams", var port] => await Streams.RunBareServer(port),
     ["long", var folder, var database, var entries, var turns] => await Long.Run(
         folder,
         database,

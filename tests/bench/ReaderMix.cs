@@ -18,10 +18,10 @@ internal sealed partial class ReaderMix : IDisposable
     private const int Selections = 200;
     private const int Tags = 20;
 
-    private static readonly int Centres = Scale.Of(65, tiny: 2);
-    private static readonly int Offerings = Scale.Of(300, tiny: 2);
-    private static readonly int Activities = Scale.Of(200, tiny: 1);
-    private static readonly int Updates = Scale.Of(3000, tiny: 2);
+    private static readonly int centres = Scale.Of(65, tiny: 2);
+    private static readonly int offerings = Scale.Of(300, tiny: 2);
+    private static readonly int activities = Scale.Of(200, tiny: 1);
+    private static readonly int updates = Scale.Of(3000, tiny: 2);
 
     private static readonly string[] popular = ["/", "/sentre", "/tilbud", "/nyheter", "/aktiviteter"];
     private static readonly string[] regions =
@@ -45,13 +45,13 @@ internal sealed partial class ReaderMix : IDisposable
         + "Voss Arendal Larvik Moss Halden Steinkjer Namsos Mosjøen Røros Lillehammer Kongsberg"
     ).Split(' ');
 
-    private readonly DateOnly today = Oslo.DayOf(ProcessClock.Current.GetUtcNow());
-    private readonly HttpClient client;
+    private readonly DateOnly _today = Oslo.DayOf(ProcessClock.Current.GetUtcNow());
+    private readonly HttpClient _client;
 
     private ReaderMix(string address, string keyFile)
     {
-        client = new(new SocketsHttpHandler()) { BaseAddress = new(address) };
-        client.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllText(keyFile).Trim());
+        _client = new(new SocketsHttpHandler()) { BaseAddress = new(address) };
+        _client.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllText(keyFile).Trim());
     }
 
     /// <summary>Grows the network to a multiple of the usual size, and prints the paths.</summary>
@@ -63,10 +63,10 @@ internal sealed partial class ReaderMix : IDisposable
             Parallel.ForAsync(0, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 128 }, (number, _) =>
                 new(make(number))
             );
-        await Each(Centres, mix.Centre);
-        await Each(Offerings, it => mix.Offering(it, it % (size * Centres)));
-        await Each(Activities, it => mix.Activity(it, it % (size * Centres)));
-        await Each(Updates, it => mix.Update(it, it % (size * Centres)));
+        await Each(centres, mix.Centre);
+        await Each(offerings, it => mix.Offering(it, it % (size * centres)));
+        await Each(activities, it => mix.Activity(it, it % (size * centres)));
+        await Each(updates, it => mix.Update(it, it % (size * centres)));
         await Console.Out.WriteLineAsync(string.Join('\n', await mix.Paths()));
         return 0;
     }
@@ -75,7 +75,7 @@ internal sealed partial class ReaderMix : IDisposable
     public static async Task<int> PrintSelections()
     {
         var places = regions
-            .Take(Centres)
+            .Take(centres)
             .Select(it => $"region={it}")
             .Concat(towns.Select(it => $"place={Uri.EscapeDataString(it)}"));
         var paths = places.SelectMany(
@@ -119,7 +119,7 @@ internal sealed partial class ReaderMix : IDisposable
         return 0;
     }
 
-    public void Dispose() => client.Dispose();
+    public void Dispose() => _client.Dispose();
 
     /// <summary>
     /// Half are five popular pages, a quarter a crawler's, an eighth searches, and an eighth ask for a place by its
@@ -128,9 +128,9 @@ internal sealed partial class ReaderMix : IDisposable
     private async Task<IEnumerable<string>> Paths()
     {
         List<string> all = [];
-        foreach (var sitemap in PathsIn(await client.GetStringAsync("/sitemap.xml")))
+        foreach (var sitemap in PathsIn(await _client.GetStringAsync("/sitemap.xml")))
         {
-            all.AddRange(PathsIn(await client.GetStringAsync(sitemap)));
+            all.AddRange(PathsIn(await _client.GetStringAsync(sitemap)));
         }
 
         Random random = new(1);
@@ -186,7 +186,7 @@ internal sealed partial class ReaderMix : IDisposable
             {
                 times,
                 visits = "walk-in",
-                @checked = today,
+                @checked = _today,
             },
             "If-None-Match"
         );
@@ -218,7 +218,7 @@ internal sealed partial class ReaderMix : IDisposable
 
     private async Task Activity(int number, int centre)
     {
-        var day = today.AddDays(2 + (number % 180)).ToString("O", CultureInfo.InvariantCulture);
+        var day = _today.AddDays(2 + (number % 180)).ToString("O", CultureInfo.InvariantCulture);
         var made = await Send(
             HttpMethod.Post,
             "/v1/activities",
@@ -248,7 +248,7 @@ internal sealed partial class ReaderMix : IDisposable
                 owner = IdOf(centre),
                 publish = true,
                 texts = Texts(number, 130),
-                tags = new[] { words[number / Centres % Tags] },
+                tags = new[] { words[number / centres % Tags] },
             }
         );
 
@@ -257,7 +257,7 @@ internal sealed partial class ReaderMix : IDisposable
     {
         try
         {
-            await Update(number, number % Centres);
+            await Update(number, number % centres);
         }
         catch (HttpRequestException failure) when (failure.StatusCode is null or HttpStatusCode.ServiceUnavailable)
         {
@@ -274,7 +274,7 @@ internal sealed partial class ReaderMix : IDisposable
             request.Headers.Add(condition, "*");
         }
 
-        using var response = await client.SendAsync(request);
+        using var response = await _client.SendAsync(request);
         return response.IsSuccessStatusCode
             ? await response.Content.ReadFromJsonAsync<JsonElement>()
             : throw new HttpRequestException(

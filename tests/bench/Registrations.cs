@@ -16,16 +16,16 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class Registrations
 {
-    private static readonly int Many = Scale.Of(50_000, tiny: 60);
+    private static readonly int many = Scale.Of(50_000, tiny: 60);
     private const int Few = 50;
-    private static readonly int Rounds = Scale.Of(400, tiny: 10);
+    private static readonly int roundCount = Scale.Of(400, tiny: 10);
     private const int AtOnce = 64;
-    private static readonly int Rush = Scale.Of(5_000, tiny: 260);
+    private static readonly int rush = Scale.Of(5_000, tiny: 260);
     private static readonly TimeSpan rushed = TimeSpan.FromSeconds(Scale.Of(2, tiny: 0.1));
     private static readonly OrganisationId owner = new("kbt");
     private static readonly Caller editor = new(null, owner, Role.Editor, [], null);
     private static readonly CancellationToken none = CancellationToken.None;
-    private static int _people;
+    private static int people;
 
     public static async Task<int> Run(string folder, string database)
     {
@@ -50,15 +50,15 @@ internal static class Registrations
     {
         var (large, small) = (await Open(silo, "act-largelarge", null), await Open(silo, "act-smallsmall", null));
         var watch = Stopwatch.StartNew();
-        await Fill(large, Many);
+        await Fill(large, many);
         await Fill(small, Few);
-        Console.Error.WriteLine($"{Many} registrations in {watch.Elapsed.TotalSeconds:0} s");
-        await Turns(large, small, Rounds / 10);
-        var (one, other) = await Turns(large, small, Rounds);
+        Console.Error.WriteLine($"{many} registrations in {watch.Elapsed.TotalSeconds:0} s");
+        await Turns(large, small, roundCount / 10);
+        var (one, other) = await Turns(large, small, roundCount);
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| one more registration among {Many}, {kind} | {one:0.00} ms | among {Few}: {other:0.00} ms | {one / other:0.00} × the time |"
+                $"| one more registration among {many}, {kind} | {one:0.00} ms | among {Few}: {other:0.00} ms | {one / other:0.00} × the time |"
             )
         );
     }
@@ -67,30 +67,30 @@ internal static class Registrations
     private static async Task Opening(RunningSilo silo, string kind)
     {
         var plain = await PlainCommits(silo.Store);
-        var there = await Open(silo, "act-rushrushrush", 250);
+        var activity = await Open(silo, "act-rushrushrush", 250);
         var clock = Stopwatch.StartNew();
         List<Task<Asked>> asked = [];
-        while (asked.Count < Rush)
+        while (asked.Count < rush)
         {
-            for (var due = Math.Min(Rush, (int)(Rush * (clock.Elapsed / rushed)) + 1); asked.Count < due; )
+            for (var due = Math.Min(rush, (int)(rush * (clock.Elapsed / rushed)) + 1); asked.Count < due; )
             {
-                asked.Add(Ask(there));
+                asked.Add(Ask(activity));
             }
 
             await Task.Delay(1);
         }
 
         var answers = await Task.WhenAll(asked);
-        var rate = Rush / clock.Elapsed.TotalSeconds;
+        var rate = rush / clock.Elapsed.TotalSeconds;
         double[] took =
         [
             .. answers.Select(it => Stopwatch.GetElapsedTime(it.Began, it.Ended).TotalMilliseconds).Order(),
         ];
-        var pool = Done(await there.Get(Caller.Public, none)).Pools[0];
+        var pool = Done(await activity.Get(Caller.Public, none)).Pools[0];
         if (
             pool.Taken != 250
-            || pool.Waiting != Rush - 250
-            || answers.DistinctBy(it => it.View.Id).Count() != Rush
+            || pool.Waiting != rush - 250
+            || answers.DistinctBy(it => it.View.Id).Count() != rush
             || NotInOrder(answers) != 0
         )
         {
@@ -102,7 +102,7 @@ internal static class Registrations
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {Rush} register in the first {rushed.TotalSeconds:0} s, none lost, in the order of arrival, {kind} | {rate:0} a second (median {took[Rush / 2]:0.0} ms, 99th {took[Rush * 99 / 100]:0.0} ms) | plain commits, one at a time: {plain:0} | {rate / plain:0.00} |"
+                $"| {rush} register in the first {rushed.TotalSeconds:0} s, none lost, in the order of arrival, {kind} | {rate:0} a second (median {took[rush / 2]:0.0} ms, 99th {took[rush * 99 / 100]:0.0} ms) | plain commits, one at a time: {plain:0} | {rate / plain:0.00} |"
             )
         );
     }
@@ -115,12 +115,12 @@ internal static class Registrations
         {
             // The order alternates in each round.
             foreach (
-                var (there, times) in round % 2 == 0
+                var (activity, times) in round % 2 == 0
                     ? [(one, ones), (other, others)]
                     : new[] { (other, others), (one, ones) }
             )
             {
-                var asked = await Ask(there);
+                var asked = await Ask(activity);
                 times.Add(Stopwatch.GetElapsedTime(asked.Began, asked.Ended).TotalMilliseconds);
             }
         }
@@ -128,7 +128,7 @@ internal static class Registrations
         return (Median(ones), Median(others));
     }
 
-    private static async Task Fill(IActivityGrain there, int number)
+    private static async Task Fill(IActivityGrain activity, int number)
     {
         var left = number;
         await Task.WhenAll(
@@ -138,19 +138,19 @@ internal static class Registrations
                 {
                     while (Interlocked.Decrement(ref left) >= 0)
                     {
-                        await Ask(there);
+                        await Ask(activity);
                     }
                 })
         );
     }
 
-    private static async Task<Asked> Ask(IActivityGrain there)
+    private static async Task<Asked> Ask(IActivityGrain activity)
     {
-        var person = Interlocked.Increment(ref _people);
+        var person = Interlocked.Increment(ref people);
         Caller by = new(new PersonId($"per-{person:d12}"), owner, Role.Reader, [], null);
         var began = Stopwatch.GetTimestamp();
         var view = Done(
-            await there.Register(
+            await activity.Register(
                 new(by, $"register-{person}", ""),
                 new(AttendanceMode.Physical, 1, null, null, null),
                 none
@@ -195,7 +195,7 @@ internal static class Registrations
                 Caller.System,
                 ProcessClock.Current.Now()
             );
-            Store.Must(await store.Append(request, none));
+            Store.EnsureAppended(await store.Append(request, none));
         }
 
         return version / clock.Elapsed.TotalSeconds;
@@ -203,7 +203,7 @@ internal static class Registrations
 
     private static async Task<IActivityGrain> Open(RunningSilo silo, string id, int? capacity)
     {
-        var (there, starts) = (silo.Grains.Activity(new(id)), ProcessClock.Current.GetUtcNow().AddDays(300));
+        var (activity, starts) = (silo.Grains.Activity(new(id)), ProcessClock.Current.GetUtcNow().AddDays(300));
         ActivityProfile profile = new(
             Activities.ActivityKind.Conference,
             "Konferanse",
@@ -218,7 +218,7 @@ internal static class Registrations
             []
         );
         Done(
-            await there.Propose(
+            await activity.Propose(
                 new(editor, $"propose {id}", ""),
                 new(
                     owner,
@@ -233,9 +233,9 @@ internal static class Registrations
                 none
             )
         );
-        Done(await there.Confirm(new(editor, $"confirm {id}", ""), null, none));
-        Done(await there.Open(new(editor, $"open {id}", ""), null, none));
-        return there;
+        Done(await activity.Confirm(new(editor, $"confirm {id}", ""), null, none));
+        Done(await activity.Open(new(editor, $"open {id}", ""), null, none));
+        return activity;
     }
 
     private static T Done<T>(Outcomes.Outcome<T> outcome) =>

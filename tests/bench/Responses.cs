@@ -15,22 +15,22 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class Responses
 {
-    private static readonly int Sections = Scale.Of(200, tiny: 3);
-    private static readonly int Bytes = Scale.Of(199_000, tiny: 2_000);
-    private static readonly int Comments = Scale.Of(10_000, tiny: 20);
-    private static readonly int Rounds = Scale.Of(30, tiny: 1);
-    private static readonly int Starts = Scale.Of(6, tiny: 2);
+    private static readonly int sections = Scale.Of(200, tiny: 3);
+    private static readonly int byteCount = Scale.Of(199_000, tiny: 2_000);
+    private static readonly int comments = Scale.Of(10_000, tiny: 20);
+    private static readonly int rounds = Scale.Of(30, tiny: 1);
+    private static readonly int starts = Scale.Of(6, tiny: 2);
     private static readonly OrganisationId lead = new("kbt");
     private static readonly Caller by = new(null, lead, Role.Leader, [], null);
-    private static readonly Book large = new(new("con-largelarge"), Sections, Comments);
+    private static readonly Book large = new(new("con-largelarge"), sections, comments);
     private static readonly Book small = new(new("con-smallsmall"), 2, 10);
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly Dictionary<(string What, Book Of), List<double>> times = [];
-    private static int _commands;
+    private static int commands;
 
     public static async Task<int> Run(string folder, string database)
     {
-        for (var start = 0; start < Starts; start++)
+        for (var start = 0; start < starts; start++)
         {
             using var silo = await RunningSilo.Start(folder, database);
             foreach (var book in start % 2 == 0 ? new[] { large, small } : [small, large])
@@ -45,7 +45,7 @@ internal static class Responses
                 }
             }
 
-            for (var round = 0; round < Rounds; round++)
+            for (var round = 0; round < rounds; round++)
             {
                 await Use(silo.Grains, large);
                 await Use(silo.Grains, small);
@@ -70,7 +70,7 @@ internal static class Responses
             Console.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {what}, in a response of {Sections} sections and {Comments} comments, {kind} | {one:0.00} ms | of 2 and 10: {other:0.00} ms | {one / other:0.00} × the time |"
+                    $"| {what}, in a response of {sections} sections and {comments} comments, {kind} | {one:0.00} ms | of 2 and 10: {other:0.00} ms | {one / other:0.00} × the time |"
                 )
             );
         }
@@ -89,12 +89,12 @@ internal static class Responses
         var read = (await grain.Response(by, none))
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))
             .ToImmutableArray();
-        await Alone($"a signature on all {Sections} sections", kind, () =>
+        await Alone($"a signature on all {sections} sections", kind, () =>
             Done(grain.Judge(Does(), lead, new(Verdict.Sign, [], null, read), none))
         );
         foreach (var format in Enum.GetValues<ResponseFormat>())
         {
-            await Alone($"export of {Sections} × {Bytes / 1000} kB as {format}", kind, async () =>
+            await Alone($"export of {sections} × {byteCount / 1000} kB as {format}", kind, async () =>
                 Say($"{(await grain.Export(by, format, none)).Value!.Content.Length} bytes")
             );
         }
@@ -138,7 +138,7 @@ internal static class Responses
                     Does(),
                     number,
                     0,
-                    new($"Del {number}", number == 1 ? "Kort." : Text(number, book == large ? Bytes : 1_000), null),
+                    new($"Del {number}", number == 1 ? "Kort." : Text(number, book == large ? byteCount : 1_000), null),
                     none
                 )
             );
@@ -181,7 +181,7 @@ internal static class Responses
         return text.Length > bytes ? text[..bytes] : text;
     }
 
-    private static Command Does() => new(by, $"bench-{Environment.ProcessId}-{_commands++}", "");
+    private static Command Does() => new(by, $"bench-{Environment.ProcessId}-{commands++}", "");
 
     private static T Done<T>(Outcomes.Outcome<T> outcome) =>
         outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);

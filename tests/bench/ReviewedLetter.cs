@@ -76,7 +76,7 @@ internal sealed class ReviewedLetter(HttpClient client)
     /// <summary>One more is accepted, so that the open ones have to be merged.</summary>
     private async Task Suggest(string id, string text, int open)
     {
-        var response = $"/v1/consultations/{id}/response";
+        var responsePath = $"/v1/consultations/{id}/response";
         var places = Enumerable
             .Range(0, text.Length)
             .Where(it => text.AsSpan(it).StartsWith(ChangedWord, StringComparison.Ordinal))
@@ -86,7 +86,7 @@ internal sealed class ReviewedLetter(HttpClient client)
             var from = places[number * places.Count / (open + 1)];
             await Send(
                 HttpMethod.Post,
-                $"{response}/sections/1/amendments",
+                $"{responsePath}/sections/1/amendments",
                 new
                 {
                     basedOn = 1,
@@ -97,7 +97,7 @@ internal sealed class ReviewedLetter(HttpClient client)
             );
         }
 
-        await Send(HttpMethod.Post, $"{response}/amendments/1/accept", new { });
+        await Send(HttpMethod.Post, $"{responsePath}/amendments/1/accept", new { });
     }
 
     private async Task<string> SignIn()

@@ -58,7 +58,7 @@ internal static class Searches
         var repeated = Enumerable.Repeat(asked, turns).SelectMany(it => it);
         foreach (var question in Scale.Of(repeated, tiny: asked.Take(1)))
         {
-            times.Add(await Comparison.Milliseconds(() => Search(question)));
+            times.Add(await Comparison.MeasureMilliseconds(() => Search(question)));
         }
 
         foreach (var (what, share) in new[] { ("p50", 0.5), ("p95", 0.95), ("p99", 0.99) })
@@ -180,16 +180,16 @@ internal static class Searches
     /// <summary>Notes the queries of a search, so that they can be timed without word forms and snippets.</summary>
     private sealed class RecordingIndex(IDatabase database) : ISearchIndex
     {
-        private readonly SearchIndex index = new(database);
-        private List<Func<Task>>? recorded;
+        private readonly SearchIndex _index = new(database);
+        private List<Func<Task>>? _recorded;
 
         /// <summary>Runs a search, and returns a function that repeats all its queries.</summary>
         public async Task<Func<Task>> Record(Func<Task> search)
         {
             List<Func<Task>> queries = [];
-            recorded = queries;
+            _recorded = queries;
             await search();
-            recorded = null;
+            _recorded = null;
             return async () =>
             {
                 foreach (var query in queries)
@@ -207,8 +207,8 @@ internal static class Searches
             CancellationToken cancellation
         )
         {
-            recorded?.Add(() => index.Find(match, range, limit, row => row.Text("texts"), none));
-            return index.Find(match, range, limit, view, cancellation);
+            _recorded?.Add(() => _index.Find(match, range, limit, row => row.Text("texts"), none));
+            return _index.Find(match, range, limit, view, cancellation);
         }
 
         public Task<ImmutableArray<string>> MatchingIdsAmong(
@@ -216,6 +216,6 @@ internal static class Searches
             ThingKind kind,
             IReadOnlyCollection<string> ids,
             CancellationToken cancellation
-        ) => index.MatchingIdsAmong(match, kind, ids, cancellation);
+        ) => _index.MatchingIdsAmong(match, kind, ids, cancellation);
     }
 }

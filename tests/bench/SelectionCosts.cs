@@ -12,7 +12,7 @@ namespace NetworkBackend.Bench;
 internal static class SelectionCosts
 {
     private const int Page = 20;
-    private static readonly int Rounds = Scale.Of(61, tiny: 1);
+    private static readonly int rounds = Scale.Of(61, tiny: 1);
 
     private static readonly (string What, string Query)[] selections =
     [
@@ -49,7 +49,7 @@ internal static class SelectionCosts
         foreach (var (what, query) in selections)
         {
             List<(double Small, double Large)> times = [];
-            while (times.Count < Rounds)
+            while (times.Count < rounds)
             {
                 times.Add((await Time(small, query), await Time(large, query)));
             }
@@ -60,7 +60,7 @@ internal static class SelectionCosts
             );
         }
 
-        var (different, warm) = (Rounds * 50, GC.GetTotalMemory(forceFullCollection: true));
+        var (different, warm) = (rounds * 50, GC.GetTotalMemory(forceFullCollection: true));
         for (var i = 0; i < different; i++)
         {
             await Time(large, $"tag=sjelden&tag=emne{i}");
@@ -88,7 +88,7 @@ internal static class SelectionCosts
             : Stopwatch.GetElapsedTime(began).TotalMilliseconds;
     }
 
-    private static double Median(IEnumerable<double> times) => times.Order().ElementAt(Rounds / 2);
+    private static double Median(IEnumerable<double> times) => times.Order().ElementAt(rounds / 2);
 
     private static void Print(FormattableString row) => Console.WriteLine(FormattableString.Invariant(row));
 }

@@ -21,7 +21,7 @@ namespace NetworkBackend.Bench;
 internal static class Sources
 {
     private const int Items = 3;
-    private static readonly int Centres = Scale.Of(1000, tiny: 5);
+    private static readonly int centres = Scale.Of(1000, tiny: 5);
     private static readonly CancellationToken none = CancellationToken.None;
 
     public static async Task<int> Run(string folder, string database, string sources)
@@ -30,7 +30,7 @@ internal static class Sources
         var count = int.Parse(sources, CultureInfo.InvariantCulture);
         await using var elsewhere = await Elsewhere.Start();
         using var silo = await RunningSilo.Start(folder, database, allowLoopback: true);
-        for (var i = 0; i < Centres; i++)
+        for (var i = 0; i < centres; i++)
         {
             Must(
                 (
@@ -53,7 +53,7 @@ internal static class Sources
                         .Grains.Source(Source(i))
                         .Register(
                             new(Caller.System, $"bench:source:{i}", ""),
-                            new(Centre(i % Centres), elsewhere.Address(i), $"Kilde {i}", "nb", false),
+                            new(Centre(i % centres), elsewhere.Address(i), $"Kilde {i}", "nb", false),
                             none
                         )
                 ).Succeeded

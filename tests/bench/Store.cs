@@ -21,7 +21,7 @@ internal static class Store
         return provider;
     }
 
-    public static void Must(AppendResult result)
+    public static void EnsureAppended(AppendResult result)
     {
         if (result is not AppendResult.Appended)
         {

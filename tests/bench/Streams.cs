@@ -14,7 +14,7 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class Streams
 {
-    private static readonly int Times = Scale.Of(21, tiny: 1);
+    private static readonly int times = Scale.Of(21, tiny: 1);
     private static readonly TimeSpan untilQuiet = TimeSpan.FromSeconds(Scale.Of(5, tiny: 0));
 
     public static async Task<int> Run(
@@ -69,7 +69,7 @@ internal static class Streams
     /// <summary>
     /// Runs bare Kestrel that keeps all responses open, and sends the body of each POST to all of them.
     /// </summary>
-    public static async Task<int> Bare(string port)
+    public static async Task<int> RunBareServer(string port)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -125,7 +125,7 @@ internal static class Streams
         await Task.Delay(untilQuiet);
         var full = Memory(server);
         List<(double First, double Last)> took = [];
-        for (var i = 0; i < Times; i++)
+        for (var i = 0; i < times; i++)
         {
             var (mark, go) = await prepare();
             Awaited awaited = new(mark, count);
@@ -150,8 +150,8 @@ internal static class Streams
             full,
             after,
             (full - rest) * 1e3 / count,
-            took.Select(it => it.First).Order().ElementAt(Times / 2),
-            took.Select(it => it.Last).Order().ElementAt(Times / 2)
+            took.Select(it => it.First).Order().ElementAt(times / 2),
+            took.Select(it => it.Last).Order().ElementAt(times / 2)
         );
     }
 

@@ -38,18 +38,18 @@ internal static class UpgradeData
             .ToArray();
         foreach (var numbers in Enumerable.Range(0, count).Chunk(AtOnce))
         {
-            Array.ForEach(await Task.WhenAll(numbers.Select(Append)), Store.Must);
+            Array.ForEach(await Task.WhenAll(numbers.Select(Append)), Store.EnsureAppended);
         }
 
         return 0;
 
         Task<AppendResult> Append(int number)
         {
-            var (said, stored) = texts[number % texts.Length];
+            var (hashes, storedTexts) = texts[number % texts.Length];
             var at = start.AddMinutes(15 * number);
-            UpdateDrafted drafted = new(new($"senter-{number % Centres}"), said, null, at);
+            UpdateDrafted drafted = new(new($"senter-{number % Centres}"), hashes, null, at);
             UpdateId id = new($"upd-{Digest.Of($"update {number}", 20)}");
-            return store.Append(Publication(id, drafted, at) with { Texts = stored }, CancellationToken.None);
+            return store.Append(Publication(id, drafted, at) with { Texts = storedTexts }, CancellationToken.None);
         }
     }
 

@@ -12,26 +12,26 @@ namespace NetworkBackend.Tests;
 /// </summary>
 public static class Ports
 {
-    private const int Lowest = 10_000;
+    private const int MinPort = 10_000;
     private const string GivenToConnections = "/proc/sys/net/ipv4/ip_local_port_range";
-    private static readonly int _end = File.Exists(GivenToConnections)
+    private static readonly int end = File.Exists(GivenToConnections)
         ? int.Parse(File.ReadAllText(GivenToConnections).Split("\t")[0], CultureInfo.InvariantCulture)
         : 32_768;
-    private static int _tried = RandomNumberGenerator.GetInt32(_end - Lowest);
+    private static int tried = RandomNumberGenerator.GetInt32(end - MinPort);
 
     /// <summary>One.</summary>
     public static int Take()
     {
-        for (var i = 0; i < _end - Lowest; i++)
+        for (var i = 0; i < end - MinPort; i++)
         {
-            var port = Lowest + (int)((uint)Interlocked.Increment(ref _tried) % (uint)(_end - Lowest));
+            var port = MinPort + (int)((uint)Interlocked.Increment(ref tried) % (uint)(end - MinPort));
             if (IsFree(port))
             {
                 return port;
             }
         }
 
-        throw new InvalidOperationException($"no port from {Lowest} to {_end} is free here");
+        throw new InvalidOperationException($"no port from {MinPort} to {end} is free here");
     }
 
     /// <summary>Several, each another one.</summary>

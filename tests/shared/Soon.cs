@@ -12,7 +12,7 @@ internal sealed class Soon
     /// <summary>
     /// The last has eight times the time of the first. With more, a wait for a feed would end before the instant.
     /// </summary>
-    private const int MostAttempts = 4;
+    private const int MaxAttempts = 4;
 
     private readonly TimeSpan _ahead;
     private DateTimeOffset? _at;
@@ -27,8 +27,8 @@ internal sealed class Soon
     private bool HasCome => _at <= TestClock.Now;
 
     /// <summary>
-    /// Runs a test that calls <see cref="Prepared"/>. It is repeated if an assertion fails before that call, and the
-    /// instant has come when the test ends. So assert what the test is about after the call.
+    /// Runs a test that calls <see cref="MarkPrepared"/>. It is repeated if an assertion fails before that call, and
+    /// the instant has come when the test ends. So assert what the test is about after the call.
     /// </summary>
     public static async Task Run(double seconds, Func<Soon, Task> test)
     {
@@ -39,7 +39,7 @@ internal sealed class Soon
             {
                 await test(soon);
             }
-            catch (XunitException) when (!soon._isPrepared && soon.HasCome && attempt < MostAttempts)
+            catch (XunitException) when (!soon._isPrepared && soon.HasCome && attempt < MaxAttempts)
             {
                 continue;
             }
@@ -50,12 +50,12 @@ internal sealed class Soon
     }
 
     /// <summary>Says that everything is done that has to happen before the instant.</summary>
-    public void Prepared()
+    public void MarkPrepared()
     {
         Assert.False(HasCome, $"preparing took more than {_ahead}");
         _isPrepared = true;
     }
 
     /// <summary>Ends when the instant has come.</summary>
-    public Task Comes() => Waiting.Until(() => At <= TestClock.Now);
+    public Task WaitUntilDue() => Waiting.Until(() => At <= TestClock.Now);
 }

@@ -10,10 +10,10 @@ internal static class Waiting
     /// <exception cref="OperationCanceledException">It has not come about in a minute.</exception>
     public static async Task Until(Func<Task<bool>> holds)
     {
-        using CancellationTokenSource patience = new(TimeSpan.FromMinutes(1));
-        while (!await holds().WaitAsync(patience.Token))
+        using CancellationTokenSource timeout = new(TimeSpan.FromMinutes(1));
+        while (!await holds().WaitAsync(timeout.Token))
         {
-            await Task.Delay(between, patience.Token);
+            await Task.Delay(between, timeout.Token);
         }
     }
 }

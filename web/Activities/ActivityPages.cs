@@ -80,12 +80,12 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
     public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
             .ReadAll<ActivityView>(
-                (last, most) =>
+                (last, maxCount) =>
                     grains.ActivityQueries.List(
                         Caller.Public,
                         new ActivityFilter(Centre: null, Network: null, Kind: null, State: null, From: null, To: null),
                         last is null ? null : new(last.Dated, last.Id),
-                        most,
+                        maxCount,
                         cancellation
                     ),
                 it =>
@@ -97,18 +97,18 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var near = query.Place is { } typed ? await grains.DoorQueries.Near(typed, at.Now, cancellation) : null;
-        if (await grains.RedirectIfSeekingHelp(at, query.Place, near, cancellation) is { } help)
+        var nearby = query.Place is { } typed ? await grains.DoorQueries.Near(typed, at.Now, cancellation) : null;
+        if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;
         }
 
-        var days = query.Month is { } month ? SelectWholeMonth(month) : AgendaSelection.Coming(at.Today);
-        var selection = days with
+        var agendaSelection = query.Month is { } month ? SelectWholeMonth(month) : AgendaSelection.Coming(at.Today);
+        var selection = agendaSelection with
         {
             Part = AgendaPart.Activities,
             Centres = query.Centre is { } centre ? [centre] : [],
-            Place = near?.Name,
+            Place = nearby?.Name,
         };
         if (query is not { Network: null, Member: null })
         {
@@ -118,15 +118,15 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
                 Networks = query.Network is { } network ? [network] : [],
                 Members = query.Member is { } member ? [member] : [],
             };
-            selection = selection with { Selection = owners, Part = days.Part, IsFirstOfEach = true };
+            selection = selection with { Selection = owners, Part = agendaSelection.Part, IsFirstOfEach = true };
         }
 
         var isPast = query is { IsPast: true, Month: null };
-        var found = isPast
+        var page = isPast
             ? await grains.AgendaQueries.Held(selection, query.After, PageSize, cancellation)
             : await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);
         var place = query.Place is { } wanted ? $"sted={Uri.EscapeDataString(wanted)}&" : "";
-        var more = found.Next is { } next
+        var more = page.Next is { } next
             ? $"{at.Links.Activities}?{query.WithoutPosition}{place}etter={next.Write()}"
             : null;
         DateTime first = new(at.Today.Year, at.Today.Month, 1);
@@ -139,10 +139,10 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             new ShownActivities(
                 query,
                 at.Centres,
-                near,
+                nearby,
                 months,
-                isPast ? DateOnly.MinValue : days.From,
-                found.Items,
+                isPast ? DateOnly.MinValue : agendaSelection.From,
+                page.Items,
                 more,
                 query.After is not null
             )
@@ -166,11 +166,11 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             ? (await grains.Offering(weekly).Get(Caller.Public, cancellation)).Value
             : null;
         var doors = await grains.DoorQueries.Some(next.Centres, at.Now, cancellation);
-        ShownActivity shown = new(next, days.Value, doors, pictures.FirstOrDefault(), offering);
+        ShownActivity shownActivity = new(next, days.Value, doors, pictures.FirstOrDefault(), offering);
         if (activity.State == ActivityState.Reported)
         {
             var minutes = await grains.Proceedings(id).Get(Caller.Public, PartId.Minutes, version: null, cancellation);
-            shown = shown with
+            shownActivity = shownActivity with
             {
                 Minutes = minutes.Value,
                 GroupWork = await grains.Proceedings(id).ReadGroupWork(Caller.Public, cancellation),
@@ -178,7 +178,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             };
         }
 
-        var rendered = await renderer.RenderSitePage<ActivityPage>(at, shown);
+        var rendered = await renderer.RenderSitePage<ActivityPage>(at, shownActivity);
         var page = rendered.WithExpiryAtStatusChange(doors.AsSpan());
 
         // Never cached: a fast answer would show that somebody else has just opened the link.

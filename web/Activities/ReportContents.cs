@@ -7,7 +7,7 @@ namespace NetworkBackend.Web.Activities;
 /// <summary>Reads the parts of an activity's report, for its public page and for the desk.</summary>
 internal static class ReportContents
 {
-    private const int MostUpdates = 20;
+    private const int MaxUpdates = 20;
 
     /// <summary>Each question, followed by the notes of its tables.</summary>
     public static async Task<ImmutableArray<PartView>> ReadGroupWork(
@@ -35,12 +35,12 @@ internal static class ReportContents
     )
     {
         var filter = UpdateFilter.Published with { MadeFrom = activity.Id };
-        var found = await updates.List(Caller.Public, filter, before: null, MostUpdates, cancellation);
+        var summaries = await updates.List(Caller.Public, filter, before: null, MaxUpdates, cancellation);
         var organisers = activity
             .OrganisersAndMembers()
             .Where(it => it.Consent is ConsentState.Owner or ConsentState.Accepted)
             .Select(it => it.Id)
             .ToHashSet();
-        return [.. found.Where(it => organisers.Contains(it.Update.Owner) && !it.Texts.IsEmpty)];
+        return [.. summaries.Where(it => organisers.Contains(it.Update.Owner) && !it.Texts.IsEmpty)];
     }
 }

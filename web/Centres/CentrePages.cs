@@ -59,10 +59,10 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
     private const int NewsShown = 5;
     private const int ActivitiesShown = 6;
     private const int DaysShown = 7;
-    private const int MostDates = 50;
-    private const int MostPages = 200;
+    private const int MaxDates = 50;
+    private const int MaxPages = 200;
 
-    public static SiteMenuEntry Menu { get; } = new(1, it => it.Centres, it => it.FindACentre);
+    public static SiteMenuEntry MenuEntry { get; } = new(1, it => it.Centres, it => it.FindACentre);
 
     public ImmutableArray<string> RootSegments => ["sentre"];
 
@@ -91,15 +91,15 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var near = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
-        if (await grains.RedirectIfSeekingHelp(at, query.Place, near, cancellation) is { } help)
+        var nearby = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
+        if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;
         }
 
-        var doors = near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation);
+        var doors = nearby?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation);
         return (
-            await renderer.RenderSitePage<CentresPage>(at, new ShownCentres(query.Place, near, doors))
+            await renderer.RenderSitePage<CentresPage>(at, new ShownCentres(query.Place, nearby, doors))
         ).WithExpiryAtStatusChange(doors.AsSpan());
     }
 
@@ -135,8 +135,8 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             LaterActivities = ActivitiesShown,
             WithAnyTime = true,
         };
-        var soon = grains.AgendaQueries.Read(week, null, MostDates, cancellation);
-        var pages = grains.PageQueries.OfCentre(id, MostPages, cancellation);
+        var soon = grains.AgendaQueries.Read(week, null, MaxDates, cancellation);
+        var pages = grains.PageQueries.OfCentre(id, MaxPages, cancellation);
         var news = await ReadLatestNews(id, cancellation);
         var pictures = centre.Value.Profile.Picture is { } picture
             ? await grains.PictureQueries.Find([picture], cancellation)

@@ -41,7 +41,7 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
 {
     private const int PageSize = 30;
 
-    public static SiteMenuEntry Menu { get; } = new(4, it => it.Responses, it => it.Responses);
+    public static SiteMenuEntry MenuEntry { get; } = new(4, it => it.Responses, it => it.Responses);
 
     public ImmutableArray<string> RootSegments => ["horingssvar"];
 
@@ -64,13 +64,13 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
     public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
             .ReadAll<ConsultationView>(
-                (last, most) =>
+                (last, maxCount) =>
                     grains.ConsultationQueries.List(
                         Caller.Public,
                         state: null,
                         centre: null,
                         last is null ? null : new(last.Deadline, last.Id),
-                        most,
+                        maxCount,
                         cancellation
                     ),
                 it => new(at.Links.PathOf(it.Id, it.Profile.Title))
@@ -80,7 +80,7 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
     private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var before = query.BeforeConsultation is { } place ? new ConsultationCursor(place.Deadline, place.Id) : null;
-        var found = await grains.ConsultationQueries.List(
+        var consultations = await grains.ConsultationQueries.List(
             Caller.Public,
             state: null,
             centre: null,
@@ -88,12 +88,18 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             PageSize + 1,
             cancellation
         );
-        var shown = found[..Math.Min(PageSize, found.Length)];
+        var shownConsultations = consultations[..Math.Min(PageSize, consultations.Length)];
         var more =
-            found.Length > PageSize ? $"{at.Links.Responses}?for={shown[^1].Deadline.UtcTicks}_{shown[^1].Id}" : null;
+            consultations.Length > PageSize
+                ? $"{at.Links.Responses}?for={shownConsultations[^1].Deadline.UtcTicks}_{shownConsultations[^1].Id}"
+                : null;
         return await renderer.RenderSitePage<ResponsesPage>(
             at,
-            new ShownResponses(await WithSubmissions(grains, shown, cancellation), more, before is not null)
+            new ShownResponses(
+                await WithSubmissions(grains, shownConsultations, cancellation),
+                more,
+                before is not null
+            )
         );
     }
 
@@ -106,7 +112,7 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         CancellationToken cancellation
     )
     {
-        var found = await grains.ConsultationQueries.List(
+        var consultations = await grains.ConsultationQueries.List(
             Caller.Public,
             state: null,
             centre: null,
@@ -114,15 +120,15 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             PageSize,
             cancellation
         );
-        var sent = found.Where(it => it.Response == ResponseState.Submitted);
-        var current = found.Where(it =>
+        var sentConsultations = consultations.Where(it => it.Response == ResponseState.Submitted);
+        var current = consultations.Where(it =>
             it is { Response: ResponseState.Submitted } or { State: not ConsultationState.Closed }
         );
 
         // The newest sent response comes first, because open consultations have nothing to read yet.
         return await WithSubmissions(
             grains,
-            [.. sent.Take(1).UnionBy(current, it => it.Id).Take(number)],
+            [.. sentConsultations.Take(1).UnionBy(current, it => it.Id).Take(number)],
             cancellation
         );
     }

@@ -69,10 +69,10 @@ internal static class ConsultationWords
             : $"{number} {words["sentre har skrevet under", "senter har skrive under", "centres have signed"]}";
 
         /// <summary>A municipality that has signed is not counted as a centre.</summary>
-        public string SignatureCountText(SubmissionView sent, SiteContext at) =>
-            at.MemberOrganisations.IntersectBy(sent.Signatories.Select(it => it.Centre), it => it.Id).Any()
-            ? $"{CountSignatures(sent)} {words["har skrevet under", "har skrive under", "signed"]}"
-            : words.SignatureCountText(CountSignatures(sent));
+        public string SignatureCountText(SubmissionView submission, SiteContext at) =>
+            at.MemberOrganisations.IntersectBy(submission.Signatories.Select(it => it.Centre), it => it.Id).Any()
+            ? $"{CountSignatures(submission)} {words["har skrevet under", "har skrive under", "signed"]}"
+            : words.SignatureCountText(CountSignatures(submission));
 
         /// <summary>Where the response stands, in one line.</summary>
         public string StatusLine(ListedConsultation consultation, SiteContext at) => consultation switch
@@ -80,8 +80,8 @@ internal static class ConsultationWords
             { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DescribeDeadlineAndHearingTime(consultation.Consultation, at),
             { Consultation.Profile.Kind: not JointTextKind.Response, Submission: { } agreed } =>
                 $"{words.SignatureCountText(agreed, at)}. {words.DescribeDeadlineAndHearingTime(consultation.Consultation, at)}",
-            { Submission: { IsUnsent: true } made } => $"{words.SignatureCountText(made, at)}. {words.IsReady}",
-            { Submission: { } sent } => $"{words.SignatureCountText(sent, at)}. {words.AnsweredAt} {NorwegianDates.FormatDate(sent.SentAt, words, at.Now)}",
+            { Submission: { IsUnsent: true } newSubmission } => $"{words.SignatureCountText(newSubmission, at)}. {words.IsReady}",
+            { Submission: { } submission } => $"{words.SignatureCountText(submission, at)}. {words.AnsweredAt} {NorwegianDates.FormatDate(submission.SentAt, words, at.Now)}",
             _ => words.UnsentResponseStatusText(consultation.Consultation, at),
         };
 
@@ -122,5 +122,5 @@ internal static class ConsultationWords
     /// <summary>Centres that disagree or abstain are named in the response, but have not signed it.</summary>
     public static bool HasSigned(Signatory party) => party.Verdict is Verdict.Sign or Verdict.SignExcept;
 
-    public static int CountSignatures(SubmissionView sent) => sent.Signatories.Count(HasSigned);
+    public static int CountSignatures(SubmissionView submission) => submission.Signatories.Count(HasSigned);
 }

@@ -81,19 +81,19 @@ internal static class JointTextWords
         public string DeadlineLabel(JointTextKind kind) => kind == JointTextKind.OralHearing ? words.DeadlineToTakePart : words.Deadline;
 
         /// <summary>The deadline, and the time of an oral hearing, without a final full stop.</summary>
-        public string DescribeDeadlineAndHearingTime(ConsultationView text, SiteContext at)
+        public string DescribeDeadlineAndHearingTime(ConsultationView jointText, SiteContext at)
         {
-            var kindName = words.DisplayName(text.Profile.Kind);
-            var deadline = NorwegianDates.FormatDeadline(text.Deadline, words, at.Now);
-            var notes = text.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {NorwegianDates.FormatDeadline(due, words, at.Now)}" : "";
-            var kindAndTime = text.Profile.HeldAt is { } time ? $"{kindName} {NorwegianDates.FormatDateAndTime(time, words, at.Now)}" : kindName;
-            var isSubmitted = text.Response == ResponseState.Submitted;
-            return text.Profile.Kind switch
+            var kindName = words.DisplayName(jointText.Profile.Kind);
+            var deadline = NorwegianDates.FormatDeadline(jointText.Deadline, words, at.Now);
+            var notes = jointText.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {NorwegianDates.FormatDeadline(due, words, at.Now)}" : "";
+            var kindAndTime = jointText.Profile.HeldAt is { } time ? $"{kindName} {NorwegianDates.FormatDateAndTime(time, words, at.Now)}" : kindName;
+            var isSubmitted = jointText.Response == ResponseState.Submitted;
+            return jointText.Profile.Kind switch
             {
-                _ when text.Profile.IsCancelled => words.HearingIsCancelled,
+                _ when jointText.Profile.IsCancelled => words.HearingIsCancelled,
                 JointTextKind.OpEd when isSubmitted => kindName,
                 JointTextKind.OpEd => $"{kindName}, {words["helst ferdig", "helst ferdig", "target date"]} {deadline}",
-                JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => $"{kindAndTime}{notes}",
+                JointTextKind.OralHearing when jointText.Deadline == jointText.Profile.HeldAt => $"{kindAndTime}{notes}",
                 JointTextKind.OralHearing => $"{kindAndTime}. {words.DeadlineToTakePart}: {deadline}{notes}",
                 _ => $"{words.Deadline} {deadline}",
             };

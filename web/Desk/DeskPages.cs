@@ -26,7 +26,7 @@ internal sealed class DeskPages(
     PersonalDataGate gate
 ) : ISingleton
 {
-    private readonly ConcurrentDictionary<string, Lazy<Task<DeskResponse>>> underWay = new();
+    private readonly ConcurrentDictionary<string, Lazy<Task<DeskResponse>>> _underWay = new();
 
     /// <summary>All pages and forms.</summary>
     public ImmutableArray<DeskPage> All { get; } = [.. sections.SelectMany(it => it.Pages)];
@@ -106,7 +106,7 @@ internal sealed class DeskPages(
         {
             return await KeepTextAndShowFailure(
                 request.WithError(
-                    request.Context.Words.FieldTooLongMessage(new FieldTooLongException(EditedTexts.Limit))
+                    request.Context.Words.FieldTooLongMessage(new FieldTooLongException(EditedTexts.MaxTextLength))
                 ),
                 cancellation
             );
@@ -138,8 +138,8 @@ internal sealed class DeskPages(
     }
 
     private static bool HasValidOrganisation(DeskPage page, DeskRequest request) =>
-        request.Context.Organisation is { } named
-            ? request.Context.Site.OrganisationNames.ContainsKey(named)
+        request.Context.Organisation is { } namedOrganisation
+            ? request.Context.Site.OrganisationNames.ContainsKey(namedOrganisation)
             : !page.BelongsToOrganisation;
 
     private async Task<DeskResponse> DenyAccess(DeskPage page, DeskRequest request)
@@ -195,7 +195,7 @@ internal sealed class DeskPages(
         {
             return !page.HasOnlyDeclaredButtons(request.SubmittedFields)
                 ? await KeepTextAndShowFailure(request.WithError(request.Context.Words.UnknownButton), cancellation)
-                : await underWay.GetOrAdd(form, _ => new(() => SubmitForm(page, request, cancellation))).Value;
+                : await _underWay.GetOrAdd(form, _ => new(() => SubmitForm(page, request, cancellation))).Value;
         }
         catch (FieldTooLongException e)
         {
@@ -213,7 +213,7 @@ internal sealed class DeskPages(
         }
         finally
         {
-            underWay.TryRemove(form, out _);
+            _underWay.TryRemove(form, out _);
         }
     }
 
@@ -226,13 +226,13 @@ internal sealed class DeskPages(
 
         // A form has its page at the same path or at the one above.
         var above = page.RoutePattern[..page.RoutePattern.LastIndexOf('/')];
-        var shown = All.Where(it =>
+        var shownPage = All.Where(it =>
                 it.HttpMethodName == "GET" && (it.RoutePattern == page.RoutePattern || it.RoutePattern == above)
             )
             .MaxBy(it => it.RoutePattern.Length);
         if (page.FindPublicTexts is not null && request.HasField(PersonalDataQuestion.Correct))
         {
-            return await unsaved.ReopenSubmittedForm(request, shown!.Handler, cancellation) with
+            return await unsaved.ReopenSubmittedForm(request, shownPage!.Handler, cancellation) with
             {
                 StatusCode = StatusCodes.Status422UnprocessableEntity,
             };
@@ -240,7 +240,7 @@ internal sealed class DeskPages(
 
         request = UnsavedForms.PrepareSubmittedForm(
             await pictures.StoreUploads(request, cancellation),
-            isPage: shown?.RoutePattern == page.RoutePattern
+            isPage: shownPage?.RoutePattern == page.RoutePattern
         );
         var texts = page.FindPublicTexts is null ? null : await page.FindPublicTexts(request, cancellation);
         var question = texts is null ? null : await gate.AskAboutFindings(request, texts, cancellation);

@@ -16,11 +16,11 @@ public sealed record RegionalNews(CentreView Centre, FeedEntry? NewestUnshownIte
 /// <param name="RegionalCentreNews">The regional centres, whether or not they take visits.</param>
 internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArray<RegionalNews> RegionalCentreNews)
 {
-    private const int MostStories = 5;
-    private const int MostJoint = 3;
+    private const int MaxStories = 5;
+    private const int MaxJointStories = 3;
 
     /// <summary>The network has five. The page links to all centres, and stays small however many there are.</summary>
-    private const int MostCentres = 12;
+    private const int MaxCentres = 12;
 
     /// <summary>How many entries of a feed are read, so that the stories can be of several centres.</summary>
     private const int LookedThrough = 20;
@@ -49,29 +49,32 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
         IEnumerable<UpdateId> elsewhere
     )
     {
-        HashSet<UpdateId> shown = [.. elsewhere];
+        HashSet<UpdateId> shownUpdates = [.. elsewhere];
         var joint = newest
             .Where(it => IsNew(it) && it.Centres.Count(id => !at.IsMemberOrganisation(id)) > 1)
-            .Take(MostJoint)
+            .Take(MaxJointStories)
             .ToArray();
-        shown.UnionWith(joint.Select(it => it.Update));
+        shownUpdates.UnionWith(joint.Select(it => it.Update));
 
         // A centre keeps its own newest item, before one without any takes it as a co-publisher.
         var regionalIds = RegionalCentres(at).Select(it => it.Id).ToHashSet();
-        var own = newest.Where(it => IsNew(it) && regionalIds.Contains(it.Owner)).DistinctBy(it => it.Owner).ToArray();
-        shown.UnionWith(own.Select(it => it.Update));
+        var ownEntries = newest
+            .Where(it => IsNew(it) && regionalIds.Contains(it.Owner))
+            .DistinctBy(it => it.Owner)
+            .ToArray();
+        shownUpdates.UnionWith(ownEntries.Select(it => it.Update));
 
         List<RegionalNews> regional = [];
         foreach (var centre in RegionalCentres(at))
         {
-            var entry = own.FirstOrDefault(it => it.Owner == centre.Id)
+            var entry = ownEntries.FirstOrDefault(it => it.Owner == centre.Id)
                 ?? newest.FirstOrDefault(it => IsNew(it) && it.Centres.Contains(centre.Id));
             regional.Add(new RegionalNews(centre, entry));
-            shown.UnionWith(entry is null ? [] : [entry.Update]);
+            shownUpdates.UnionWith(entry is null ? [] : [entry.Update]);
         }
 
         var rest = newest.Where(IsNew).ToArray();
-        var others = rest.DistinctBy(it => it.Owner).Union(rest).Take(MostStories - joint.Length).ToArray();
+        var others = rest.DistinctBy(it => it.Owner).Union(rest).Take(MaxStories - joint.Length).ToArray();
         var candidates = joint.Length > 0 ? joint : others;
         var large = candidates.Where(it => it.Picture is not null && it.Published > candidates[0].Published - stillNew);
         return new(
@@ -79,9 +82,9 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
             [.. regional]
         );
 
-        bool IsNew(FeedEntry entry) => !shown.Contains(entry.Update);
+        bool IsNew(FeedEntry entry) => !shownUpdates.Contains(entry.Update);
     }
 
     private static IEnumerable<CentreView> RegionalCentres(SiteContext at) =>
-        at.Centres.Where(it => it.Profile.Kind == CentreKind.Regional).Take(MostCentres);
+        at.Centres.Where(it => it.Profile.Kind == CentreKind.Regional).Take(MaxCentres);
 }

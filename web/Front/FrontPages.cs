@@ -56,7 +56,7 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
     private async Task<Outcome<SitePage>> RenderFrontPage(SiteContext at, CancellationToken cancellation)
     {
         var doors = grains.DoorQueries.Now(at.Now, cancellation);
-        AgendaSelection glimpse = new(at.Today, at.Today.AddYears(1))
+        AgendaSelection previewSelection = new(at.Today, at.Today.AddYears(1))
         {
             IsFromNow = true,
             WithoutCancelled = true,
@@ -64,7 +64,7 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
             MaxDays = DaysShown,
             MostOfADay = ShownOfADay,
         };
-        var soon = grains.AgendaQueries.Read(glimpse, null, DaysShown * ShownOfADay, cancellation);
+        var soon = grains.AgendaQueries.Read(previewSelection, null, DaysShown * ShownOfADay, cancellation);
         var consultations = ConsultationPages.ReadLatest(grains, ConsultationsShown, cancellation);
         var newest = await FrontNews.ReadNewestEntries(grains, at, cancellation);
         var signed = await consultations;

@@ -4,12 +4,12 @@ namespace NetworkBackend.Web.Layout;
 internal static class FittingText
 {
     /// <summary>The longest word that a phone shows on one line in the usual size.</summary>
-    private const int LongestWord = 15;
+    private const int MaxWordLength = 15;
 
     /// <summary>
     /// The longest word that a phone shows on one line in letters that are still larger than other headings.
     /// </summary>
-    private const int LongestCompound = 18;
+    private const int MaxCompoundLength = 18;
 
     /// <summary>
     /// Returns the CSS class of a title: smaller letters if it has a word that would break, as Norwegian compounds do.
@@ -17,8 +17,8 @@ internal static class FittingText
     public static string? TitleCssClass(string title) =>
         title.Split(' ', '-').Max(it => it.Length) switch
         {
-            > LongestCompound => "longest",
-            > LongestWord => "long",
+            > MaxCompoundLength => "longest",
+            > MaxWordLength => "long",
             _ => null,
         };
 

@@ -32,7 +32,7 @@ internal sealed class PageRenderer(ILoggerFactory logs) : IDisposable, ISingleto
     /// <summary>
     /// The encoder keeps all Unicode letters; by default, the framework would encode å as a character reference.
     /// </summary>
-    private readonly ServiceProvider services = new ServiceCollection()
+    private readonly ServiceProvider _services = new ServiceCollection()
         .AddSingleton(HtmlEncoder.Create(UnicodeRanges.All))
         .AddSingleton(logs)
         .BuildServiceProvider();
@@ -59,13 +59,13 @@ internal sealed class PageRenderer(ILoggerFactory logs) : IDisposable, ISingleto
             parameters[nameof(PageOf<object>.Model)] = model;
         }
 
-        await using HtmlRenderer renderer = new(services, logs);
+        await using HtmlRenderer renderer = new(_services, logs);
         return await renderer.Dispatcher.InvokeAsync(async () =>
             (await renderer.RenderComponentAsync<TPage>(ParameterView.FromDictionary(parameters))).ToHtmlString()
         );
     }
 
-    public void Dispose() => services.Dispose();
+    public void Dispose() => _services.Dispose();
 }
 
 /// <summary>The base class of the site's pages with a model.</summary>

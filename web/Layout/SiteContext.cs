@@ -95,11 +95,11 @@ public sealed record SiteContext(SiteWords Words, string PublicOrigin, string Pa
     public string SiteName => NationalNetwork?.Profile.Name ?? Words.SiteName;
 
     /// <summary>Formats names for a line in a list: the first one, and the number of others.</summary>
-    public string FirstNameAndOthersCount(ImmutableArray<OrganisationId> all) =>
-        all.Length < 3 ? JoinNames(all) : $"{NameOf(all[0])} {Words.AndOthersLabel(all.Length - 1)}";
+    public string FirstNameAndOthersCount(ImmutableArray<OrganisationId> allIds) =>
+        allIds.Length < 3 ? JoinNames(allIds) : $"{NameOf(allIds[0])} {Words.AndOthersLabel(allIds.Length - 1)}";
 
     /// <summary>Formats a list of names, e.g. "Sagatun, KBT og VÅRRES".</summary>
-    public string JoinNames(IEnumerable<OrganisationId> all) => Words.JoinWithAnd([.. all.Select(NameOf)]);
+    public string JoinNames(IEnumerable<OrganisationId> allIds) => Words.JoinWithAnd([.. allIds.Select(NameOf)]);
 
     /// <summary>The URL of the same page in a language.</summary>
     public string PageUrlInLanguage(SiteWords words) =>

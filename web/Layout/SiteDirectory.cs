@@ -23,7 +23,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         "picture.removed",
     ];
 
-    private SiteDirectorySnapshot? known;
+    private SiteDirectorySnapshot? _knownSnapshot;
 
     /// <summary>The last change of any centre, its hours, a member or a network. It takes one statement.</summary>
     public Task<long> ReadLastChangeNumber(CancellationToken cancellation) =>
@@ -32,21 +32,25 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
     public async Task<SiteContext> WithCentresAndNetworks(SiteContext at, CancellationToken cancellation)
     {
-        var names = await GetCurrentSnapshot(at, cancellation);
+        var directory = await GetCurrentSnapshot(at, cancellation);
         at = at with
         {
-            FormerRegions = names.FormerRegions,
-            OrganisationLogos = names.OrganisationLogos,
-            NetworkLogos = names.NetworkLogos,
+            FormerRegions = directory.FormerRegions,
+            OrganisationLogos = directory.OrganisationLogos,
+            NetworkLogos = directory.NetworkLogos,
         };
-        at = at with { MemberOrganisations = names.MemberOrganisations, MemberTelephones = names.MemberTelephones };
+        at = at with
+        {
+            MemberOrganisations = directory.MemberOrganisations,
+            MemberTelephones = directory.MemberTelephones,
+        };
         return at with
         {
             IsSandbox = mode.IsSandbox,
-            Centres = names.Centres,
-            ClosedCentres = names.ClosedCentres,
-            Networks = names.Networks,
-            OrganisationNames = names.OrganisationNames,
+            Centres = directory.Centres,
+            ClosedCentres = directory.ClosedCentres,
+            Networks = directory.Networks,
+            OrganisationNames = directory.OrganisationNames,
         };
     }
 
@@ -55,25 +59,25 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         // Networks and the terms of boards end with a day, without a change.
         var today = at.Today;
         var check = VersionCheck.Begin(at.Now);
-        var names = Volatile.Read(ref known);
+        var directory = Volatile.Read(ref _knownSnapshot);
         if (
-            names is not null
-            && names.ChangeNumberAndDay.Day == today
-            && check?.IsCoveredBy(names.LastVersionCheck) == true
+            directory is not null
+            && directory.ChangeNumberAndDay.Day == today
+            && check?.IsCoveredBy(directory.LastVersionCheck) == true
         )
         {
-            return names;
+            return directory;
         }
 
         var version = (await ReadLastChangeNumber(cancellation), today);
-        names = Volatile.Read(ref known);
-        if (names is null || names.ChangeNumberAndDay != version)
+        directory = Volatile.Read(ref _knownSnapshot);
+        if (directory is null || directory.ChangeNumberAndDay != version)
         {
-            names = await ReadSnapshot(version, cancellation);
+            directory = await ReadSnapshot(version, cancellation);
         }
 
-        Volatile.Write(ref known, names with { LastVersionCheck = check ?? names.LastVersionCheck });
-        return names;
+        Volatile.Write(ref _knownSnapshot, directory with { LastVersionCheck = check ?? directory.LastVersionCheck });
+        return directory;
     }
 
     private async Task<SiteDirectorySnapshot> ReadSnapshot((long, DateOnly) version, CancellationToken cancellation)

@@ -20,7 +20,7 @@ namespace NetworkBackend.Web.Layout;
 /// <param name="LanguagePrefix">The language prefix: empty, <c>/nn</c> or <c>/en</c>.</param>
 public sealed record SiteLinks(string LanguagePrefix)
 {
-    private const int LongestTitle = 60;
+    private const int MaxTitleLength = 60;
 
     public string FrontPagePath => LanguagePrefix.Length == 0 ? "/" : LanguagePrefix;
 
@@ -134,7 +134,7 @@ public sealed record SiteLinks(string LanguagePrefix)
     /// </summary>
     public static string Slugify(string title)
     {
-        StringBuilder slug = new(LongestTitle + 10);
+        StringBuilder slug = new(MaxTitleLength + 10);
         foreach (
             var c in title
                 .ToLowerInvariant()
@@ -156,7 +156,7 @@ public sealed record SiteLinks(string LanguagePrefix)
                 && slug[^1] != '-'
             )
             {
-                if (slug.Length >= LongestTitle)
+                if (slug.Length >= MaxTitleLength)
                 {
                     break;
                 }
@@ -166,7 +166,7 @@ public sealed record SiteLinks(string LanguagePrefix)
         }
 
         var whole = slug.ToString().Trim('-');
-        return whole.Length <= LongestTitle + 20 ? whole : whole[..LongestTitle];
+        return whole.Length <= MaxTitleLength + 20 ? whole : whole[..MaxTitleLength];
     }
 
     private static string SlugWithId(string? title, string id) =>

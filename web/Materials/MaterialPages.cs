@@ -56,13 +56,13 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
             Selection = new() { Members = query.Member is { } member ? [member] : [] },
         };
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
-        var found = await grains.UpdateQueries.List(Caller.Public, filter, before, PageSize + 1, cancellation);
-        var page = found[..Math.Min(PageSize, found.Length)];
+        var summaries = await grains.UpdateQueries.List(Caller.Public, filter, before, PageSize + 1, cancellation);
+        var page = summaries[..Math.Min(PageSize, summaries.Length)];
         var pictureIds = page.Select(it => it.Update.Content.Picture).OfType<PictureId>();
         var pictures = await grains.PictureQueries.Find([.. pictureIds], cancellation);
         var picturesById = pictures.ToDictionary(it => it.Id);
         string? older = null;
-        if (found.Length > PageSize)
+        if (summaries.Length > PageSize)
         {
             var last = page[^1].Update;
             var languageQuery = query.Language is { } language ? $"lang={language}&" : "";

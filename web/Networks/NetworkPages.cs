@@ -39,7 +39,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>More than are shown, because courses that have begun are not over.</summary>
     private const int BegunRead = 50;
 
-    public static SiteMenuEntry Menu { get; } = new(5, it => it.Networks, it => it.Networks);
+    public static SiteMenuEntry MenuEntry { get; } = new(5, it => it.Networks, it => it.Networks);
 
     public ImmutableArray<string> RootSegments => ["nettverk", "organisasjoner"];
 
@@ -147,8 +147,8 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     {
         if (network.IsClosed)
         {
-            var all = await LoadListedActivities(grains, network.Id, cancellation);
-            return [.. all.Where(it => it.IsOver(now))];
+            var allActivities = await LoadListedActivities(grains, network.Id, cancellation);
+            return [.. allActivities.Where(it => it.IsOver(now))];
         }
 
         ActivityFilter filter = new(Centre: null, network.Id, Kind: null, State: null, From: null, To: now);

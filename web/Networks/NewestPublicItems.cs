@@ -36,13 +36,13 @@ public sealed record NewestPublicItems(
         Selection selection = feed.Network is { } network
             ? new() { Networks = [network] }
             : new() { Members = [feed.Member!.Value] };
-        var days = AgendaSelection.Coming(at.Today) with
+        var agendaSelection = AgendaSelection.Coming(at.Today) with
         {
             Selection = selection,
             WithoutCancelled = true,
             IsFirstOfEach = true,
         };
-        var coming = await grains.AgendaQueries.Read(days, null, Shown, cancellation);
+        var upcomingPage = await grains.AgendaQueries.Read(agendaSelection, null, Shown, cancellation);
 
         var filter = UpdateFilter.Published with { Selection = selection, IsMaterial = true };
         var materials = await grains.UpdateQueries.List(Caller.Public, filter, before: null, Shown, cancellation);
@@ -50,6 +50,6 @@ public sealed record NewestPublicItems(
         FeedQuery newest = new(feed, Selection.All, After: null, Shown + materials.Length) { WithoutActivities = true };
         var page = await grains.FeedQueries.Read(newest, cancellation);
         var news = page.Entries.ExceptBy(materials.Select(it => it.Update.Id), it => it.Update);
-        return new(feed, coming.Items, [.. news.Take(Shown)], materials.RemoveAll(it => it.Texts.IsEmpty));
+        return new(feed, upcomingPage.Items, [.. news.Take(Shown)], materials.RemoveAll(it => it.Texts.IsEmpty));
     }
 }

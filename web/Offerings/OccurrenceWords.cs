@@ -40,9 +40,9 @@ internal static class OccurrenceWords
         /// What to know before opening an activity's page: the state of its next day, or else the later days in doubt.
         /// Null if all are on.
         /// </summary>
-        public string? UpcomingDaysWarning(IEnumerable<Occurrence> days, DateTimeOffset now)
+        public string? UpcomingDaysWarning(IEnumerable<Occurrence> occurrences, DateTimeOffset now)
         {
-            var remaining = days.Where(it => it.MattersAt(now)).ToArray();
+            var remaining = occurrences.Where(it => it.MattersAt(now)).ToArray();
             if (remaining is [{ State: not OccurrenceState.On } next, ..])
             {
                 return words.DescribeHowToJoin(next);

@@ -48,7 +48,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
     private const int DoorsShown = 3;
     private const int DatesShown = 6;
 
-    public static SiteMenuEntry Menu { get; } = new(2, it => it.Offerings, it => it.WhatIsOn);
+    public static SiteMenuEntry MenuEntry { get; } = new(2, it => it.Offerings, it => it.WhatIsOn);
 
     public ImmutableArray<string> RootSegments => ["tilbud"];
 
@@ -69,41 +69,42 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
     public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
             .ReadAll<OfferingView>(
-                (last, most) => grains.OfferingQueries.List(Caller.Public, null, last?.Id.Value, most, cancellation),
+                (last, maxCount) =>
+                    grains.OfferingQueries.List(Caller.Public, null, last?.Id.Value, maxCount, cancellation),
                 it => new(at.OfferingPathOf(it), it.Changed)
             )
             .Prepend(new SitemapEntry(at.Links.Offerings));
 
     private async Task<Outcome<SitePage>> RenderWeek(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        var near = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
-        if (await grains.RedirectIfSeekingHelp(at, query.Place, near, cancellation) is { } help)
+        var nearby = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
+        if (await grains.RedirectIfSeekingHelp(at, query.Place, nearby, cancellation) is { } help)
         {
             return help;
         }
 
         var from = query.Week ?? at.Today;
-        AgendaSelection days = new(from, from.AddDays(DaysOfWeek - 1))
+        AgendaSelection selection = new(from, from.AddDays(DaysOfWeek - 1))
         {
-            Place = near?.Name,
+            Place = nearby?.Name,
             Centres = query.Centre is { } centre ? [centre] : [],
             Sought = query.Sought,
             IsFromNow = from == at.Today,
             WithAnyTime = query.After is null,
         };
-        var agenda = await grains.AgendaQueries.Read(days, query.After, PageSize, cancellation);
+        var agenda = await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);
         var isAnythingOn =
             query.After is not null
             || agenda.Items.Any(it =>
-                it is { IsRemote: false, State: OccurrenceState.On } && (it.Day <= from || !days.IsFromNow)
+                it is { IsRemote: false, State: OccurrenceState.On } && (it.Day <= from || !selection.IsFromNow)
             );
         var doors = isAnythingOn
             ? []
             : OpenCentresOnPages.NearestToVisit(
-                near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation),
+                nearby?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation),
                 DoorsShown
             );
-        ShownWeek week = new(query, days, near, agenda, doors);
+        ShownWeek week = new(query, selection, nearby, agenda, doors);
         week = week with
         {
             CentresOpenWithoutProgramme = await LoadCentresOpenWithoutProgramme(week, at.Now, cancellation),
@@ -153,9 +154,13 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             return offering.Refusal;
         }
 
-        var coming = AgendaSelection.Coming(at.Today) with { Offering = id, Centres = [offering.Value.Owner] };
+        var upcomingSelection = AgendaSelection.Coming(at.Today) with
+        {
+            Offering = id,
+            Centres = [offering.Value.Owner],
+        };
         var withSeats = grains.AgendaQueries.Read(
-            coming with
+            upcomingSelection with
             {
                 Part = AgendaPart.Activities,
                 WithoutCancelled = true,
@@ -165,16 +170,18 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             DatesShown,
             cancellation
         );
-        var dates = LoadNextDates(coming with { Part = AgendaPart.Offerings }, cancellation);
+        var dates = LoadNextDates(upcomingSelection with { Part = AgendaPart.Offerings }, cancellation);
         var doors = await grains.DoorQueries.Some([offering.Value.Owner], at.Now, cancellation);
-        ShownOffering shown = new(
+        ShownOffering shownOffering = new(
             offering.Value,
             query.Language,
             await dates,
             (await withSeats).Items,
             doors.FirstOrDefault()
         );
-        return (await renderer.RenderSitePage<OfferingPage>(at, shown)).WithExpiryAtStatusChange(doors.AsSpan());
+        return (await renderer.RenderSitePage<OfferingPage>(at, shownOffering)).WithExpiryAtStatusChange(
+            doors.AsSpan()
+        );
     }
 
     /// <summary>If all of them are cancelled, the date on which it begins again follows.</summary>
@@ -189,8 +196,8 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             return page.Items;
         }
 
-        var notCancelled = selection with { WithoutCancelled = true };
-        var resumption = await grains.AgendaQueries.Read(notCancelled, page.Next, 1, cancellation);
+        var withoutCancelled = selection with { WithoutCancelled = true };
+        var resumption = await grains.AgendaQueries.Read(withoutCancelled, page.Next, 1, cancellation);
         return page.Items.AddRange(resumption.Items);
     }
 }

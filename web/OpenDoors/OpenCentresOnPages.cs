@@ -30,22 +30,22 @@ internal static class OpenCentresOnPages
     /// </summary>
     /// <param name="at">The context.</param>
     /// <param name="typed">What was written; null for nothing.</param>
-    /// <param name="near">The place that it seems to name; null for none.</param>
+    /// <param name="nearby">The place that it seems to name; null for none.</param>
     public static async Task<SitePage?> RedirectIfSeekingHelp(
         this IGrainFactory grains,
         SiteContext at,
         string? typed,
-        DoorsFromPlace? near,
+        DoorsFromPlace? nearby,
         CancellationToken cancellation
     ) =>
-        IsMoreThanPlaceName(typed, near)
+        IsMoreThanPlaceName(typed, nearby)
         && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
             ? new(null, $"{at.Links.Search}?q={Uri.EscapeDataString(typed)}")
             : null;
 
     /// <summary>True if a text is not just the name of a place.</summary>
-    public static bool IsMoreThanPlaceName([NotNullWhen(true)] string? typed, DoorsFromPlace? near) =>
-        typed is not null && (near is null or { IsGuess: true } || LooksLikeSentence(typed));
+    public static bool IsMoreThanPlaceName([NotNullWhen(true)] string? typed, DoorsFromPlace? nearby) =>
+        typed is not null && (nearby is null or { IsGuess: true } || LooksLikeSentence(typed));
 
     /// <summary>The first centre that is open and has a telephone; null if there is none.</summary>
     public static OtherTelephone? TelephoneOfFirstOpenCentre(ImmutableArray<Door> doors) =>
@@ -58,14 +58,14 @@ internal static class OpenCentresOnPages
     /// The nearest centres that people can visit. If all of them are closed, the nearest open one takes the last place.
     /// </summary>
     /// <param name="doors">The opening statuses of all centres, nearest first.</param>
-    /// <param name="most">How many there is room for.</param>
-    public static ImmutableArray<Door> NearestToVisit(ImmutableArray<Door> doors, int most)
+    /// <param name="maxCount">How many there is room for.</param>
+    public static ImmutableArray<Door> NearestToVisit(ImmutableArray<Door> doors, int maxCount)
     {
-        var all = SplitByVisitOrCall(doors).ToVisit;
-        var near = all[..Math.Min(most, all.Length)];
-        return near.Any(it => it.CanWalkIn) || all.FirstOrDefault(it => it.CanWalkIn) is not { } open
+        var allDoors = SplitByVisitOrCall(doors).ToVisit;
+        var near = allDoors[..Math.Min(maxCount, allDoors.Length)];
+        return near.Any(it => it.CanWalkIn) || allDoors.FirstOrDefault(it => it.CanWalkIn) is not { } open
             ? near
-            : near.SetItem(most - 1, open);
+            : near.SetItem(maxCount - 1, open);
     }
 
     /// <summary>The centres that people can visit, and those that they can only call.</summary>

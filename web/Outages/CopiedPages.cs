@@ -23,21 +23,21 @@ internal enum OutagePageKind
 internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
 {
     /// <summary>The kind of page at a path with its language prefix; null if the copy cannot show it.</summary>
-    public static OutagePageKind? PageKindAtPath(OpeningHoursSnapshot copy, string path) =>
+    public static OutagePageKind? PageKindAtPath(OpeningHoursSnapshot snapshot, string path) =>
         Site.SplitLanguagePrefix(path).Path switch
         {
             "/" => OutagePageKind.Front,
             "/sentre" => OutagePageKind.Centres,
-            var other => FindCentreByPath(copy, other) is null ? null : OutagePageKind.Centre,
+            var other => FindCentreByPath(snapshot, other) is null ? null : OutagePageKind.Centre,
         };
 
     /// <summary>Renders a page that has a <see cref="PageKindAtPath"/>.</summary>
-    /// <param name="copy">The data.</param>
+    /// <param name="snapshot">The data.</param>
     /// <param name="path">The path, with the language prefix.</param>
     /// <param name="query">The parsed query string.</param>
     /// <param name="host">The public scheme and host.</param>
     public Task<SitePage> RenderFromSnapshot(
-        OpeningHoursSnapshot copy,
+        OpeningHoursSnapshot snapshot,
         string path,
         PageQuery query,
         string host,
@@ -45,55 +45,55 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
     )
     {
         var (words, here) = Site.SplitLanguagePrefix(path);
-        var known = copy.ContextWithNames;
+        var known = snapshot.ContextWithNames;
         SiteContext at = new(words, host, here, now)
         {
             FilterQuery = query.Chosen,
-            Outage = new(copy.ConfirmedAt, copy.IsTooOldToTrust(now)),
+            Outage = new(snapshot.ConfirmedAt, snapshot.IsTooOldToTrust(now)),
             IsSandbox = known.IsSandbox,
             OrganisationNames = known.OrganisationNames,
             Centres = known.Centres,
             ClosedCentres = known.ClosedCentres,
             Networks = known.Networks,
         };
-        return PageKindAtPath(copy, path) switch
+        return PageKindAtPath(snapshot, path) switch
         {
             OutagePageKind.Front => renderer.RenderSitePage<FrontPage>(
                 at,
                 new FrontPageModel(
-                    OpenCentresOnPages.SplitByVisitOrCall(copy.CentreStatusesAt(now)).ToVisit,
+                    OpenCentresOnPages.SplitByVisitOrCall(snapshot.CentreStatusesAt(now)).ToVisit,
                     Upcoming: new(Items: [], Next: null, Place: null, AnyTime: []),
                     LeadStory: null,
                     OtherStories: [],
                     Consultations: []
                 )
             ),
-            OutagePageKind.Centres => RenderCentreList(copy, at, query.Place),
-            _ => RenderCentre(copy, at, FindCentreByPath(copy, here)!),
+            OutagePageKind.Centres => RenderCentreList(snapshot, at, query.Place),
+            _ => RenderCentre(snapshot, at, FindCentreByPath(snapshot, here)!),
         };
     }
 
-    private static CentreView? FindCentreByPath(OpeningHoursSnapshot copy, string path) =>
+    private static CentreView? FindCentreByPath(OpeningHoursSnapshot snapshot, string path) =>
         path.Split('/') is ["", "sentre", var centre] && OrganisationId.TryFrom(centre, out var id)
-            ? copy.FindCentre(id)
+            ? snapshot.FindCentre(id)
             : null;
 
     /// <summary>
     /// The help words cannot be asked, so everybody who may have typed one gets the help numbers first.
     /// </summary>
-    private Task<SitePage> RenderCentreList(OpeningHoursSnapshot copy, SiteContext at, string? place)
+    private Task<SitePage> RenderCentreList(OpeningHoursSnapshot snapshot, SiteContext at, string? place)
     {
-        var near = place is null ? null : copy.CentresNear(place, at.Now);
+        var nearby = place is null ? null : snapshot.CentresNear(place, at.Now);
         return renderer.RenderSitePage<CentresPage>(
             at,
-            new ShownCentres(place, near, near?.Doors ?? copy.CentreStatusesAt(at.Now))
+            new ShownCentres(place, nearby, nearby?.Doors ?? snapshot.CentreStatusesAt(at.Now))
             {
-                ShowsHelpFirst = OpenCentresOnPages.IsMoreThanPlaceName(place, near),
+                ShowsHelpFirst = OpenCentresOnPages.IsMoreThanPlaceName(place, nearby),
             }
         );
     }
 
-    private Task<SitePage> RenderCentre(OpeningHoursSnapshot copy, SiteContext at, CentreView centre)
+    private Task<SitePage> RenderCentre(OpeningHoursSnapshot snapshot, SiteContext at, CentreView centre)
     {
         if (centre.Closing is not null)
         {
@@ -101,13 +101,13 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
                 at,
                 new ShownClosedCentre(
                     centre,
-                    OpenCentresOnPages.TelephoneOfFirstOpenCentre(copy.CentreStatusesAt(at.Now)),
+                    OpenCentresOnPages.TelephoneOfFirstOpenCentre(snapshot.CentreStatusesAt(at.Now)),
                     LatestNews: []
                 )
             );
         }
 
-        AgendaPage nothing = new(Items: [], Next: null, Place: null, AnyTime: []);
+        AgendaPage emptyPage = new(Items: [], Next: null, Place: null, AnyTime: []);
         return renderer.RenderSitePage<CentrePage>(
             at,
             new ShownCentre(
@@ -115,9 +115,9 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
                 {
                     Profile = centre.Profile with { Summary = null },
                 },
-                copy.StatusAndHoursOf(centre.Id, at),
+                snapshot.StatusAndHoursOf(centre.Id, at),
                 LatestNews: [],
-                nothing,
+                emptyPage,
                 Picture: null,
                 Pages: []
             )

@@ -38,7 +38,7 @@ internal sealed record OpeningHoursSnapshot(
 {
     private const int DaysShown = 7;
 
-    private readonly FrozenDictionary<OrganisationId, CentreForecast> centres =
+    private readonly FrozenDictionary<OrganisationId, CentreForecast> _centres =
         OpeningForecast.Centres.ToFrozenDictionary(it => it.Centre);
 
     /// <summary>True if it need not be read again, given the database's last change.</summary>
@@ -63,21 +63,21 @@ internal sealed record OpeningHoursSnapshot(
             ? sought.ToNearestCentresResult(
                 NearestCentres.SortByDistanceFrom(
                     sought.Place,
-                    CentreStatusesAt(now).Select(it => (it, CoordinatesOf(centres[it.Centre])))
+                    CentreStatusesAt(now).Select(it => (it, CoordinatesOf(_centres[it.Centre])))
                 )
             )
             : null;
 
     /// <summary>A centre, also a closed one; null if it is unknown.</summary>
     public CentreView? FindCentre(OrganisationId id) =>
-        (centres.ContainsKey(id) ? ContextWithNames.Centres : ContextWithNames.ClosedCentres).FirstOrDefault(it =>
+        (_centres.ContainsKey(id) ? ContextWithNames.Centres : ContextWithNames.ClosedCentres).FirstOrDefault(it =>
             it.Id == id
         );
 
     /// <summary>The opening status and the hours of a centre that is not closed for good.</summary>
     public CentreDoors StatusAndHoursOf(OrganisationId id, SiteContext at)
     {
-        var centre = centres[id];
+        var centre = _centres[id];
         return new(
             CentreStatusesAt(at.Now).Single(it => it.Centre == id),
             [.. centre.Days.Where(it => it.Date >= at.Today).Take(DaysShown)],

@@ -33,7 +33,7 @@ public sealed record ShownStaticPage(
 /// <summary>Renders static pages. The fixed ones have a default text until an editor writes them.</summary>
 internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
-    private const int MostOthers = 200;
+    private const int MaxOthers = 200;
     public const string About = "om";
     public const string Contact = "kontakt";
     public const string Privacy = "personvern";
@@ -73,7 +73,7 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
     public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
             .ReadAll<PageView>(
-                (last, most) => grains.PageQueries.List(last?.Id.Value, most, cancellation),
+                (last, maxCount) => grains.PageQueries.List(last?.Id.Value, maxCount, cancellation),
                 it => IsOwnedByClosedCentre(at, it.Centre) ? null : new(it.Id.Path, it.Changed)
             )
             .Concat(PageId.Fixed.Select(it => new SitemapEntry(it.Path)).ToAsyncEnumerable())
@@ -126,7 +126,7 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         var network = id.Value == About ? at.NationalNetwork : null;
         var others =
             id.Value == About
-                ? (await grains.PageQueries.OfCentre(null, MostOthers, cancellation)).RemoveAll(it =>
+                ? (await grains.PageQueries.OfCentre(null, MaxOthers, cancellation)).RemoveAll(it =>
                     PageId.Fixed.Contains(it.Id)
                 )
                 : [];

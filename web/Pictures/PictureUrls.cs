@@ -37,9 +37,9 @@ public static class PictureUrls
         );
 
     /// <summary>Returns the HTML attribute <c>srcset</c> with the sizes up to a width, and at least one.</summary>
-    public static string SrcSetOf(ShownPicture picture, string? desk = null, int widest = int.MaxValue)
+    public static string SrcSetOf(ShownPicture picture, string? desk = null, int maxWidth = int.MaxValue)
     {
-        var widths = picture.Widths.Where((width, index) => index == 0 || width <= widest);
+        var widths = picture.Widths.Where((width, index) => index == 0 || width <= maxWidth);
         return string.Join(
             ", ",
             widths.Select(it => FormattableString.Invariant($"{PathOf(picture, it, desk)} {it}w"))

@@ -25,12 +25,14 @@ public sealed record FoundMember(OrganisationId Id, NewestPublicItems NewestItem
                 $"{SiteLinks.Slugify(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal)
             )
             .ToArray();
-        List<FoundMember> found = [];
+        List<FoundMember> members = [];
         foreach (var (id, _) in named.Length <= MaxResults ? named : [])
         {
-            found.Add(new FoundMember(id, await NewestPublicItems.Load(FeedId.OfMember(id), grains, at, cancellation)));
+            members.Add(
+                new FoundMember(id, await NewestPublicItems.Load(FeedId.OfMember(id), grains, at, cancellation))
+            );
         }
 
-        return [.. found];
+        return [.. members];
     }
 }

@@ -45,10 +45,10 @@ public sealed record SearchPageModel(
 internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
     private const int PageSize = 20;
-    private const int MostSuggestions = 5;
+    private const int MaxSuggestions = 5;
     private const int DoorsShown = 3;
 
-    public static SiteMenuEntry Menu { get; } = new(6, it => it.Search, it => it.Search);
+    public static SiteMenuEntry MenuEntry { get; } = new(6, it => it.Search, it => it.Search);
 
     public ImmutableArray<string> RootSegments => ["sok"];
 
@@ -68,29 +68,29 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
     {
         if (query.Words is not { } words || !words.Any(char.IsLetterOrDigit))
         {
-            var street = await LoadCentresToVisit(at, cancellation);
+            var doors = await LoadCentresToVisit(at, cancellation);
             SearchPageModel nothing = new(query.Words, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
             {
                 HelpAboveResults = HelpNumbersAsResults(at.Words.Language),
-                CentresToVisit = street,
+                CentresToVisit = doors,
             };
-            return (await renderer.RenderSitePage<SearchPage>(at, nothing)).WithExpiryAtStatusChange(street.AsSpan());
+            return (await renderer.RenderSitePage<SearchPage>(at, nothing)).WithExpiryAtStatusChange(doors.AsSpan());
         }
 
         // Somebody who asks for a place wants to go there, and somebody in a crisis needs help: both stand before what
         // the network has written.
         var isFirst = query.AfterFound is null;
         var help = isFirst ? await grains.HelpWordQueries.Find(words, at.Words.Language, cancellation) : [];
-        var near = isFirst ? await grains.DoorQueries.Near(words, at.Now, cancellation) : null;
-        var found = await RunSearch(words, query.AfterFound, PageSize + 1, cancellation);
+        var nearby = isFirst ? await grains.DoorQueries.Near(words, at.Now, cancellation) : null;
+        var things = await RunSearch(words, query.AfterFound, PageSize + 1, cancellation);
         var members = isFirst ? await FoundMember.FindByName(words, grains, at, cancellation) : [];
-        var isLost = isFirst && found.IsEmpty && members.IsEmpty && help.IsEmpty;
-        near = near is { IsGuess: true } && !isLost ? null : near; // many words are nearly the name of a place
-        var all = (isLost || !help.IsEmpty) && near is null ? await LoadCentresToVisit(at, cancellation) : [];
-        var page = found[..Math.Min(PageSize, found.Length)];
-        var shown = await RemoveDuplicateAnnouncements(page, cancellation);
+        var isLost = isFirst && things.IsEmpty && members.IsEmpty && help.IsEmpty;
+        nearby = nearby is { IsGuess: true } && !isLost ? null : nearby; // many words are nearly the name of a place
+        var allDoors = (isLost || !help.IsEmpty) && nearby is null ? await LoadCentresToVisit(at, cancellation) : [];
+        var page = things[..Math.Min(PageSize, things.Length)];
+        var shownThings = await RemoveDuplicateAnnouncements(page, cancellation);
         string? more = null;
-        if (found.Length > PageSize)
+        if (things.Length > PageSize)
         {
             var last = page[^1].Place;
             var cursor = string.Create(CultureInfo.InvariantCulture, $"{last.Tier}_{last.Number}");
@@ -99,20 +99,20 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
 
         SearchPageModel results = new(
             words,
-            shown,
+            shownThings,
             more,
-            shown.IsEmpty ? await SuggestQueries(words, cancellation) : []
+            shownThings.IsEmpty ? await SuggestQueries(words, cancellation) : []
         )
         {
             HelpAboveResults = isLost ? HelpNumbersAsResults(at.Words.Language) : help,
-            CentresToVisit = all,
-            CentresNearSearchedPlace = near,
+            CentresToVisit = allDoors,
+            CentresNearSearchedPlace = nearby,
             HasNoResults = isLost,
             MatchingMembers = members,
         };
         return (await renderer.RenderSitePage<SearchPage>(at, results)).WithExpiryAtStatusChange([
-            .. all,
-            .. near?.Doors ?? [],
+            .. allDoors,
+            .. nearby?.Doors ?? [],
         ]);
     }
 
@@ -128,25 +128,25 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
 
     /// <summary>Removes the announcements of activities that are among the results themselves.</summary>
     private async Task<ImmutableArray<FoundThing>> RemoveDuplicateAnnouncements(
-        ImmutableArray<FoundThing> found,
+        ImmutableArray<FoundThing> things,
         CancellationToken cancellation
     )
     {
-        var activities = found
+        var activities = things
             .Where(it => it.Kind == ThingKind.Activity)
             .Select(it => new ActivityId(it.Id))
             .ToHashSet();
         if (activities.Count == 0)
         {
-            return found;
+            return things;
         }
 
-        ImmutableArray<FoundThing> updates = found.RemoveAll(it => it.Kind != ThingKind.Update);
+        ImmutableArray<FoundThing> updates = things.RemoveAll(it => it.Kind != ThingKind.Update);
         var announced = await grains.UpdateQueries.AnnouncedActivities(
             [.. updates.Select(it => new UpdateId(it.Id))],
             cancellation
         );
-        return found.RemoveRange(
+        return things.RemoveRange(
             updates.Where((_, number) => announced[number] is { } activity && activities.Contains(activity))
         );
     }
@@ -164,7 +164,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
                 .Select(it => it.Trim('"', '*', ',', '.'))
                 .Where(it => it.Length > 2)
                 .Distinct()
-                .Take(MostSuggestions),
+                .Take(MaxSuggestions),
         ];
         var candidates = all.Length > 1 ? all : all.SelectMany(WildcardPrefixesOf);
         var suggestions = ImmutableArray.CreateBuilder<string>();

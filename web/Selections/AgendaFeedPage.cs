@@ -14,15 +14,15 @@ internal sealed record AgendaFeedPage(ImmutableArray<ListedItem> Items, AgendaCu
 {
     public static async Task<AgendaFeedPage> Read(
         IGrainFactory grains,
-        AgendaSelection wanted,
+        AgendaSelection selection,
         AgendaCursor? after,
         int limit,
         SiteContext at,
         CancellationToken cancellation
     )
     {
-        wanted = wanted with { WithAnyTime = wanted.Selection.WithAnyTime };
-        var agenda = await grains.AgendaQueries.Read(wanted, after, limit, cancellation);
+        selection = selection with { WithAnyTime = selection.Selection.WithAnyTime };
+        var agenda = await grains.AgendaQueries.Read(selection, after, limit, cancellation);
         var listed = agenda.Items.Select(it => (Item: ListedItem.Of(it, at), it.Cursor)).ToList();
         if (agenda.Next is null)
         {

@@ -56,11 +56,11 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
             .. choice.Selection.HasEmptyPeriod ? new[] { at.Words.EndsBeforeItBegins } : [],
         ];
         var items = errors.IsEmpty ? await LoadPreview(choice.WithoutActivities(), at, cancellation) : [];
-        SharePageModel shown = new(choice, typed, errors, [.. items])
+        SharePageModel model = new(choice, typed, errors, [.. items])
         {
             OmitsUntimedOfferings = errors.IsEmpty && await OmitsUntimedOfferings(choice, at.Today, cancellation),
         };
-        return await renderer.RenderSitePage<SharePage>(at with { FilterQuery = choice.QueryString }, shown);
+        return await renderer.RenderSitePage<SharePage>(at with { FilterQuery = choice.QueryString }, model);
     }
 
     private async Task<bool> OmitsUntimedOfferings(ShareChoice choice, DateOnly today, CancellationToken cancellation)
@@ -70,8 +70,8 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
             return false;
         }
 
-        AgendaSelection wanted = new(today, today) { Selection = choice.Selection, WithAnyTime = true };
-        return !(await grains.AgendaQueries.Read(wanted, after: null, limit: 1, cancellation)).AnyTime.IsEmpty;
+        AgendaSelection selection = new(today, today) { Selection = choice.Selection, WithAnyTime = true };
+        return !(await grains.AgendaQueries.Read(selection, after: null, limit: 1, cancellation)).AnyTime.IsEmpty;
     }
 
     private async Task<IEnumerable<ListedItem>> LoadPreview(
@@ -94,8 +94,10 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
 
         if (choice.ChosenList == PublicList.Agenda)
         {
-            var wanted = AgendaSelection.NextOfEach(selection, at.Today);
-            return (await AgendaFeedPage.Read(grains, wanted, after: null, ShareChoice.Shown, at, cancellation)).Items;
+            var agendaSelection = AgendaSelection.NextOfEach(selection, at.Today);
+            return (
+                await AgendaFeedPage.Read(grains, agendaSelection, after: null, ShareChoice.Shown, at, cancellation)
+            ).Items;
         }
 
         if (choice.ChosenList == PublicList.Consultations)

@@ -23,7 +23,7 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
     private const int PlacesInList = 10_000;
 
     private const int Batch = 500;
-    private const int Longest = 45_000;
+    private const int MaxEntries = 45_000;
 
     /// <summary>None: files are mapped one by one.</summary>
     public ImmutableArray<string> RootSegments => [];
@@ -107,7 +107,7 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
                 .GetServices<ISiteSection>()
                 .ToAsyncEnumerable()
                 .SelectMany(it => it.SitemapEntries(at, cancellation))
-                .Take(Longest)
+                .Take(MaxEntries)
                 .ToListAsync(cancellation)
         );
 

@@ -44,19 +44,19 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         var words = at.Words;
         var choice = ShareChoiceOf(query);
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
-        FeedPage found = new(Entries: [], Next: null, Version: null, Pinned: []);
+        FeedPage page = new(Entries: [], Next: null, Version: null, Pinned: []);
         if (choice.ParsedSelection.Errors.Count == 0)
         {
-            FeedQuery wanted = new(
+            FeedQuery wantedQuery = new(
                 choice.ChosenList.Feed!.Value,
                 choice.Selection,
                 new FeedCursor(Arrival: before),
                 PageSize
             );
-            found = await grains.FeedQueries.Read(wanted with { WithoutActivities = true }, cancellation);
+            page = await grains.FeedQueries.Read(wantedQuery with { WithoutActivities = true }, cancellation);
         }
 
-        var older = found.Next?.Arrival is { } next
+        var older = page.Next?.Arrival is { } next
             ? string.Create(
                 CultureInfo.InvariantCulture,
                 $"{at.Links.News}?{query.WithoutPosition}for={next.Dated.UtcTicks}_{next.Id}"
@@ -82,7 +82,7 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
                 title,
                 Description: null,
                 [new(words.AllNews, at.Links.News, IsCurrent: false)],
-                found.Entries,
+                page.Entries,
                 older,
                 before is not null
             )

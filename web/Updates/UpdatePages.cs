@@ -78,7 +78,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     private const int PageSize = 20;
     private const int DoorsShown = 3;
 
-    public static SiteMenuEntry Menu { get; } = new(3, it => it.News, it => it.News);
+    public static SiteMenuEntry MenuEntry { get; } = new(3, it => it.News, it => it.News);
 
     public ImmutableArray<string> RootSegments => ["nyheter"];
 
@@ -136,11 +136,11 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             return SiteRefusals.NoSuchPage;
         }
 
-        FeedQuery wanted = new(feed, Selection.All, new FeedCursor(query.Before), PageSize)
+        FeedQuery wantedQuery = new(feed, Selection.All, new FeedCursor(query.Before), PageSize)
         {
             WithoutActivities = true,
         };
-        var (shown, next, _, _) = await grains.FeedQueries.Read(wanted, cancellation);
+        var (shownEntries, next, _, _) = await grains.FeedQueries.Read(wantedQuery, cancellation);
         var older = next is null ? null : $"{at.Links.News}?{query.WithoutPosition}eldre={next.Place}";
         ImmutableArray<NewsListLink> choices =
         [
@@ -160,7 +160,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
                 title,
                 lead,
                 choices,
-                shown,
+                shownEntries,
                 older,
                 query.Before is not null
             )
@@ -193,8 +193,8 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps)
                 ? uri.IdnHost
                 : null;
-        var doors = entry.Centres is [var only]
-            ? await grains.DoorQueries.ToVisit([only.Id], DoorsShown, at.Now, cancellation)
+        var doors = entry.Centres is [var onlyParty]
+            ? await grains.DoorQueries.ToVisit([onlyParty.Id], DoorsShown, at.Now, cancellation)
             : [];
         var announced = entry.Announces;
         if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })

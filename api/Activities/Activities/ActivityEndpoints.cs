@@ -95,15 +95,15 @@ internal sealed class ActivityEndpoints : IEndpoints
             return problem;
         }
 
-        var found = await grains.ActivityQueries.List(
+        var activities = await grains.ActivityQueries.List(
             caller.PublicIfLackingActivityScope(),
             filter.Filter,
             filter.Before,
             filter.Page.Fetch,
             http.RequestAborted
         );
-        var inDoubt = await grains.AgendaQueries.InDoubt(found, http.RequestAborted);
-        return filter.Page.ToListResponse(found, ActivityListFilter.CursorKeyOf, it =>
+        var inDoubt = await grains.AgendaQueries.InDoubt(activities, http.RequestAborted);
+        return filter.Page.ToListResponse(activities, ActivityListFilter.CursorKeyOf, it =>
             ActivityResponse.From(it).WithDayWarnings(inDoubt)
         );
     }

@@ -89,7 +89,7 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
             ("centre", "Staff who name only their own centre also see what it plans or is invited to."),
             ("lang", "An activity has only one text.")
         );
-        builder.DocumentOptionalQueryParameter("series", "Only activities of this series.", most: 64);
+        builder.DocumentOptionalQueryParameter("series", "Only activities of this series.", maximum: 64);
         builder.DocumentOptionalQueryParameter(
             "offering",
             "Only activities that are dates of this offering.",

@@ -171,7 +171,7 @@ internal sealed partial record ActivityPatch : IMergePatch
                 Network,
                 Funding,
                 Topics,
-                Partners is { } all ? [.. all.Select(it => it.ToPartner())] : null,
+                Partners is { } records ? [.. records.Select(it => it.ToPartner())] : null,
                 Picture is null ? null : new(Picture),
                 Offering,
                 Questions,

@@ -284,7 +284,7 @@ internal sealed record ShapeResponse(
     ImmutableArray<ConsequenceResponse> Consequences
 ) : IHasEntityTag
 {
-    private const int MostShown = 1000;
+    private const int MaxShown = 1000;
 
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -297,7 +297,7 @@ internal sealed record ShapeResponse(
             outcome.Asked,
             outcome.ChooseUntil,
             outcome.Consequences.Length,
-            [.. outcome.Consequences.Take(MostShown).Select(ConsequenceResponse.From)]
+            [.. outcome.Consequences.Take(MaxShown).Select(ConsequenceResponse.From)]
         )
         {
             Tag = activity.Tag,

@@ -27,7 +27,7 @@ internal static class DoorListCsv
         CancellationToken cancellation
     )
     {
-        List<RegistrationView> all = [];
+        List<RegistrationView> allRegistrations = [];
         for (RegistrationId? last = null; ; )
         {
             var outcome = await grains.Activity(id).Registrations(caller, null, last, AtOnce, cancellation);
@@ -36,7 +36,7 @@ internal static class DoorListCsv
                 return outcome.Refusal.ToProblem();
             }
 
-            all.AddRange(outcome.Value);
+            allRegistrations.AddRange(outcome.Value);
             if (outcome.Value.Length < AtOnce)
             {
                 break;
@@ -49,10 +49,10 @@ internal static class DoorListCsv
             ? several
             : [];
         var content = reader.IsExcel
-            ? AttendanceSheet.ToCsv(all, days)
+            ? AttendanceSheet.ToCsv(allRegistrations, days)
             : CsvFile.ToBytes(
                 columns,
-                AttendanceSheet.ActiveRegistrations(all).Select(RegistrationResponse.From).Select(ToCsvRow)
+                AttendanceSheet.ActiveRegistrations(allRegistrations).Select(RegistrationResponse.From).Select(ToCsvRow)
             );
         return new FileResult(content, CsvFile.MediaType, $"{id}.csv", EntityTag.Of(content))
         {

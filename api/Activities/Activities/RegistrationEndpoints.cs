@@ -54,9 +54,9 @@ internal static class RegistrationEndpoints
             grains,
             cancellation
         );
-        if (outcome is { Succeeded: false, Value: { } there })
+        if (outcome is { Succeeded: false, Value: { } existing })
         {
-            return outcome.Refusal.ToProblem().WithErrors([new("$.externalId", [$"belongs to {there.Id}"])]);
+            return outcome.Refusal.ToProblem().WithErrors([new("$.externalId", [$"belongs to {existing.Id}"])]);
         }
 
         return outcome.ToResult(it => RegistrationResponse.From(it, id)) with
@@ -71,13 +71,13 @@ internal static class RegistrationEndpoints
     private static Task<Outcome<RegistrationView>> RegisterByAccountOrName(
         ActivityId id,
         Command command,
-        NewRegistration who,
+        NewRegistration registration,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        who.Details is null
-            ? grains.Activity(id).Register(command, who, cancellation)
-            : grains.Activity(id).Enter(command, who, cancellation);
+        registration.Details is null
+            ? grains.Activity(id).Register(command, registration, cancellation)
+            : grains.Activity(id).Enter(command, registration, cancellation);
 
     /// <summary>
     /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own,
@@ -191,7 +191,7 @@ internal static class RegistrationEndpoints
     )
     {
         var outcome = await grains.Activity(id).Origins(caller, cancellation);
-        return outcome.ToResult(all => new OriginsResponse([.. all.Select(OriginResponse.From)]));
+        return outcome.ToResult(allCounts => new OriginsResponse([.. allCounts.Select(OriginResponse.From)]));
     }
 
     private static async Task<ApiResult<ListResponse<RegistrationResponse>>> List(
@@ -218,7 +218,9 @@ internal static class RegistrationEndpoints
     )
     {
         var outcome = await grains.Activity(id).OwnRegistrations(caller, cancellation);
-        return outcome.ToResult(all => new OwnRegistrationsResponse([.. all.Select(RegistrationResponse.From)]));
+        return outcome.ToResult(allRegistrations => new OwnRegistrationsResponse([
+            .. allRegistrations.Select(RegistrationResponse.From),
+        ]));
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Get(

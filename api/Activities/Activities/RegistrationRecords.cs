@@ -174,17 +174,17 @@ internal sealed record RegistrationRequest
         JsonElement sent
     )
     {
-        if (BodyValidator.Validate(sent, typeof(RegistrationRequest)) is { } wrong)
+        if (BodyValidator.Validate(sent, typeof(RegistrationRequest)) is { } problem)
         {
             var isKnown =
                 sent.ValueKind == JsonValueKind.Object
-                && wrong.Errors is { Count: < BodyValidator.MaxErrors } all
+                && problem.Errors is { Count: < BodyValidator.MaxErrors } all
                 && !all.ContainsKey("$.externalId");
-            return (null, isKnown && sent.TryGetProperty("externalId", out var id) ? id.GetString() : null, wrong);
+            return (null, isKnown && sent.TryGetProperty("externalId", out var id) ? id.GetString() : null, problem);
         }
 
         var row = sent.Deserialize<RegistrationRequest>(Json.Options)!;
-        return row.Validate() is { } fault ? (null, row.ExternalId, fault) : (row, row.ExternalId, null);
+        return row.Validate() is { } rowProblem ? (null, row.ExternalId, rowProblem) : (row, row.ExternalId, null);
     }
 
     public NewRegistration ToRegistration() =>
@@ -414,7 +414,7 @@ internal sealed record RegistrationResponse(
         [
             signUp.Note,
             .. DigestFieldsOfAnswers(signUp.Answers),
-            .. signUp.LeftOver is { } who ? new[] { who.Name, who.Email, who.Phone } : [],
+            .. signUp.LeftOver is { } details ? new[] { details.Name, details.Email, details.Phone } : [],
         ];
 
     private static IEnumerable<string?> DigestFieldsOfAnswers(SignUpAnswers? answers) =>
@@ -453,7 +453,7 @@ internal sealed record SignedUpAgainResponse(
             signUp.Answers?.Food,
             signUp.Answers?.Overnight,
             signUp.Answers?.Transport,
-            signUp.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null,
+            signUp.LeftOver is { } details ? new(details.Name, details.Email, details.Phone) : null,
             signUp.Registration
         );
 

@@ -16,9 +16,9 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page)
     : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
-    private const int MostDays = 366;
+    private const int MaxDays = 366;
     private const int UsualItems = 100;
-    private const int MostItems = 500;
+    private const int MaxItems = 500;
 
     private static readonly Problem noSuchDays = new(
         422,
@@ -33,8 +33,8 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page)
         var query = new QueryReader(http);
         return new(
             new AgendaFilter(
-                query.ReadAgendaSelection(http, MostDays),
-                query.ReadPaginationParameters(usual: UsualItems, largest: MostItems)
+                query.ReadAgendaSelection(http, MaxDays),
+                query.ReadPaginationParameters(usual: UsualItems, maxLimit: MaxItems)
             )
         );
     }
@@ -42,7 +42,7 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page)
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentAgendaParameters(from: "Default: today.", to: "At most a year later. Default: a week.");
-        builder.DocumentPaginationParameters(UsualItems, MostItems);
+        builder.DocumentPaginationParameters(UsualItems, MaxItems);
     }
 }
 

@@ -21,7 +21,7 @@ internal static class AgendaQueryParameters
     /// <summary>
     /// The selection with its days; by default a week from today. Null if they are more than so many, or none.
     /// </summary>
-    public static AgendaSelection? ReadAgendaSelection(this QueryReader query, HttpContext http, int mostDays)
+    public static AgendaSelection? ReadAgendaSelection(this QueryReader query, HttpContext http, int maxDays)
     {
         var selection = query.ReadSelection(SelectionRules.Dates);
         var today = DateOnly.FromDateTime(
@@ -33,14 +33,14 @@ internal static class AgendaQueryParameters
             return null;
         }
 
-        var days = AgendaSelection.Of(selection, today);
-        var until = selection.To is null ? days.From.AddDays(UsualDays - 1) : days.Until;
-        if (until < days.From || until.DayNumber - days.From.DayNumber >= mostDays)
+        var agendaSelection = AgendaSelection.Of(selection, today);
+        var until = selection.To is null ? agendaSelection.From.AddDays(UsualDays - 1) : agendaSelection.Until;
+        if (until < agendaSelection.From || until.DayNumber - agendaSelection.From.DayNumber >= maxDays)
         {
             return null;
         }
 
-        return days with
+        return agendaSelection with
         {
             Until = until,
         };

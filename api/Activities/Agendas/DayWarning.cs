@@ -9,9 +9,10 @@ namespace NetworkBackend.Api.Agendas;
 internal sealed record DayWarning(DateOnly Date, OccurrenceState State, OccurrenceCause? Cause)
 {
     /// <summary>Null if all days are on.</summary>
-    public static IReadOnlyList<DayWarning>? ListFromUncertainOrCancelledDays(IEnumerable<Occurrence> days)
+    public static IReadOnlyList<DayWarning>? ListFromUncertainOrCancelledDays(IEnumerable<Occurrence> occurrences)
     {
-        var warnings = days.Where(it => it.State != OccurrenceState.On)
+        var warnings = occurrences
+            .Where(it => it.State != OccurrenceState.On)
             .Select(it => new DayWarning(it.Day, it.State, it.Cause))
             .ToArray();
         return warnings.Length == 0 ? null : warnings;

@@ -38,7 +38,7 @@ internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Proble
 internal static class AgendaCalendar
 {
     private const int DaysAhead = 91;
-    private const int MostEntries = 20_000;
+    private const int MaxEntries = 20_000;
 
     private static readonly Problem tooLarge = new(
         422,
@@ -59,7 +59,7 @@ internal static class AgendaCalendar
             return problem;
         }
 
-        var found = await ReadOccurrences(
+        var occurrences = await ReadOccurrences(
             AgendaSelection.Of(filter.Selection, at.Today),
             at.Today,
             grains,
@@ -70,45 +70,45 @@ internal static class AgendaCalendar
         {
             Restored = await RestoreTime.GetForRequest(http),
         };
-        if (found.Length > MostEntries)
+        if (occurrences.Length > MaxEntries)
         {
             return tooLarge;
         }
 
-        var calendar = CalendarFile.Write(head, found.Select(it => CalendarEntryOf(it, at)));
+        var calendar = CalendarFile.Write(head, occurrences.Select(it => CalendarEntryOf(it, at)));
         return PreparedResponse.Of(calendar, CalendarEndpoints.MediaType);
     }
 
     private static async Task<ImmutableArray<Occurrence>> ReadOccurrences(
-        AgendaSelection days,
+        AgendaSelection selection,
         DateOnly today,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (days.Selection.To is not null)
+        if (selection.Selection.To is not null)
         {
-            return await CalendarEndpoints.ReadOccurrences(grains, days, MostEntries, cancellation);
+            return await CalendarEndpoints.ReadOccurrences(grains, selection, MaxEntries, cancellation);
         }
 
-        var horizon = (days.From > today ? days.From : today).AddDays(DaysAhead);
+        var horizon = (selection.From > today ? selection.From : today).AddDays(DaysAhead);
         var near = await CalendarEndpoints.ReadOccurrences(
             grains,
-            days with
+            selection with
             {
                 Until = horizon,
             },
-            MostEntries,
+            MaxEntries,
             cancellation
         );
         var later = await CalendarEndpoints.ReadOccurrences(
             grains,
-            days with
+            selection with
             {
                 From = horizon,
                 Part = AgendaPart.Activities,
             },
-            MostEntries,
+            MaxEntries,
             cancellation
         );
         return [.. near.UnionBy(later, it => it.Id)];

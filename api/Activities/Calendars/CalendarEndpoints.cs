@@ -165,7 +165,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     public static async Task<ImmutableArray<Occurrence>> ReadOccurrences(
         IGrainFactory grains,
         AgendaSelection selection,
-        int most,
+        int maxCount,
         CancellationToken cancellation
     )
     {
@@ -176,7 +176,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             var page = await grains.AgendaQueries.Read(selection, after, PageSize, cancellation);
             found.AddRange(page.Items);
             after = page.Next;
-        } while (after is not null && found.Count <= most);
+        } while (after is not null && found.Count <= maxCount);
         return found.ToImmutable();
     }
 
@@ -185,14 +185,15 @@ internal sealed class CalendarEndpoints : IEndpoints
         CalendarLanguage language,
         string name,
         string fileName,
-        ImmutableArray<Occurrence> days,
+        ImmutableArray<Occurrence> occurrences,
         TimeProvider clock,
         Func<ActivityView, string, CalendarEntry>? entry = null
     )
     {
         var content = CalendarFile.Write(
             new CalendarHead(name, language.Source, language.Words.Language, Refresh) { Restored = language.Restored },
-            days.Where(it =>
+            occurrences
+                .Where(it =>
                     it.Precision != TimePrecision.Rough && !WasCancelledOrPostponedLongAgo(it.Activity!, clock)
                 )
                 .Select(it => EntryForDay(it, (entry ?? EntryForActivity)(it.Activity!, language.Site), language.Words))
@@ -201,26 +202,26 @@ internal sealed class CalendarEndpoints : IEndpoints
     }
 
     /// <summary>The entry of an activity on one of its days. The first day has the UID of the activity.</summary>
-    private static CalendarEntry EntryForDay(Occurrence day, CalendarEntry whole, SiteWords words)
+    private static CalendarEntry EntryForDay(Occurrence occurrence, CalendarEntry wholeEntry, SiteWords words)
     {
-        var entry = whole with
+        var entry = wholeEntry with
         {
             Uid =
-                day.Id == day.Activity!.Id.Value
-                    ? whole.Uid
-                    : string.Create(CultureInfo.InvariantCulture, $"{day.Day:yyyyMMdd}-{whole.Uid}"),
-            Starts = day.Starts,
-            Ends = day.Ends,
-            Modified = day.Modified,
-            Place = words.DescribeDestination(day.Place),
-            IsWholeDays = day.Precision == TimePrecision.Days,
+                occurrence.Id == occurrence.Activity!.Id.Value
+                    ? wholeEntry.Uid
+                    : string.Create(CultureInfo.InvariantCulture, $"{occurrence.Day:yyyyMMdd}-{wholeEntry.Uid}"),
+            Starts = occurrence.Starts,
+            Ends = occurrence.Ends,
+            Modified = occurrence.Modified,
+            Place = words.DescribeDestination(occurrence.Place),
+            IsWholeDays = occurrence.Precision == TimePrecision.Days,
         };
-        if (day.Cause == OccurrenceCause.Postponed)
+        if (occurrence.Cause == OccurrenceCause.Postponed)
         {
             return entry with { Status = CalendarStatus.Postponed };
         }
 
-        return entry.WithState(day.State, words);
+        return entry.WithState(occurrence.State, words);
     }
 
     private static bool WasCancelledOrPostponedLongAgo(ActivityView activity, TimeProvider clock) =>

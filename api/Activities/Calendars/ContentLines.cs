@@ -10,9 +10,9 @@ namespace NetworkBackend.Api.Calendars;
 internal sealed class ContentLines
 {
     /// <summary>The maximum length of a line, without the CRLF.</summary>
-    private const int MostOctets = 75;
+    private const int MaxOctets = 75;
 
-    private readonly ArrayBufferWriter<byte> written = new();
+    private readonly ArrayBufferWriter<byte> _written = new();
 
     /// <summary>Adds a value that is not escaped.</summary>
     public void Add(string name, string value) => WriteFoldedLine($"{name}:{value}");
@@ -29,7 +29,7 @@ internal sealed class ContentLines
         }
     }
 
-    public byte[] ToUtf8Bytes() => written.WrittenSpan.ToArray();
+    public byte[] ToUtf8Bytes() => _written.WrittenSpan.ToArray();
 
     /// <summary>
     /// True if the tag is valid in a parameter without quotation marks. An invalid one is omitted, to keep the line
@@ -70,7 +70,7 @@ internal sealed class ContentLines
         {
             length = GraphemeLengthAt(line, at);
             var size = Encoding.UTF8.GetByteCount(line.AsSpan(at, length));
-            if (octets + size > MostOctets)
+            if (octets + size > MaxOctets)
             {
                 Write(line.AsSpan(begins, at - begins));
                 Write("\r\n ");
@@ -92,14 +92,14 @@ internal sealed class ContentLines
     /// </summary>
     private static int GraphemeLengthAt(string line, int at)
     {
-        var window = line.AsSpan(at, Math.Min(MostOctets, line.Length - at));
+        var window = line.AsSpan(at, Math.Min(MaxOctets, line.Length - at));
         if (window.Length > 1 && char.IsAscii(window[0]) && char.IsAscii(window[1]))
         {
             return 1; // the fast path for ASCII; CRLF, the only pair that belongs together, cannot occur here
         }
 
         var length = StringInfo.GetNextTextElementLength(window);
-        if (Encoding.UTF8.GetByteCount(window[..length]) < MostOctets)
+        if (Encoding.UTF8.GetByteCount(window[..length]) < MaxOctets)
         {
             return length;
         }
@@ -107,5 +107,5 @@ internal sealed class ContentLines
         return char.IsSurrogatePair(line, at) ? 2 : 1;
     }
 
-    private void Write(ReadOnlySpan<char> text) => Encoding.UTF8.GetBytes(text, written);
+    private void Write(ReadOnlySpan<char> text) => Encoding.UTF8.GetBytes(text, _written);
 }

@@ -53,7 +53,7 @@ internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, 
     {
         builder.DocumentChoiceQueryParameter("question", "The standard question. Default: overall.", scales);
         builder.DocumentSelectionAndEnableCache(rules, "start");
-        builder.DocumentOptionalQueryParameter("series", "Only activities of this series.", most: 64);
+        builder.DocumentOptionalQueryParameter("series", "Only activities of this series.", maximum: 64);
         builder.DocumentPaginationParameters();
     }
 }

@@ -90,24 +90,31 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
                 Rule = RecurrenceRuleOf(series),
                 Without = series.Without,
             };
-            foreach (var date in series.Differing)
+            foreach (var occurrence in series.Differing)
             {
-                yield return CreateEntry(calendar, words, part, date.Starts, date.Ends, date.State) with
+                yield return CreateEntry(
+                    calendar,
+                    words,
+                    part,
+                    occurrence.Starts,
+                    occurrence.Ends,
+                    occurrence.State
+                ) with
                 {
-                    InsteadOf = date.Starts,
+                    InsteadOf = occurrence.Starts,
                 };
             }
         }
 
-        foreach (var date in calendar.Others)
+        foreach (var occurrence in calendar.Others)
         {
             yield return CreateEntry(
                 calendar,
                 words,
-                date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture),
-                date.Starts,
-                date.Ends,
-                date.State
+                occurrence.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture),
+                occurrence.Starts,
+                occurrence.Ends,
+                occurrence.State
             );
         }
     }

@@ -17,8 +17,8 @@ internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page
     : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
-    private const int MostDays = 62;
-    private const int MostDates = 2000;
+    private const int MaxDays = 62;
+    private const int MaxDates = 2000;
 
     private static readonly Problem tooLong = new(
         422,
@@ -31,11 +31,11 @@ internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page
     public static ValueTask<OfferingDatesFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var days = query.ReadAgendaSelection(http, MostDays);
+        var selection = query.ReadAgendaSelection(http, MaxDays);
         return new(
             new OfferingDatesFilter(
-                days is null ? null : days with { Part = AgendaPart.Offerings },
-                query.ReadPaginationParameters(usual: MostDates, largest: MostDates)
+                selection is null ? null : selection with { Part = AgendaPart.Offerings },
+                query.ReadPaginationParameters(usual: MaxDates, maxLimit: MaxDates)
             )
         );
     }
@@ -43,7 +43,7 @@ internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.DocumentAgendaParameters(from: "Default: today.", to: "At most two months later. Default: a week.");
-        builder.DocumentPaginationParameters(MostDates, MostDates);
+        builder.DocumentPaginationParameters(MaxDates, MaxDates);
     }
 }
 

@@ -63,7 +63,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             return problem;
         }
 
-        var found = await grains.OfferingQueries.Select(
+        var offerings = await grains.OfferingQueries.Select(
             caller.PublicIfLackingOfferingScope(),
             filter.Selection,
             filter.Page.After,
@@ -71,7 +71,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             http.RequestAborted
         );
         return filter.Page.ToListResponse(
-            found,
+            offerings,
             it => it.Id.Value,
             it => OfferingResponse.Of(filter.WithRequestedLanguageFirst(it))
         );
@@ -150,15 +150,15 @@ internal sealed class OfferingEndpoints : IEndpoints
         var offering = grains.Offering(id);
         var body = write.Body;
         var command = write.Command;
-        var stored = body is { Id: null, Owner: null, State: null }
+        var storedOffering = body is { Id: null, Owner: null, State: null }
             ? null
             : (await offering.Get(command.By, cancellation)).Value;
 
         // The state of an older version is no attempt to change it: that request fails on its precondition.
         if (
-            stored is not null
-            && (command.Expected ?? stored.Version) == stored.Version
-            && body.FindImmutableFieldError(stored) is var (field, error)
+            storedOffering is not null
+            && (command.Expected ?? storedOffering.Version) == storedOffering.Version
+            && body.FindImmutableFieldError(storedOffering) is var (field, error)
         )
         {
             return GatewayProblems.Shape.WithErrors([new(field, [error])]);

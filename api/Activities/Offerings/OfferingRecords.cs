@@ -119,7 +119,7 @@ internal abstract partial record OfferingFields : WeeklyRequest
 /// </summary>
 internal sealed record OfferingChange : OfferingFields
 {
-    private const int MostYears = 100;
+    private const int MaxYears = 100;
 
     /// <summary>Optional. If present, it must be the id in the URL.</summary>
     public OfferingId? Id { get; init; }
@@ -136,29 +136,29 @@ internal sealed record OfferingChange : OfferingFields
     public DateTimeOffset? Changed { get; init; }
 
     /// <summary>Ignored.</summary>
-    [MaxLength(MostYears)]
+    [MaxLength(MaxYears)]
     public ImmutableArray<OfferingYearRecord> Years { get; init; } = [];
 
     /// <summary>Ignored. Numbers are noted for each date.</summary>
-    [MaxLength(MostYears * 366)]
+    [MaxLength(MaxYears * 366)]
     public ImmutableArray<OfferingCountRecord> Came { get; init; } = [];
 
     /// <summary>
     /// The field that asks for a change which this request cannot make, and what to do instead; null for none.
     /// </summary>
-    public (string Field, string Error)? FindImmutableFieldError(OfferingView stored)
+    public (string Field, string Error)? FindImmutableFieldError(OfferingView storedOffering)
     {
-        if (Id is { } id && id != stored.Id)
+        if (Id is { } id && id != storedOffering.Id)
         {
             return ("$.id", "must be the id in the URL");
         }
 
-        if (Owner is { } owner && owner != stored.Owner)
+        if (Owner is { } owner && owner != storedOffering.Owner)
         {
             return ("$.owner", "cannot be changed: create a new offering for the other centre");
         }
 
-        if (State is { } state && state != stored.State)
+        if (State is { } state && state != storedOffering.State)
         {
             return ("$.state", "cannot be changed here: use publish, pause or end, or leave it out");
         }
@@ -199,7 +199,7 @@ internal sealed record OfferingRequest : OfferingFields
 /// <summary>A day on which an offering differs from other weeks, or how many people came.</summary>
 internal sealed record OfferingDateChange
 {
-    private const int MostPeople = 100_000;
+    private const int MaxPeople = 100_000;
 
     /// <summary>The times instead; empty if it does not take place.</summary>
     [MaxLength(10)]
@@ -219,7 +219,7 @@ internal sealed record OfferingDateChange
     /// How many people came. Without <c>times</c> and <c>reason</c>, the day stays as it is. Only the centre sees the
     /// number; everybody sees the sum of a year that is over, from five people up.
     /// </summary>
-    [Range(0, MostPeople)]
+    [Range(0, MaxPeople)]
     public int? Came { get; init; }
 
     /// <summary>True if it only says how many people came.</summary>

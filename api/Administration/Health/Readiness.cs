@@ -9,7 +9,7 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
     /// <summary>The time limit for a health check.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    private static readonly TimeSpan CacheDuration = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan cacheDuration = TimeSpan.FromMilliseconds(500);
     private readonly Lock _gate = new();
     private volatile bool _isLeaving;
     private volatile bool _isBeingFilled;
@@ -36,7 +36,7 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
     {
         lock (_gate)
         {
-            if (_check is null || (_check.IsCompleted && clock.GetElapsedTime(_since) >= CacheDuration))
+            if (_check is null || (_check.IsCompleted && clock.GetElapsedTime(_since) >= cacheDuration))
             {
                 _check = RunProbeWithTimeout(ask);
                 _since = clock.GetTimestamp();

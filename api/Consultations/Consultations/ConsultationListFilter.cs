@@ -16,8 +16,8 @@ internal sealed record ConsultationListFilter(
     ConsultationCursor? Before
 ) : IBoundParameter, IEndpointParameterMetadataProvider
 {
-    private const int LongestUrl = 2000;
-    private const int LongestReference = 100;
+    private const int MaxUrlLength = 2000;
+    private const int MaxReferenceLength = 100;
 
     private static readonly SelectionRules rules = new("centre", "network", "topic", "kind", "from", "to")
     {
@@ -32,8 +32,8 @@ internal sealed record ConsultationListFilter(
         var query = new QueryReader(http);
         var state = query.ReadEnum<ConsultationState>("state");
         var selection = query.ReadSelection(rules);
-        var url = query.ReadText("url", LongestUrl);
-        var reference = query.ReadText("reference", LongestReference);
+        var url = query.ReadText("url", MaxUrlLength);
+        var reference = query.ReadText("reference", MaxReferenceLength);
         var page = query.ReadPaginationParameters();
         return new(
             new ConsultationListFilter(state, selection, page, ParseCursor(page.After))
@@ -54,8 +54,8 @@ internal sealed record ConsultationListFilter(
     /// The page of consultations that were found by <see cref="Url"/> or <see cref="Reference"/>: a few, sorted like
     /// the list.
     /// </summary>
-    public ImmutableArray<ConsultationView> FilterAndPage(ImmutableArray<ConsultationView> found) =>
-        [.. found.Where(it => MatchesFilter(it) && IsAfterCursor(it)).Take(Page.Fetch)];
+    public ImmutableArray<ConsultationView> FilterAndPage(ImmutableArray<ConsultationView> consultations) =>
+        [.. consultations.Where(it => MatchesFilter(it) && IsAfterCursor(it)).Take(Page.Fetch)];
 
     private bool MatchesFilter(ConsultationView consultation) =>
         (State is null || consultation.State == State)
@@ -89,13 +89,13 @@ internal sealed record ConsultationListFilter(
             "url",
             "Only current consultations with this page, also by another copy of its URL. Look here before you register one.",
             typeof(string),
-            most: LongestUrl
+            maximum: MaxUrlLength
         );
         builder.DocumentOptionalQueryParameter(
             "reference",
             "Only current consultations with this reference of the issuer. With `url`, one of the two is enough.",
             typeof(string),
-            most: LongestReference
+            maximum: MaxReferenceLength
         );
         builder.DocumentPaginationParameters();
     }

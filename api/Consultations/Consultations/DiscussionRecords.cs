@@ -170,7 +170,9 @@ internal sealed record AmendmentShownResponse(
         new(
             AmendmentResponse.Of(amendment.Amendment),
             [.. amendment.Runs.Select(RunResponse.From)],
-            amendment.Collision is { } at ? new(at.Wanted, at.Now, at.From, at.To) : null
+            amendment.Collision is { } collision
+                ? new(collision.Wanted, collision.Now, collision.From, collision.To)
+                : null
         )
         {
             Result = amendment.IfAccepted.IsEmpty

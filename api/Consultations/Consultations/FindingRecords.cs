@@ -66,7 +66,9 @@ internal sealed record FindingListFilter(bool? Confirmed, Page Page)
         var query = new QueryReader(http);
         return new(
             new FindingListFilter(
-                query.ReadEnum<BooleanParameter>("confirmed") is { } word ? word == BooleanParameter.True : null,
+                query.ReadEnum<BooleanParameter>("confirmed") is { } parameter
+                    ? parameter == BooleanParameter.True
+                    : null,
                 query.ReadPaginationParameters()
             )
         );

@@ -80,16 +80,18 @@ internal sealed partial class FeedDistributor(
 
     private async Task DistributeOrEndTopic(DueTopic due, CancellationToken cancellation)
     {
-        if (await topics.RenderFeedAtUrl(due.Address, cancellation) is not { } made)
+        if (await topics.RenderFeedAtUrl(due.Address, cancellation) is not { } newRepresentation)
         {
             await grains.Topic(due.Address).End(due.Address, cancellation);
         }
         else
         {
-            var bytes = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(made.Body);
+            var bytes = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(
+                newRepresentation.Body
+            );
             _ = SendToTopicGrain(
                 due.Address,
-                new TopicContent(due.Version, Topics.HubUrlOf(due.Address), made.MediaType, bytes)
+                new TopicContent(due.Version, Topics.HubUrlOf(due.Address), newRepresentation.MediaType, bytes)
             );
         }
     }

@@ -27,10 +27,10 @@ internal sealed class HubEndpoints : IEndpoints
     public const string Path = "/websub";
 
     /// <summary>The maximum lease that a hub can grant, in seconds: one year.</summary>
-    private const long LongestLease = 31_536_000;
+    private const long MaxLeaseSeconds = 31_536_000;
 
     /// <summary>The maximum size of a delivery in bytes, the same as for a polled source.</summary>
-    private const int LargestDelivery = 5 * 1024 * 1024;
+    private const int MaxDeliveryBytes = 5 * 1024 * 1024;
 
     private static readonly TimeSpan defaultLease = TimeSpan.FromDays(1);
 
@@ -104,7 +104,7 @@ internal sealed class HubEndpoints : IEndpoints
         var challenge = query["hub.challenge"].ToString();
         var leaseSeconds = query["hub.lease_seconds"];
         var lease = long.TryParse(leaseSeconds, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
-            ? TimeSpan.FromSeconds(Math.Min(seconds, LongestLease))
+            ? TimeSpan.FromSeconds(Math.Min(seconds, MaxLeaseSeconds))
             : defaultLease;
         if (!SourceId.TryFrom(source, out var id))
         {
@@ -136,7 +136,7 @@ internal sealed class HubEndpoints : IEndpoints
 
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } bound)
         {
-            bound.MaxRequestBodySize = LargestDelivery;
+            bound.MaxRequestBodySize = MaxDeliveryBytes;
         }
 
         // Keeps the body compressed. The source decompresses it with a limit.
@@ -150,7 +150,7 @@ internal sealed class HubEndpoints : IEndpoints
             http.Request,
             _ => true,
             SubscriptionNotRequested,
-            LargestDelivery
+            MaxDeliveryBytes
         );
         if (problem is not null)
         {

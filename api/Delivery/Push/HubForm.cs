@@ -18,7 +18,7 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
     : IBoundParameter
 {
     public const string MediaType = "application/x-www-form-urlencoded";
-    private const int LongestAddress = 2000;
+    private const int MaxAddressLength = 2000;
     private const int SecretEnds = 200;
 
     public Problem? Problem { get; private init; }
@@ -72,7 +72,7 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
             return FromProblem(UnknownMode);
         }
 
-        if (topic is null || topic.Length > LongestAddress)
+        if (topic is null || topic.Length > MaxAddressLength)
         {
             return FromProblem(Topics.UnknownTopic);
         }
@@ -110,7 +110,7 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
         form.TryGetValue(name, out var values) && values is [{ Length: > 0 } one] ? one : null;
 
     private static bool IsValidUrl(string text) =>
-        text.Length <= LongestAddress
+        text.Length <= MaxAddressLength
         && !text.Any(it => it <= ' ' || it > '~')
         && Uri.TryCreate(text, UriKind.Absolute, out var address)
         && address

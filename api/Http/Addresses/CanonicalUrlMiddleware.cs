@@ -44,9 +44,9 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
 
     internal static bool IsCanonicalPath(string? path) =>
         path is null or "" or "/"
-        || (path[^1] != '/' && !path.Contains("//", StringComparison.Ordinal) && path.AsSpan().IndexOfAny(Strange) < 0);
+        || (path[^1] != '/' && !path.Contains("//", StringComparison.Ordinal) && path.AsSpan().IndexOfAny(strange) < 0);
 
-    private static readonly System.Buffers.SearchValues<char> Strange = System.Buffers.SearchValues.Create("%\\\0");
+    private static readonly System.Buffers.SearchValues<char> strange = System.Buffers.SearchValues.Create("%\\\0");
 }
 
 /// <summary>

@@ -6,7 +6,7 @@ namespace NetworkBackend.Api.Http.Addresses;
 /// </summary>
 internal sealed class HostHeaderMiddleware(RequestDelegate next)
 {
-    private string? usual;
+    private string? _usual;
 
     public Task InvokeAsync(HttpContext http)
     {
@@ -21,14 +21,14 @@ internal sealed class HostHeaderMiddleware(RequestDelegate next)
 
         // Nearly all requests have the same host, which has been checked before.
         var host = request.Host.Value!;
-        if (host != usual)
+        if (host != _usual)
         {
             if (!Uri.TryCreate($"http://{host}/", UriKind.Absolute, out _))
             {
                 return GatewayProblems.ForStatus(StatusCodes.Status400BadRequest).ExecuteAsync(http);
             }
 
-            usual = host;
+            _usual = host;
         }
 
         return next(http);

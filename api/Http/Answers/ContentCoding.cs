@@ -14,7 +14,7 @@ internal enum ContentCoding
 internal static class ContentCodings
 {
     /// <summary>In bytes. Compressing smaller bodies costs more than it saves.</summary>
-    public const int Smallest = 1024;
+    public const int MinBytesToCompress = 1024;
 
     /// <summary>The best coding that the client accepts.</summary>
     public static ContentCoding Negotiate(StringValues acceptEncoding)

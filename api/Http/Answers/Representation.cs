@@ -18,10 +18,10 @@ internal sealed class Representation(
 )
 {
     public static readonly StringValues Vary = "Authorization, Acting-For, Accept-Encoding";
-    private readonly EncodedVariant plain = new(body, null, tag);
-    private readonly StringValues type = contentType;
-    private EncodedVariant? gzip;
-    private EncodedVariant? brotli;
+    private readonly EncodedVariant _plain = new(body, null, tag);
+    private readonly StringValues _type = contentType;
+    private EncodedVariant? _gzip;
+    private EncodedVariant? _brotli;
 
     /// <summary>The uncompressed bytes.</summary>
     public byte[] Body => body;
@@ -50,7 +50,7 @@ internal sealed class Representation(
             return Task.CompletedTask;
         }
 
-        headers.ContentType = type;
+        headers.ContentType = _type;
         headers.ContentEncoding = variant.ContentEncodingHeader;
         headers.ContentLength = variant.Body.Length;
         if (HttpMethods.IsHead(http.Request.Method))
@@ -83,16 +83,16 @@ internal sealed class Representation(
 
     private EncodedVariant GetOrCreateEncodedVariant(ContentCoding coding)
     {
-        if (body.Length < ContentCodings.Smallest)
+        if (body.Length < ContentCodings.MinBytesToCompress)
         {
-            return plain;
+            return _plain;
         }
 
         return coding switch
         {
-            ContentCoding.Brotli => brotli ??= CreateCompressedVariant(coding),
-            ContentCoding.Gzip => gzip ??= CreateCompressedVariant(coding),
-            _ => plain,
+            ContentCoding.Brotli => _brotli ??= CreateCompressedVariant(coding),
+            ContentCoding.Gzip => _gzip ??= CreateCompressedVariant(coding),
+            _ => _plain,
         };
     }
 

@@ -11,13 +11,14 @@ namespace NetworkBackend.Api.Http.Answers;
 /// </summary>
 internal static class StreamReconnects
 {
-    private const int Soonest = 2000;
-    private const int Latest = 10_000;
+    private const int MinDelayMilliseconds = 2000;
+    private const int MaxDelayMilliseconds = 10_000;
 
     /// <summary>
     /// The reconnection delay, with jitter, so that clients do not all return in the same second after a restart.
     /// </summary>
-    public static int RandomDelayMilliseconds() => RandomNumberGenerator.GetInt32(Soonest, Latest);
+    public static int RandomDelayMilliseconds() =>
+        RandomNumberGenerator.GetInt32(MinDelayMilliseconds, MaxDelayMilliseconds);
 
     /// <summary>
     /// True for a temporary error of a request from <c>EventSource</c>, which accepts only event streams.

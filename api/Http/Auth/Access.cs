@@ -31,5 +31,5 @@ internal sealed record Access(Role Own, Role Other, string Whose)
     public bool Allows(Role role, bool isOwn) => role == Role.Operator ? !NotOperators : role >= (isOwn ? Own : Other);
 
     /// <summary>A role in one organisation, and operators.</summary>
-    public static Access RoleInOrganisationOrOperator(Role own, string whose) => new(own, Role.Operator, whose);
+    public static Access RoleInOrganisationOrOperator(Role ownRole, string whose) => new(ownRole, Role.Operator, whose);
 }

@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Http.Auth;
 /// <summary>The operations of all concepts, and the permissions that follow from them.</summary>
 internal sealed class ApiOperations(IEnumerable<Operation> all)
 {
-    private readonly ConcurrentDictionary<Role, ImmutableArray<string>> permissions = [];
+    private readonly ConcurrentDictionary<Role, ImmutableArray<string>> _permissions = [];
 
     public ImmutableArray<Operation> All { get; } = [.. all];
 
@@ -16,7 +16,7 @@ internal sealed class ApiOperations(IEnumerable<Operation> all)
     /// The permissions that a credential of this role can be limited to: those of all operations that its holder may
     /// call.
     /// </summary>
-    public IReadOnlyList<string> GrantablePermissionsFor(Role role) => permissions.GetOrAdd(
+    public IReadOnlyList<string> GrantablePermissionsFor(Role role) => _permissions.GetOrAdd(
         role, holder => DistinctPermissionsOf(All.Where(it => it.Access.Allows(holder, isOwn: true) || (it.Access.Oneself && holder > Role.None))));
 
     private static ImmutableArray<string> DistinctPermissionsOf(IEnumerable<Operation> operations) =>

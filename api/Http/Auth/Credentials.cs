@@ -8,13 +8,13 @@ namespace NetworkBackend.Api.Http.Auth;
 internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiOperations operations) : ISingleton
 {
     /// <summary>The maximum length of a token in characters.</summary>
-    public const int Longest = 8192;
+    public const int MaxLength = 8192;
 
     private const string Scheme = "Bearer ";
     private const string ActingFor = "Acting-For";
 
-    private readonly ValidCredentialCache known = new();
-    private readonly TokenCallerResolver bearers = new(grains, operations);
+    private readonly ValidCredentialCache _cache = new();
+    private readonly TokenCallerResolver _tokenResolver = new(grains, operations);
 
     /// <summary>Returns the caller, or the problem with the credential.</summary>
     public async ValueTask<(Caller? Caller, Problem? Problem)> Authenticate(
@@ -31,12 +31,12 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
         var (caller, problem) = TokenReader.HasJwtFormat(text)
             ? await AuthenticateIssuerToken(text, actingFor, cancellation)
             : await AuthenticateApiKey(text, actingFor, cancellation);
-        known.RecordValidity(text, problem is not { Status: StatusCodes.Status401Unauthorized });
+        _cache.RecordValidity(text, problem is not { Status: StatusCodes.Status401Unauthorized });
         return (caller, problem);
     }
 
     /// <summary>True if the same credential was valid at its last lookup here. It may be invalid by now.</summary>
-    public bool WasValidAtLastLookup(StringValues field) => known.Contains(ParseBearerToken(field));
+    public bool WasValidAtLastLookup(StringValues field) => _cache.Contains(ParseBearerToken(field));
 
     private async ValueTask<(Caller? Caller, Problem? Problem)> AuthenticateIssuerToken(
         string text,
@@ -44,8 +44,8 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
         CancellationToken cancellation
     )
     {
-        var (presented, problem) = await tokens.Validate(text, cancellation);
-        return presented is null ? (null, problem) : await bearers.ResolveCaller(presented, actingFor, cancellation);
+        var (claims, problem) = await tokens.Validate(text, cancellation);
+        return claims is null ? (null, problem) : await _tokenResolver.ResolveCaller(claims, actingFor, cancellation);
     }
 
     private async ValueTask<(Caller? Caller, Problem? Problem)> AuthenticateApiKey(
@@ -65,7 +65,7 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
             return (null, outcome.Refusal.ToProblem());
         }
 
-        if (actingFor is { } chosen && chosen != outcome.Value.Organisation)
+        if (actingFor is { } chosenOrganisation && chosenOrganisation != outcome.Value.Organisation)
         {
             return (null, TokenCallerResolver.NotActingForOrganisation);
         }
@@ -76,14 +76,16 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
     /// <summary>Reads the organisation that a person with several roles wants to act for.</summary>
     private static bool TryReadActingFor(StringValues field, out OrganisationId? organisation)
     {
-        organisation = OrganisationId.TryFrom(field.Count == 1 ? field[0] : null, out var named) ? named : null;
+        organisation = OrganisationId.TryFrom(field.Count == 1 ? field[0] : null, out var namedOrganisation)
+            ? namedOrganisation
+            : null;
         return field.Count == 0 || organisation is not null;
     }
 
     private static string ParseBearerToken(StringValues field)
     {
         var text = field.Count == 1 ? field[0]! : "";
-        return text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && text.Length <= Longest
+        return text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && text.Length <= MaxLength
             ? text[Scheme.Length..].Trim()
             : "";
     }

@@ -11,19 +11,19 @@ namespace NetworkBackend.Api.Http.Auth;
 /// </summary>
 internal sealed class ValidCredentialCache(int generation = 10_000)
 {
-    private readonly Lock rotating = new();
+    private readonly Lock _rotating = new();
 
     // Used hashes are in the newer half. When it is full, it replaces the older one.
-    private volatile ConcurrentDictionary<UInt128, byte> newer = new();
-    private volatile ConcurrentDictionary<UInt128, byte> older = new();
+    private volatile ConcurrentDictionary<UInt128, byte> _newer = new();
+    private volatile ConcurrentDictionary<UInt128, byte> _older = new();
 
     /// <summary>The number of hashes.</summary>
-    internal int Count => newer.Count + older.Count;
+    internal int Count => _newer.Count + _older.Count;
 
     public bool Contains(string token)
     {
         var hash = HashOf(token);
-        return newer.ContainsKey(hash) || older.ContainsKey(hash);
+        return _newer.ContainsKey(hash) || _older.ContainsKey(hash);
     }
 
     /// <summary>Records whether a credential was valid.</summary>
@@ -32,10 +32,10 @@ internal sealed class ValidCredentialCache(int generation = 10_000)
         var hash = HashOf(token);
         if (!isValid)
         {
-            newer.TryRemove(hash, out _);
-            older.TryRemove(hash, out _);
+            _newer.TryRemove(hash, out _);
+            _older.TryRemove(hash, out _);
         }
-        else if (!newer.ContainsKey(hash) && newer.TryAdd(hash, 0))
+        else if (!_newer.ContainsKey(hash) && _newer.TryAdd(hash, 0))
         {
             RotateGenerations();
         }
@@ -43,12 +43,12 @@ internal sealed class ValidCredentialCache(int generation = 10_000)
 
     private void RotateGenerations()
     {
-        lock (rotating)
+        lock (_rotating)
         {
-            if (newer.Count >= generation)
+            if (_newer.Count >= generation)
             {
-                older = newer;
-                newer = new();
+                _older = _newer;
+                _newer = new();
             }
         }
     }

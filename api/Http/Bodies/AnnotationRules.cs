@@ -23,19 +23,19 @@ internal static class AnnotationRules
         number >= Convert.ToDouble(range.Minimum, CultureInfo.InvariantCulture)
         && number <= Convert.ToDouble(range.Maximum, CultureInfo.InvariantCulture);
 
-    public static string? FindLengthError(string text, int shortest, int longest)
+    public static string? FindLengthError(string text, int minLength, int maxLength)
     {
-        if (text.Length < shortest)
+        if (text.Length < minLength)
         {
-            return $"must have at least {shortest} characters";
+            return $"must have at least {minLength} characters";
         }
 
-        if (text.Length > longest)
+        if (text.Length > maxLength)
         {
-            return $"must have at most {longest} characters";
+            return $"must have at most {maxLength} characters";
         }
 
-        return shortest > 0 && string.IsNullOrWhiteSpace(text) ? "must not be blank" : null;
+        return minLength > 0 && string.IsNullOrWhiteSpace(text) ? "must not be blank" : null;
     }
 
     private static string? FindArrayError(JsonElement value, object attribute) =>
@@ -60,7 +60,7 @@ internal static class AnnotationRules
             RegularExpressionAttribute pattern when !MatchesPattern(value.GetString()!, pattern) => ErrorMessageOf(
                 pattern
             ),
-            OneOfAttribute words when !words.IsValid(value.GetString()) => words.FormatErrorMessage(type.Name),
+            OneOfAttribute oneOf when !oneOf.IsValid(value.GetString()) => oneOf.FormatErrorMessage(type.Name),
             _ => null,
         };
 

@@ -5,11 +5,11 @@ namespace NetworkBackend.Api.Http.Bodies;
 
 /// <summary>The allowed length of each text in a list, in UTF-16 code units.</summary>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class EachAttribute(int shortest, int longest) : Attribute
+internal sealed class EachAttribute(int minLength, int maxLength) : Attribute
 {
-    public int MinimumItemLength => shortest;
+    public int MinimumItemLength => minLength;
 
-    public int MaximumItemLength => longest;
+    public int MaximumItemLength => maxLength;
 }
 
 /// <summary>

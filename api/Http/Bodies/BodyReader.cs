@@ -20,7 +20,7 @@ internal readonly record struct ReadBody(JsonElement Element, Problem? Problem)
 /// <summary>Reads request bodies as JSON.</summary>
 internal static class BodyReader
 {
-    public const int Largest = 1024 * 1024;
+    public const int MaxBytes = 1024 * 1024;
 
     public static async ValueTask<ReadBody> ReadJson(HttpRequest request)
     {
@@ -30,49 +30,49 @@ internal static class BodyReader
 
     /// <summary>Reads a body of another media type within the same limits. Empty without a body.</summary>
     /// <param name="isRight">True for the expected media type.</param>
-    /// <param name="wrong">The problem for another media type.</param>
-    /// <param name="largest">The maximum size in bytes.</param>
+    /// <param name="mediaTypeProblem">The problem for another media type.</param>
+    /// <param name="maxBytes">The maximum size in bytes.</param>
     public static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadBytes(
         HttpRequest request,
         Func<HttpRequest, bool> isRight,
-        Problem wrong,
-        int largest = Largest
+        Problem mediaTypeProblem,
+        int maxBytes = MaxBytes
     )
     {
-        if (CheckHeaders(request, isRight, wrong, largest) is { } problem)
+        if (CheckHeaders(request, isRight, mediaTypeProblem, maxBytes) is { } problem)
         {
             return ([], problem);
         }
 
-        var place = request.HttpContext.Features.Get<RequestSlot>();
+        var slot = request.HttpContext.Features.Get<RequestSlot>();
         using var share = request
             .HttpContext.RequestServices.GetRequiredService<BodyMemoryLimiter>()
             .CreateEmptyShare(request.HttpContext);
-        var (bytes, refused) = await ReadAllWithTimeout(request.HttpContext, share, largest);
+        var (bytes, refused) = await ReadAllWithTimeout(request.HttpContext, share, maxBytes);
         if (refused is not null)
         {
             return ([], refused);
         }
 
-        if (place is not null && !await place.TryReacquire())
+        if (slot is not null && !await slot.TryReacquire())
         {
             return ([], GatewayProblems.Overloaded);
         }
 
-        return bytes.Length == 0 || isRight(request) ? (bytes, null) : ([], wrong);
+        return bytes.Length == 0 || isRight(request) ? (bytes, null) : ([], mediaTypeProblem);
     }
 
     /// <summary>Checks the headers before the body is read.</summary>
     private static Problem? CheckHeaders(
         HttpRequest request,
         Func<HttpRequest, bool> isRight,
-        Problem wrong,
-        int largest
+        Problem mediaTypeProblem,
+        int maxBytes
     )
     {
-        if (request.ContentLength > largest)
+        if (request.ContentLength > maxBytes)
         {
-            return GatewayProblems.BodyTooLargeProblem(largest);
+            return GatewayProblems.BodyTooLargeProblem(maxBytes);
         }
 
         var coding = request.Headers.ContentEncoding;
@@ -81,7 +81,7 @@ internal static class BodyReader
             return GatewayProblems.ContentEncoding;
         }
 
-        return request.ContentLength > 0 && !isRight(request) ? wrong : null;
+        return request.ContentLength > 0 && !isRight(request) ? mediaTypeProblem : null;
     }
 
     private static bool IsJson(HttpRequest request) =>
@@ -98,13 +98,13 @@ internal static class BodyReader
     private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAllWithTimeout(
         HttpContext http,
         BodyMemoryShare share,
-        int largest
+        int maxBytes
     )
     {
         using var timeout = share.CreateBodyReadTimeout();
         try
         {
-            return await ReadAllWithinLimits(http, share, largest, timeout.Token);
+            return await ReadAllWithinLimits(http, share, maxBytes, timeout.Token);
         }
         catch (OperationCanceledException) when (!http.RequestAborted.IsCancellationRequested)
         {
@@ -120,7 +120,7 @@ internal static class BodyReader
     private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAllWithinLimits(
         HttpContext http,
         BodyMemoryShare share,
-        int largest,
+        int maxBytes,
         CancellationToken timeout
     )
     {
@@ -128,7 +128,7 @@ internal static class BodyReader
         while (true)
         {
             var read = await RequestBodyPipeReader.Read(http, timeout);
-            var problem = ReserveMemory(share, read.Buffer.Length, largest);
+            var problem = ReserveMemory(share, read.Buffer.Length, maxBytes);
             if (problem is not null || read.IsCompleted)
             {
                 var bytes = problem is null ? read.Buffer.ToArray() : [];
@@ -141,11 +141,11 @@ internal static class BodyReader
     }
 
     /// <summary>Reserves memory for the bytes received so far; null if that succeeds.</summary>
-    private static Problem? ReserveMemory(BodyMemoryShare share, long received, int largest)
+    private static Problem? ReserveMemory(BodyMemoryShare share, long received, int maxBytes)
     {
-        if (received > largest)
+        if (received > maxBytes)
         {
-            return GatewayProblems.BodyTooLargeProblem(largest);
+            return GatewayProblems.BodyTooLargeProblem(maxBytes);
         }
 
         return share.TryGrowTo(received) ? null : GatewayProblems.Overloaded;

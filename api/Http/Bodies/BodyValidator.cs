@@ -21,23 +21,25 @@ internal sealed class BodyValidator
     /// Cached, because reading attributes compiles their property setters each time, which costs more than the rest of
     /// a request.
     /// </summary>
-    private static readonly ConcurrentDictionary<ICustomAttributeProvider, object[]> AttributesOf = new();
+    private static readonly ConcurrentDictionary<ICustomAttributeProvider, object[]> attributesOf = new();
 
-    private readonly SortedDictionary<string, ImmutableArray<string>> errors = new(StringComparer.Ordinal);
-    private readonly HashSet<(string Path, string Text)> storedTexts = [];
-    private bool nullInPatch;
+    private readonly SortedDictionary<string, ImmutableArray<string>> _errors = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Path, string Text)> _storedTexts = [];
+    private bool _nullInPatch;
 
     /// <summary>Returns the problem with a body, or null. A null in a merge patch has its own error code.</summary>
     /// <param name="type">The request record.</param>
     /// <param name="stored">The resource as it is now, if known. Its texts pass every limit and pattern.</param>
     public static Problem? Validate(JsonElement body, Type type, JsonElement stored = default)
     {
-        var shape = new BodyValidator();
-        shape.storedTexts.UnionWith(StringValuesWithPaths(stored, "$"));
-        shape.ValidateValue(body, Json.Options.GetTypeInfo(type), "$", type.IsAssignableTo(typeof(IMergePatch)));
-        return shape.errors.Count == 0
+        var validator = new BodyValidator();
+        validator._storedTexts.UnionWith(StringValuesWithPaths(stored, "$"));
+        validator.ValidateValue(body, Json.Options.GetTypeInfo(type), "$", type.IsAssignableTo(typeof(IMergePatch)));
+        return validator._errors.Count == 0
             ? null
-            : (shape.nullInPatch ? GatewayProblems.NullInPatch : GatewayProblems.Shape).WithErrors(shape.errors);
+            : (validator._nullInPatch ? GatewayProblems.NullInPatch : GatewayProblems.Shape).WithErrors(
+                validator._errors
+            );
     }
 
     private void ValidateValue(JsonElement value, JsonTypeInfo type, string path, bool isPatch = false)
@@ -52,7 +54,7 @@ internal sealed class BodyValidator
                 break;
             case JsonTypeInfoKind.Enumerable when value.ValueKind == JsonValueKind.Array:
                 var index = 0;
-                foreach (var item in value.EnumerateArray().TakeWhile(_ => errors.Count < MaxErrors))
+                foreach (var item in value.EnumerateArray().TakeWhile(_ => _errors.Count < MaxErrors))
                 {
                     ValidateElement(item, Json.Options.GetTypeInfo(type.ElementType!), $"{path}[{index++}]");
                 }
@@ -131,7 +133,7 @@ internal sealed class BodyValidator
     {
         if (value.ValueKind == JsonValueKind.Null)
         {
-            nullInPatch |= isPatch;
+            _nullInPatch |= isPatch;
             if (isPatch || !property.IsSetNullable)
             {
                 Add(path, "must not be null");
@@ -151,10 +153,10 @@ internal sealed class BodyValidator
             return;
         }
 
-        var before = errors.Count;
+        var before = _errors.Count;
         var type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         ValidateValue(value, Json.Options.GetTypeInfo(type), path, type.IsAssignableTo(typeof(IMergePatch)));
-        if (errors.Count == before && before < MaxErrors && !IsUnchangedStoredText(value, path))
+        if (_errors.Count == before && before < MaxErrors && !IsUnchangedStoredText(value, path))
         {
             ValidateAgainstAnnotations(value, property, path);
         }
@@ -193,9 +195,9 @@ internal sealed class BodyValidator
     }
 
     private bool IsUnchangedStoredText(JsonElement value, string path) =>
-        storedTexts.Count > 0
+        _storedTexts.Count > 0
         && value.ValueKind == JsonValueKind.String
-        && storedTexts.Contains((path, value.GetString()!));
+        && _storedTexts.Contains((path, value.GetString()!));
 
     private static IEnumerable<(string Path, string Text)> StringValuesWithPaths(JsonElement json, string path) =>
         json.ValueKind switch
@@ -210,18 +212,18 @@ internal sealed class BodyValidator
 
     private static object[] GetCachedAttributes(JsonPropertyInfo property) =>
         property.AttributeProvider is { } provider
-            ? AttributesOf.GetOrAdd(provider, static it => it.GetCustomAttributes(inherit: true))
+            ? attributesOf.GetOrAdd(provider, static it => it.GetCustomAttributes(inherit: true))
             : [];
 
     private void Add(string path, string error)
     {
-        if (errors.TryGetValue(path, out var there))
+        if (_errors.TryGetValue(path, out var there))
         {
-            errors[path] = there.Contains(error) ? there : there.Add(error);
+            _errors[path] = there.Contains(error) ? there : there.Add(error);
         }
-        else if (errors.Count < MaxErrors)
+        else if (_errors.Count < MaxErrors)
         {
-            errors[path] = [error];
+            _errors[path] = [error];
         }
     }
 }

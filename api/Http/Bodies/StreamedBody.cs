@@ -12,24 +12,24 @@ internal sealed class StreamedBody : Stream
 {
     private const int Megabyte = 1024 * 1024;
 
-    private readonly HttpContext http;
-    private readonly BodyMemoryLimiter limiter;
-    private readonly BodyMemoryShare share;
-    private readonly TimeProvider clock;
-    private readonly long began;
-    private long received;
+    private readonly HttpContext _http;
+    private readonly BodyMemoryLimiter _limiter;
+    private readonly BodyMemoryShare _share;
+    private readonly TimeProvider _clock;
+    private readonly long _began;
+    private long _received;
 
-    /// <param name="largest">The maximum size of the body in bytes.</param>
-    public StreamedBody(HttpContext http, long largest)
+    /// <param name="maxBytes">The maximum size of the body in bytes.</param>
+    public StreamedBody(HttpContext http, long maxBytes)
     {
-        this.http = http;
-        limiter = http.RequestServices.GetRequiredService<BodyMemoryLimiter>();
-        clock = http.RequestServices.GetRequiredService<TimeProvider>();
-        share = limiter.CreateEmptyShare(http);
-        began = clock.GetTimestamp();
+        _http = http;
+        _limiter = http.RequestServices.GetRequiredService<BodyMemoryLimiter>();
+        _clock = http.RequestServices.GetRequiredService<TimeProvider>();
+        _share = _limiter.CreateEmptyShare(http);
+        _began = _clock.GetTimestamp();
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
-            limit.MaxRequestBodySize = largest;
+            limit.MaxRequestBodySize = maxBytes;
         }
     }
 
@@ -46,7 +46,7 @@ internal sealed class StreamedBody : Stream
 
     public override long Position
     {
-        get => received;
+        get => _received;
         set => throw new NotSupportedException();
     }
 
@@ -55,30 +55,30 @@ internal sealed class StreamedBody : Stream
     /// </exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        if (!share.TryGrowTo(buffer.Length))
+        if (!_share.TryGrowTo(buffer.Length))
         {
             ReadProblem = GatewayProblems.Overloaded;
             throw new OperationCanceledException();
         }
 
-        http.Features.Get<RequestSlot>()?.Release();
-        var left = (limiter.BodyTimeout * (1 + ((double)received / Megabyte))) - clock.GetElapsedTime(began);
-        using CancellationTokenSource late = new(left > TimeSpan.Zero ? left : TimeSpan.Zero, clock);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+        _http.Features.Get<RequestSlot>()?.Release();
+        var left = (_limiter.BodyTimeout * (1 + ((double)_received / Megabyte))) - _clock.GetElapsedTime(_began);
+        using CancellationTokenSource timeout = new(left > TimeSpan.Zero ? left : TimeSpan.Zero, _clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            var arrived = (await RequestBodyPipeReader.Read(http, either.Token)).Buffer;
+            var arrived = (await RequestBodyPipeReader.Read(_http, either.Token)).Buffer;
             var taken = arrived.Slice(0, Math.Min(arrived.Length, buffer.Length));
             var count = (int)taken.Length;
             taken.CopyTo(buffer.Span);
-            http.Request.BodyReader.AdvanceTo(taken.End);
-            received += count;
+            _http.Request.BodyReader.AdvanceTo(taken.End);
+            _received += count;
             return count;
         }
-        catch (OperationCanceledException) when (late.IsCancellationRequested)
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
             // The connection cannot be used again, because the rest of the body may still arrive.
-            http.Response.Headers.Connection = "close";
+            _http.Response.Headers.Connection = "close";
             ReadProblem = GatewayProblems.TooSlow;
             throw;
         }
@@ -91,9 +91,7 @@ internal sealed class StreamedBody : Stream
 
     /// <summary>Takes capacity for the rest of the request; a problem if there is none.</summary>
     public async ValueTask<Problem?> ReacquireRequestSlot() =>
-        http.Features.Get<RequestSlot>() is { } place && !await place.TryReacquire()
-            ? GatewayProblems.Overloaded
-            : null;
+        _http.Features.Get<RequestSlot>() is { } slot && !await slot.TryReacquire() ? GatewayProblems.Overloaded : null;
 
     public override void Flush() { }
 
@@ -105,7 +103,7 @@ internal sealed class StreamedBody : Stream
 
     protected override void Dispose(bool disposing)
     {
-        share.Dispose();
+        _share.Dispose();
         base.Dispose(disposing);
     }
 }

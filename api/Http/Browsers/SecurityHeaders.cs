@@ -9,61 +9,61 @@ namespace NetworkBackend.Api.Http.Browsers;
 /// </summary>
 internal static class SecurityHeaders
 {
-    private static readonly StringValues NoSniff = "nosniff";
-    private static readonly StringValues NoReferrer = "no-referrer";
-    private static readonly StringValues Nothing = "default-src 'none'; frame-ancestors 'none'";
-    private static readonly StringValues Styles =
+    private static readonly StringValues noSniff = "nosniff";
+    private static readonly StringValues noReferrer = "no-referrer";
+    private static readonly StringValues nothing = "default-src 'none'; frame-ancestors 'none'";
+    private static readonly StringValues styles =
         "default-src 'none'; style-src 'unsafe-inline'; sandbox; frame-ancestors 'none'";
-    private static readonly StringValues Anyone = "*";
-    private static readonly StringValues OwnStyle =
+    private static readonly StringValues anyone = "*";
+    private static readonly StringValues ownStyle =
         "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-    private static readonly StringValues Site =
+    private static readonly StringValues site =
         "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
-    private static readonly StringValues Desk =
+    private static readonly StringValues desk =
         "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self' blob:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-    private static readonly StringValues AnySite = "cross-origin";
-    private static readonly StringValues OwnSite = "same-origin";
-    private static readonly StringValues WithoutPath = "strict-origin";
-    private static readonly StringValues Exposed =
+    private static readonly StringValues anySite = "cross-origin";
+    private static readonly StringValues ownSite = "same-origin";
+    private static readonly StringValues withoutPath = "strict-origin";
+    private static readonly StringValues exposed =
         "Content-Disposition, Deprecation, ETag, Idempotency-Replayed, Link, Location, RateLimit, RateLimit-Policy, Retry-After, Sunset, X-Position, X-Trace-Id";
 
     /// <summary>A year, without subdomains, which may belong to others.</summary>
-    private static readonly StringValues OnlyTls = "max-age=31536000";
+    private static readonly StringValues onlyTls = "max-age=31536000";
 
     /// <summary>Headers for every response.</summary>
     public static void WriteDefaults(HttpContext http)
     {
         var headers = http.Response.Headers;
-        headers.XContentTypeOptions = NoSniff;
-        headers.ContentSecurityPolicy = Nothing;
-        headers["Referrer-Policy"] = NoReferrer;
+        headers.XContentTypeOptions = noSniff;
+        headers.ContentSecurityPolicy = nothing;
+        headers["Referrer-Policy"] = noReferrer;
         if (http.Request.IsHttps)
         {
-            headers.StrictTransportSecurity = OnlyTls;
+            headers.StrictTransportSecurity = onlyTls;
         }
 
         if (HttpMethods.IsGet(http.Request.Method) || HttpMethods.IsHead(http.Request.Method))
         {
-            headers["Cross-Origin-Resource-Policy"] = AnySite;
-            headers.AccessControlAllowOrigin = Anyone;
-            headers.AccessControlExposeHeaders = Exposed;
+            headers["Cross-Origin-Resource-Policy"] = anySite;
+            headers.AccessControlAllowOrigin = anyone;
+            headers.AccessControlExposeHeaders = exposed;
         }
         else
         {
-            headers["Cross-Origin-Resource-Policy"] = OwnSite;
+            headers["Cross-Origin-Resource-Policy"] = ownSite;
         }
     }
 
     /// <summary>
     /// Headers for a page of the documentation: own styles only, no scripts or frames, and forms only to this server.
     /// </summary>
-    public static void WriteForDocsPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = OwnStyle;
+    public static void WriteForDocsPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = ownStyle;
 
     /// <summary>
     /// Headers for a page of the site: own styles and pictures, no scripts, and forms only to this server.
     /// </summary>
-    public static void WriteForSite(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = Site;
+    public static void WriteForSite(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = site;
 
     /// <summary>
     /// Headers for a page of the desk: never cached or framed, not readable by other sites, and its forms send their
@@ -75,9 +75,9 @@ internal static class SecurityHeaders
     public static void WriteForDesk(HttpContext http, bool isPrivateLink)
     {
         var headers = http.Response.Headers;
-        headers.ContentSecurityPolicy = Desk;
-        headers["Referrer-Policy"] = isPrivateLink ? WithoutPath : OwnSite;
-        headers["Cross-Origin-Resource-Policy"] = OwnSite;
+        headers.ContentSecurityPolicy = desk;
+        headers["Referrer-Policy"] = isPrivateLink ? withoutPath : ownSite;
+        headers["Cross-Origin-Resource-Policy"] = ownSite;
         headers.CacheControl = "no-store";
         headers.Remove("Access-Control-Allow-Origin");
         headers.Remove("Access-Control-Expose-Headers");
@@ -87,7 +87,7 @@ internal static class SecurityHeaders
     /// Headers for a document with other people's text: inline styles only, no scripts, in a sandbox.
     /// </summary>
     public static void WriteForUntrustedDocument(HttpContext http) =>
-        http.Response.Headers.ContentSecurityPolicy = Styles;
+        http.Response.Headers.ContentSecurityPolicy = styles;
 
     /// <summary>
     /// True for a CORS preflight request. Reads are allowed; for writes the response lacks the permission.
@@ -104,7 +104,7 @@ internal static class SecurityHeaders
         http.Response.Headers.Vary = "Origin, Access-Control-Request-Method, Access-Control-Request-Headers";
         if (method is "GET" or "HEAD")
         {
-            http.Response.Headers.AccessControlAllowOrigin = Anyone;
+            http.Response.Headers.AccessControlAllowOrigin = anyone;
             http.Response.Headers.AccessControlAllowMethods = "GET, HEAD";
             http.Response.Headers.AccessControlAllowHeaders =
                 "Authorization, Acting-For, If-None-Match, If-Position, Last-Event-ID, Traceparent";

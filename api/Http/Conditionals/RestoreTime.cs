@@ -19,7 +19,7 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
     /// <summary>No restore is as quick as this.</summary>
     private static readonly TimeSpan holds = TimeSpan.FromSeconds(1);
 
-    private volatile Known? known;
+    private volatile Known? _known;
 
     public static ValueTask<DateTimeOffset?> GetForRequest(HttpContext http) =>
         http.RequestServices.GetRequiredService<RestoreTime>().GetLastRestoreTime(http.RequestAborted);
@@ -27,21 +27,21 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
     /// <summary>Null if it never was.</summary>
     public async ValueTask<DateTimeOffset?> GetLastRestoreTime(CancellationToken cancellation)
     {
-        if (known is { } last && (ownSilo is not null || clock.GetElapsedTime(last.Asked) < holds))
+        if (_known is { } last && (ownSilo is not null || clock.GetElapsedTime(last.Asked) < holds))
         {
             return last.Time;
         }
 
         try
         {
-            known = new(await grains.Installation.RestoredAt(cancellation), clock.GetTimestamp());
+            _known = new(await grains.Installation.RestoredAt(cancellation), clock.GetTimestamp());
         }
         catch (Exception error) when (error is OrleansException or TimeoutException)
         {
             // The request itself has succeeded, and must not fail for its tag.
         }
 
-        return known?.Time;
+        return _known?.Time;
     }
 
     /// <summary>

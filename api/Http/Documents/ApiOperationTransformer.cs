@@ -16,7 +16,7 @@ namespace NetworkBackend.Api.Http.Documents;
 internal static class ApiOperationTransformer
 {
     /// <summary>The limit for all request headers together, in bytes.</summary>
-    private const int LongestField = 32 * 1024;
+    private const int MaxHeaderBytes = 32 * 1024;
 
     public static async Task Transform(
         OpenApiOperation operation,
@@ -25,7 +25,7 @@ internal static class ApiOperationTransformer
     )
     {
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
-        if (metadata.OfType<Operation>().SingleOrDefault() is not { } described)
+        if (metadata.OfType<Operation>().SingleOrDefault() is not { } description)
         {
             operation.Security = [];
             ResponseDocumentation.DescribeHealthCheckResponses(operation, context.Document);
@@ -33,17 +33,17 @@ internal static class ApiOperationTransformer
         }
 
         var method = context.Description.HttpMethod!;
-        operation.OperationId = described.Name;
-        operation.Deprecated = described.Deprecated is not null;
+        operation.OperationId = description.Name;
+        operation.Deprecated = description.Deprecated is not null;
         var texts = context.ApplicationServices.GetRequiredService<ReferenceTexts>();
         var access = string.Join(
             ' ',
-            new[] { DescribeAccess(described, texts), RequestCosts.DescribeCost(described) }.OfType<string>()
+            new[] { DescribeAccess(description, texts), RequestCosts.DescribeCost(description) }.OfType<string>()
         );
-        var rules = texts.Rules.Where(rule => rule.Operations.Any(it => it.Name == described.Name));
+        var rules = texts.Rules.Where(rule => rule.Operations.Any(it => it.Name == description.Name));
         operation.Description = string.Join("\n\n", rules.Select(it => it.Text).Prepend(access));
         operation.Security =
-            (described.Permission is null && !described.NeedsKey) || described.NeedsNoKey
+            (description.Permission is null && !description.NeedsKey) || description.NeedsNoKey
                 ? [new(), CreateSecurityRequirement(context.Document)]
                 : [CreateSecurityRequirement(context.Document)];
         foreach (var body in metadata.OfType<DescribedBody>())
@@ -67,7 +67,7 @@ internal static class ApiOperationTransformer
             .OfType<QueryParameter>()
             .Select(CreateQueryParameter)
             .Concat(metadata.OfType<FieldParameter>().Select(it => CreateHeaderParameter(it.Name, it.Description)))
-            .Concat(HeaderParametersForMethod(method, described))
+            .Concat(HeaderParametersForMethod(method, description))
             .Append(ActingForHeader);
         foreach (var parameter in parameters)
         {
@@ -87,21 +87,21 @@ internal static class ApiOperationTransformer
         }
 
         var examples = context.ApplicationServices.GetRequiredService<Examples>();
-        var isMainJob = texts.FindMainJobStep(described.Name) is not null;
+        var isMainJob = texts.FindMainJobStep(description.Name) is not null;
         foreach (var content in operation.RequestBody?.Content?.Values ?? [])
         {
             content.Example = isMainJob
-                ? examples.RecordedCallFor(described.Name)?.Body
-                : examples.RequestExampleFor(described.Name);
+                ? examples.RecordedCallFor(description.Name)?.Body
+                : examples.RequestExampleFor(description.Name);
         }
 
-        ResponseDocumentation.DescribeResponses(operation, context, described);
+        ResponseDocumentation.DescribeResponses(operation, context, description);
     }
 
     /// <summary>The required role and permission, from the same table that is tested.</summary>
-    private static string DescribeAccess(Operation described, ReferenceTexts texts)
+    private static string DescribeAccess(Operation operation, ReferenceTexts texts)
     {
-        var who = described.Access switch
+        var who = operation.Access switch
         {
             { IsPublic: true } => "Public.",
             { Own: Role.Operator, Oneself: false } => "Only for operators.",
@@ -110,9 +110,9 @@ internal static class ApiOperationTransformer
             var access => $"For the role `{access.Own.ToString().ToLowerInvariant()}` and above in "
                 + $"{access.Whose}{(access.Oneself ? ", and for the person concerned" : "")}.",
         };
-        var purposes = string.Join(" or ", texts.KeyPurposesFor(described).Select(it => $"“{it}”"));
+        var purposes = string.Join(" or ", texts.KeyPurposesFor(operation).Select(it => $"“{it}”"));
         var howToGet = purposes is "" ? "The operator must make the key." : $"Key purpose at the desk: {purposes}.";
-        return described switch
+        return operation switch
         {
             { Permission: { } permission } => $"{who} Permission: `{permission}`. {howToGet}",
             { PermissionForMore: { } permission } =>
@@ -148,7 +148,7 @@ internal static class ApiOperationTransformer
             else if (parameter.Schema is OpenApiSchema { Type: JsonSchemaType.String, Enum: null, Pattern: null } text)
             {
                 // The query reader accepts no longer values.
-                text.MaxLength ??= QueryReader.Longest;
+                text.MaxLength ??= QueryReader.MaxTextLength;
                 parameter.Description ??= texts.Parameters.GetValueOrDefault(parameter.Name!);
             }
             else if (parameter.Schema is OpenApiSchema { Type: JsonSchemaType.Integer } number)
@@ -207,14 +207,14 @@ internal static class ApiOperationTransformer
         return parameter.Type == typeof(DateOnly) ? JsonValue.Create("2027-01-11") : null;
     }
 
-    private static IEnumerable<OpenApiParameter> HeaderParametersForMethod(string method, Operation described)
+    private static IEnumerable<OpenApiParameter> HeaderParametersForMethod(string method, Operation operation)
     {
         if (HttpMethods.IsGet(method))
         {
-            return HeadersForReads(described);
+            return HeadersForReads(operation);
         }
 
-        return described.IsProtocol ? [] : HeadersForWrites(described);
+        return operation.IsProtocol ? [] : HeadersForWrites(operation);
     }
 
     private static OpenApiParameter ActingForHeader =>
@@ -228,9 +228,9 @@ internal static class ApiOperationTransformer
             }
         );
 
-    private static IEnumerable<OpenApiParameter> HeadersForReads(Operation described) =>
+    private static IEnumerable<OpenApiParameter> HeadersForReads(Operation operation) =>
         [
-            .. described.IsProtocol
+            .. operation.IsProtocol
                 ? Array.Empty<OpenApiParameter>()
                 :
                 [
@@ -239,7 +239,7 @@ internal static class ApiOperationTransformer
                         "The ETag of your copy. Returns 304 if it is still current."
                     ),
                 ],
-            .. described.HasRanges
+            .. operation.HasRanges
                 ?
                 [
                     CreateHeaderParameter(
@@ -260,7 +260,7 @@ internal static class ApiOperationTransformer
             ),
         ];
 
-    private static IEnumerable<OpenApiParameter> HeadersForWrites(Operation described)
+    private static IEnumerable<OpenApiParameter> HeadersForWrites(Operation operation)
     {
         yield return CreateHeaderParameter(
             "Idempotency-Key",
@@ -273,7 +273,7 @@ internal static class ApiOperationTransformer
                 MaxLength = 255,
             }
         );
-        var match = described.Precondition switch
+        var match = operation.Precondition switch
         {
             PreconditionRule.Match => CreateHeaderParameter("If-Match", "The ETag of the version that you change."),
             PreconditionRule.MatchOrCreate => CreateHeaderParameter(
@@ -285,9 +285,9 @@ internal static class ApiOperationTransformer
                 "Optional. If the ETag is not current, the request fails and changes nothing."
             ),
         };
-        match.Required = described.Precondition == PreconditionRule.Match;
+        match.Required = operation.Precondition == PreconditionRule.Match;
         yield return match;
-        if (described.Precondition == PreconditionRule.MatchOrCreate)
+        if (operation.Precondition == PreconditionRule.MatchOrCreate)
         {
             yield return CreateHeaderParameter(
                 "If-None-Match",
@@ -307,13 +307,13 @@ internal static class ApiOperationTransformer
             Name = name,
             In = ParameterLocation.Header,
             Description = description,
-            Schema = schema ?? CreateSchema(typeof(string), LongestField),
+            Schema = schema ?? CreateSchema(typeof(string), MaxHeaderBytes),
         };
 
     private static OpenApiSchema CreateSchema(IEnumerable<string> words) =>
         new() { Type = JsonSchemaType.String, Enum = [.. words.Select(word => (JsonNode)word)] };
 
-    private static OpenApiSchema CreateSchema(Type type, int? most = null, int least = 1) =>
+    private static OpenApiSchema CreateSchema(Type type, int? maximum = null, int minimum = 1) =>
         type switch
         {
             _ when type == typeof(BooleanParameter) => new() { Type = JsonSchemaType.Boolean },
@@ -321,13 +321,13 @@ internal static class ApiOperationTransformer
             _ when type == typeof(int) => new()
             {
                 Type = JsonSchemaType.Integer,
-                Minimum = $"{least}",
-                Maximum = $"{most ?? int.MaxValue}",
+                Minimum = $"{minimum}",
+                Maximum = $"{maximum ?? int.MaxValue}",
             },
             _ when type == typeof(DateTimeOffset) => new() { Type = JsonSchemaType.String, Format = "date-time" },
             _ when type == typeof(DateOrTime) => new() { Type = JsonSchemaType.String, Pattern = DateOrTime.Pattern },
             _ when type == typeof(DateOnly) => new() { Type = JsonSchemaType.String, Format = "date" },
             _ when IdFormats.Of(type) is { } form => new() { Type = JsonSchemaType.String, Pattern = form.Pattern },
-            _ => new() { Type = JsonSchemaType.String, MaxLength = most ?? QueryReader.Longest },
+            _ => new() { Type = JsonSchemaType.String, MaxLength = maximum ?? QueryReader.MaxTextLength },
         };
 }

@@ -53,8 +53,8 @@ internal static class ApiSchemaTransformer
         else if (schema.Type?.HasFlag(JsonSchemaType.Array) == true)
         {
             // For the elements of a nullable list, the framework calls this again with the type of the list.
-            schema.Items = element.GetCustomAttribute<VocabularyAttribute>() is { } words
-                ? CreateVocabularySchema(element.Name, words)
+            schema.Items = element.GetCustomAttribute<VocabularyAttribute>() is { } vocabulary
+                ? CreateVocabularySchema(element.Name, vocabulary)
                 : schema.Items ?? new OpenApiSchema();
             SetJsonType(schema.Items as OpenApiSchema ?? new(), element);
             if (schema.Items is OpenApiSchema { Properties.Count: > 0 } items)
@@ -205,8 +205,8 @@ internal static class ApiSchemaTransformer
     {
         switch (attribute)
         {
-            case OneOfAttribute words:
-                schema.Enum = [.. words.AllowedValues.Select(word => (JsonNode)word)];
+            case OneOfAttribute oneOf:
+                schema.Enum = [.. oneOf.AllowedValues.Select(word => (JsonNode)word)];
                 break;
             case DistinctAttribute:
                 schema.UniqueItems = true;

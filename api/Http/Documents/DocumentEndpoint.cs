@@ -16,18 +16,18 @@ internal sealed class DocumentEndpoint([FromKeyedServices("v1")] IOpenApiDocumen
         MaxDepth = 256,
     };
 
-    private readonly SharedComputation<Representation> generated = new();
+    private readonly SharedComputation<Representation> _generated = new();
 
     /// <summary>The served document, parsed.</summary>
     public async Task<JsonElement> GetParsedDocument(CancellationToken cancellation)
     {
-        var document = await generated.GetOrCompute(GenerateOpenApiDocument, cancellation);
+        var document = await _generated.GetOrCompute(GenerateOpenApiDocument, cancellation);
         return JsonSerializer.Deserialize<JsonElement>(document.Body);
     }
 
     public async Task ServeOpenApiDocument(HttpContext http)
     {
-        var document = await generated.GetOrCompute(GenerateOpenApiDocument, http.RequestAborted);
+        var document = await _generated.GetOrCompute(GenerateOpenApiDocument, http.RequestAborted);
         await document.SendOrNotModified(http, "public, no-cache");
     }
 

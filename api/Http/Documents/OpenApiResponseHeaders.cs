@@ -6,16 +6,16 @@ namespace NetworkBackend.Api.Http.Documents;
 /// <summary>Describes the response headers for the OpenAPI document.</summary>
 internal static class OpenApiResponseHeaders
 {
-    private static readonly OpenApiSchema Text = new() { Type = JsonSchemaType.String };
-    private static readonly OpenApiSchema Number = new() { Type = JsonSchemaType.Integer };
+    private static readonly OpenApiSchema text = new() { Type = JsonSchemaType.String };
+    private static readonly OpenApiSchema number = new() { Type = JsonSchemaType.Integer };
 
     public static IReadOnlyDictionary<string, OpenApiHeader> All { get; } =
         new Dictionary<string, OpenApiHeader>(StringComparer.Ordinal)
         {
-            ["Deprecation"] = CreateHeader("The date from which the operation is deprecated (RFC 9745).", Text),
+            ["Deprecation"] = CreateHeader("The date from which the operation is deprecated (RFC 9745).", text),
             ["ETag"] = CreateHeader(
                 "The version of this representation. Send it as If-None-Match to read, or as If-Match to change. A 412 has the current version.",
-                Text
+                text
             ),
             ["Idempotency-Replayed"] = CreateHeader(
                 "Present if this is the stored response to an earlier identical request.",
@@ -24,20 +24,20 @@ internal static class OpenApiResponseHeaders
             ["Link"] = CreateHeader(
                 "The next page, with rel=\"next\"; absent on the last page. For feeds also their own URL, with rel=\"self\", and the hub, with rel=\"hub\". "
                     + "For an earlier version of a file the newest one, with rel=\"latest-version\".",
-                Text
+                text
             ),
-            ["Location"] = CreateHeader("The URL of the created resource, or the target of the redirect.", Text),
+            ["Location"] = CreateHeader("The URL of the created resource, or the target of the redirect.", text),
             ["RateLimit"] = CreateHeader(
                 "The remaining quota, and the seconds until it resets (draft-ietf-httpapi-ratelimit-headers).",
-                Text
+                text
             ),
-            ["RateLimit-Policy"] = CreateHeader("The rate limit that applies to the request.", Text),
-            ["Retry-After"] = CreateHeader("The number of seconds to wait before a retry.", Number),
-            ["Sunset"] = CreateHeader("The earliest date on which the operation is removed (RFC 8594).", Text),
-            ["WWW-Authenticate"] = CreateHeader("How to authenticate.", Text),
+            ["RateLimit-Policy"] = CreateHeader("The rate limit that applies to the request.", text),
+            ["Retry-After"] = CreateHeader("The number of seconds to wait before a retry.", number),
+            ["Sunset"] = CreateHeader("The earliest date on which the operation is removed (RFC 8594).", text),
+            ["WWW-Authenticate"] = CreateHeader("How to authenticate.", text),
             ["X-Position"] = CreateHeader(
                 "The position of the change in the event log, for If-Position. Absent if nothing was recorded.",
-                Number
+                number
             ),
             ["X-Trace-Id"] = CreateHeader(
                 "The id of the request. Quote it when you ask for support.",

@@ -44,11 +44,11 @@ internal static class ParameterDocumentation
         string name,
         string description,
         Type? type = null,
-        int? most = null,
-        int least = 1
+        int? maximum = null,
+        int minimum = 1
     ) =>
         endpoint.Metadata.Add(
-            new QueryParameter(name, description, type ?? typeof(string), Maximum: most, Minimum: least)
+            new QueryParameter(name, description, type ?? typeof(string), Maximum: maximum, Minimum: minimum)
         );
 
     /// <summary>Documents a required query parameter.</summary>
@@ -57,10 +57,10 @@ internal static class ParameterDocumentation
         string name,
         string description,
         Type? type = null,
-        int? most = null
+        int? maximum = null
     ) =>
         endpoint.Metadata.Add(
-            new QueryParameter(name, description, type ?? typeof(string), IsNeeded: true, Maximum: most)
+            new QueryParameter(name, description, type ?? typeof(string), IsNeeded: true, Maximum: maximum)
         );
 
     /// <summary>Documents a query parameter with a fixed set of values.</summary>
@@ -83,21 +83,21 @@ internal static class ParameterDocumentation
     public static void DocumentPaginationParameters(
         this EndpointBuilder endpoint,
         int usual = Page.Usual,
-        int largest = Page.Largest
+        int maxLimit = Page.MaxSize
     )
     {
         endpoint.DocumentOptionalQueryParameter(
             "limit",
             FormattableString.Invariant(
-                $"The maximum number of items on the page, from 1 to {largest}. Default: {usual}."
+                $"The maximum number of items on the page, from 1 to {maxLimit}. Default: {usual}."
             ),
             typeof(int),
-            largest
+            maxLimit
         );
         endpoint.DocumentOptionalQueryParameter(
             "cursor",
             "The position from which to continue. Copy it from `next` in the previous response.",
-            most: Cursor.Longest
+            maximum: Cursor.MaxLength
         );
     }
 }

@@ -11,7 +11,7 @@ namespace NetworkBackend.Api.Http.Documents;
 /// <summary>Describes the responses of each operation: every status code, with its headers.</summary>
 internal static class ResponseDocumentation
 {
-    private static readonly string[] Always = ["X-Trace-Id", "RateLimit", "RateLimit-Policy"];
+    private static readonly string[] always = ["X-Trace-Id", "RateLimit", "RateLimit-Policy"];
 
     /// <summary>The names of shared error responses, by status and codes.</summary>
     private static readonly Dictionary<(int Status, string Codes), string> shared = CollectSharedErrors();
@@ -26,11 +26,11 @@ internal static class ResponseDocumentation
             document.AddComponent(name, field);
         }
 
-        foreach (var (code, known) in Explanations.All.Errors)
+        foreach (var (code, explanation) in Explanations.All.Errors)
         {
             document.AddComponent(
                 code,
-                new OpenApiExample { Summary = known.Text, Value = CreateProblemExample(code, known) }
+                new OpenApiExample { Summary = explanation.Text, Value = CreateProblemExample(code, explanation) }
             );
         }
 
@@ -62,7 +62,7 @@ internal static class ResponseDocumentation
     public static void DescribeResponses(
         OpenApiOperation operation,
         OpenApiOperationTransformerContext context,
-        Operation described
+        Operation apiOperation
     )
     {
         var method = context.Description.HttpMethod!;
@@ -70,21 +70,21 @@ internal static class ResponseDocumentation
         if (content?.TryGetValue("text/event-stream", out var stream) == true)
         {
             stream.Schema = new OpenApiSchema { Type = JsonSchemaType.String };
-            stream.Example = context.ApplicationServices.GetRequiredService<Examples>().StreamExampleFor(described);
+            stream.Example = context.ApplicationServices.GetRequiredService<Examples>().StreamExampleFor(apiOperation);
         }
 
-        string[] common = described.Deprecated is null ? [] : [.. Deprecation.HeaderNames];
+        string[] common = apiOperation.Deprecated is null ? [] : [.. Deprecation.HeaderNames];
         string[] fields =
         [
             .. SuccessHeaderNames(
                 context.Description.ActionDescriptor.EndpointMetadata.OfType<IProducesResponseTypeMetadata>(),
                 method,
-                described
+                apiOperation
             ),
             .. common,
         ];
         operation.Responses = [];
-        foreach (var (status, description) in SuccessStatusesOf(method, described))
+        foreach (var (status, description) in SuccessStatusesOf(method, apiOperation))
         {
             operation.Responses[$"{status}"] = new OpenApiResponse
             {
@@ -98,14 +98,15 @@ internal static class ResponseDocumentation
         }
 
         var refusals = OperationErrors.AllCodesOf(
-            described,
+            apiOperation,
             method,
             context.Description.RelativePath!.Contains('{', StringComparison.Ordinal)
         );
         foreach (var codes in GroupCodesByStatus(refusals).OrderBy(it => it.Key))
         {
             operation.Responses[$"{codes.Key}"] =
-                described.Deprecated is null && shared.TryGetValue((codes.Key, string.Join(' ', codes)), out var name)
+                apiOperation.Deprecated is null
+                && shared.TryGetValue((codes.Key, string.Join(' ', codes)), out var name)
                     ? new OpenApiResponseReference(name, context.Document)
                     : CreateProblemResponse(context.Document, codes.Key, codes, common);
         }
@@ -121,7 +122,7 @@ internal static class ResponseDocumentation
         Operation @public = new("", ""),
             @protected = new("", "", "any");
         foreach (
-            var (kind, described, method) in new[]
+            var (kind, operation, method) in new[]
             {
                 ("", @public, "GET"),
                 ("Protected", @protected, "GET"),
@@ -129,7 +130,7 @@ internal static class ResponseDocumentation
             }
         )
         {
-            foreach (var codes in GroupCodesByStatus(OperationErrors.SharedCodesOf(described, method)))
+            foreach (var codes in GroupCodesByStatus(OperationErrors.SharedCodesOf(operation, method)))
             {
                 found.TryAdd((codes.Key, string.Join(' ', codes)), $"{kind}Problem{codes.Key}");
             }
@@ -168,38 +169,38 @@ internal static class ResponseDocumentation
             },
         };
 
-    private static JsonObject CreateProblemExample(string code, Explanation known) =>
+    private static JsonObject CreateProblemExample(string code, Explanation explanation) =>
         new()
         {
             ["type"] = $"/problems/{code}",
-            ["title"] = ProblemTitles.Of(known.Status),
-            ["status"] = known.Status,
-            ["detail"] = known.Text,
+            ["title"] = ProblemTitles.Of(explanation.Status),
+            ["status"] = explanation.Status,
+            ["detail"] = explanation.Text,
             ["instance"] = "/v1/updates",
             ["code"] = code,
             ["traceId"] = "4bf92f3577b34da6a3ce929d0e0e4736",
         };
 
-    private static IEnumerable<(int Status, string Description)> SuccessStatusesOf(string method, Operation described)
+    private static IEnumerable<(int Status, string Description)> SuccessStatusesOf(string method, Operation operation)
     {
-        yield return described.Status switch
+        yield return operation.Status switch
         {
             201 => (201, "Created. Location has the URL."),
             204 => (204, "Done."),
             202 => (202, "Accepted."),
             _ => (200, HttpMethods.IsGet(method) ? "Success." : "Done, or nothing left to do."),
         };
-        if (described.Precondition == PreconditionRule.MatchOrCreate)
+        if (operation.Precondition == PreconditionRule.MatchOrCreate)
         {
             yield return (201, "Created. Location has the URL.");
         }
 
-        if (described.MayBeThere)
+        if (operation.MayBeThere)
         {
             yield return (200, "It existed before. What was changed in the request is corrected.");
         }
 
-        if (described.MayBePending)
+        if (operation.MayBePending)
         {
             yield return (
                 202,
@@ -207,17 +208,17 @@ internal static class ResponseDocumentation
             );
         }
 
-        if (described.MayBeElsewhere)
+        if (operation.MayBeElsewhere)
         {
             yield return (302, "Redirect. Location has the URL.");
         }
 
-        if (HttpMethods.IsGet(method) && !described.IsProtocol)
+        if (HttpMethods.IsGet(method) && !operation.IsProtocol)
         {
             yield return (304, "Not modified.");
         }
 
-        if (described.HasRanges)
+        if (operation.HasRanges)
         {
             yield return (206, "The requested part. Content-Range says which.");
         }
@@ -226,25 +227,25 @@ internal static class ResponseDocumentation
     private static string[] SuccessHeaderNames(
         IEnumerable<IProducesResponseTypeMetadata> produced,
         string method,
-        Operation described
+        Operation operation
     )
     {
         var isRead = HttpMethods.IsGet(method);
         var type = produced.Select(it => it.Type).FirstOrDefault(it => it is not null);
         var isTagged = type?.IsAssignableTo(typeof(IHasEntityTag)) == true;
         var isPaged = type?.IsAssignableTo(typeof(IPaged)) == true;
-        List<string> fields = [.. Always];
-        if ((isRead && !described.IsProtocol) || isTagged)
+        List<string> fields = [.. always];
+        if ((isRead && !operation.IsProtocol) || isTagged)
         {
             fields.Add("ETag");
         }
 
-        if (described.IsSubscribable || described.HasRanges || (isRead && isPaged))
+        if (operation.IsSubscribable || operation.HasRanges || (isRead && isPaged))
         {
             fields.Add("Link");
         }
 
-        if (!isRead && !described.IsProtocol)
+        if (!isRead && !operation.IsProtocol)
         {
             fields.Add("X-Position");
             fields.Add("Idempotency-Replayed");
@@ -256,10 +257,10 @@ internal static class ResponseDocumentation
     private static string[] ProblemHeaderNames(int status) =>
         status switch
         {
-            401 => [.. Always, "WWW-Authenticate"],
-            409 or 429 or 503 => [.. Always, "Retry-After"],
-            412 => [.. Always, "ETag"],
-            _ => Always,
+            401 => [.. always, "WWW-Authenticate"],
+            409 or 429 or 503 => [.. always, "Retry-After"],
+            412 => [.. always, "ETag"],
+            _ => always,
         };
 
     private static Dictionary<string, IOpenApiHeader> CreateHeaderReferences(

@@ -4,20 +4,20 @@ namespace NetworkBackend.Api.Http.Documents;
 /// <remarks>Thread-safe. Unlike <see cref="Lazy{T}"/>, it tries again after a failure.</remarks>
 internal sealed class SharedComputation<T>
 {
-    private readonly Lock gate = new();
-    private Task<T>? computation;
+    private readonly Lock _gate = new();
+    private Task<T>? _computation;
 
     /// <summary>Cancellation ends only this caller's wait, so that the next caller need not begin again.</summary>
     public Task<T> GetOrCompute(Func<Task<T>> compute, CancellationToken cancellation)
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (computation is null or { IsCompleted: true, IsCompletedSuccessfully: false })
+            if (_computation is null or { IsCompleted: true, IsCompletedSuccessfully: false })
             {
-                computation = Task.Run(compute, CancellationToken.None);
+                _computation = Task.Run(compute, CancellationToken.None);
             }
 
-            return computation.WaitAsync(cancellation);
+            return _computation.WaitAsync(cancellation);
         }
     }
 }

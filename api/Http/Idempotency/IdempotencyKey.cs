@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Http.Idempotency;
 internal static class IdempotencyKey
 {
     public const string Header = "Idempotency-Key";
-    private const int Longest = 255;
+    private const int MaxLength = 255;
 
     /// <summary>False if the header is invalid. <paramref name="key"/> is null if there is no header.</summary>
     public static bool TryRead(StringValues field, out string? key)
@@ -25,7 +25,7 @@ internal static class IdempotencyKey
         }
 
         key = text.StartsWith('"') ? Unquote(text) : text;
-        return key is { Length: >= 1 and <= Longest } && key.All(c => c is > ' ' and < '\x7f');
+        return key is { Length: >= 1 and <= MaxLength } && key.All(c => c is > ' ' and < '\x7f');
     }
 
     private static string? Unquote(string text)

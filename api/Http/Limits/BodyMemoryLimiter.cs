@@ -7,10 +7,10 @@ namespace NetworkBackend.Api.Http.Limits;
 /// </summary>
 internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clock) : ISingleton
 {
-    private readonly Lock gate = new();
-    private readonly Dictionary<ClientKey, long> taken = [];
-    private readonly long most = options.BodyMegabytes * 1024L * 1024;
-    private long all;
+    private readonly Lock _gate = new();
+    private readonly Dictionary<ClientKey, long> _taken = [];
+    private readonly long _maxBytes = options.BodyMegabytes * 1024L * 1024;
+    private long _all;
 
     /// <summary>The time limit for a whole body.</summary>
     public TimeSpan BodyTimeout { get; } = TimeSpan.FromSeconds(options.BodySeconds);
@@ -20,9 +20,9 @@ internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clo
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return taken.Count;
+                return _taken.Count;
             }
         }
     }
@@ -36,54 +36,54 @@ internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clo
     /// <summary>Takes memory; false if there is not enough.</summary>
     internal bool TryReserve(ClientKey client, long bytes)
     {
-        lock (gate)
+        lock (_gate)
         {
-            var had = taken.GetValueOrDefault(client);
-            if (all + bytes > most || had + bytes > most / 2)
+            var had = _taken.GetValueOrDefault(client);
+            if (_all + bytes > _maxBytes || had + bytes > _maxBytes / 2)
             {
                 return false;
             }
 
-            taken[client] = had + bytes;
-            all += bytes;
+            _taken[client] = had + bytes;
+            _all += bytes;
             return true;
         }
     }
 
     internal void Release(ClientKey client, long bytes)
     {
-        lock (gate)
+        lock (_gate)
         {
-            all -= bytes;
-            var left = taken[client] - bytes;
-            taken[client] = left;
+            _all -= bytes;
+            var left = _taken[client] - bytes;
+            _taken[client] = left;
             if (left == 0)
             {
-                taken.Remove(client);
+                _taken.Remove(client);
             }
         }
     }
 }
 
 /// <summary>The memory of one request's body. Disposing it returns the memory.</summary>
-internal sealed class BodyMemoryShare(BodyMemoryLimiter room, ClientKey client, TimeProvider clock) : IDisposable
+internal sealed class BodyMemoryShare(BodyMemoryLimiter limiter, ClientKey client, TimeProvider clock) : IDisposable
 {
-    private long has;
+    private long _has;
 
     /// <summary>Cancelled when the body takes too long.</summary>
-    public CancellationTokenSource CreateBodyReadTimeout() => new(room.BodyTimeout, clock);
+    public CancellationTokenSource CreateBodyReadTimeout() => new(limiter.BodyTimeout, clock);
 
     /// <summary>Takes memory for the given bytes; false if there is not enough.</summary>
     public bool TryGrowTo(long bytes)
     {
-        if (bytes > has)
+        if (bytes > _has)
         {
-            if (!room.TryReserve(client, bytes - has))
+            if (!limiter.TryReserve(client, bytes - _has))
             {
                 return false;
             }
 
-            has = bytes;
+            _has = bytes;
         }
 
         return true;
@@ -91,10 +91,10 @@ internal sealed class BodyMemoryShare(BodyMemoryLimiter room, ClientKey client, 
 
     public void Dispose()
     {
-        if (has > 0)
+        if (_has > 0)
         {
-            room.Release(client, has);
-            has = 0;
+            limiter.Release(client, _has);
+            _has = 0;
         }
     }
 }

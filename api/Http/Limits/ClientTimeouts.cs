@@ -32,8 +32,8 @@ internal sealed record ClientTimeouts
     /// <summary>
     /// Flushes what was written; false if the client did not read it in time and the connection was aborted.
     /// </summary>
-    public async Task<bool> TryFlushOrAbort(HttpContext http, CancellationToken over) =>
-        await WaitOrAbortConnection(http, http.Response.BodyWriter.FlushAsync(over).AsTask(), over);
+    public async Task<bool> TryFlushOrAbort(HttpContext http, CancellationToken stopping) =>
+        await WaitOrAbortConnection(http, http.Response.BodyWriter.FlushAsync(stopping).AsTask(), stopping);
 
     private static ClientTimeouts FromGatewayOptions(HttpContext http) =>
         http.RequestServices.GetRequiredService<GatewayOptions>().Timeouts;
@@ -55,11 +55,11 @@ internal sealed record ClientTimeouts
         }
     }
 
-    private async Task<bool> WaitOrAbortConnection(HttpContext http, Task handing, CancellationToken over)
+    private async Task<bool> WaitOrAbortConnection(HttpContext http, Task handing, CancellationToken stopping)
     {
         try
         {
-            await handing.WaitAsync(ForAPiece, over);
+            await handing.WaitAsync(ForAPiece, stopping);
             return true;
         }
         catch (TimeoutException)

@@ -7,11 +7,11 @@ namespace NetworkBackend.Api.Http.Limits;
 /// requests delays others by one only.
 /// </summary>
 /// <param name="atOnce">How many run at once.</param>
-/// <param name="mostClients">How many clients may run or wait. Further ones are refused at once.</param>
-internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDisposable
+/// <param name="maxClients">How many clients may run or wait. Further ones are refused at once.</param>
+internal class FairLimiter(int atOnce, int maxClients = int.MaxValue) : IDisposable
 {
-    private readonly SemaphoreSlim all = new(atOnce, atOnce);
-    private readonly Dictionary<ClientKey, ClientQueue> queues = [];
+    private readonly SemaphoreSlim _all = new(atOnce, atOnce);
+    private readonly Dictionary<ClientKey, ClientQueue> _queues = [];
 
     /// <summary>How long a request waits for others of its client, and then for those of other clients.</summary>
     internal TimeSpan MaximumWait { get; init; } = TimeSpan.FromSeconds(10);
@@ -21,9 +21,9 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
     {
         get
         {
-            lock (queues)
+            lock (_queues)
             {
-                return queues.Count;
+                return _queues.Count;
             }
         }
     }
@@ -45,41 +45,41 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
             return null;
         }
 
-        SlotLease turn = new(this, client, queue);
+        SlotLease lease = new(this, client, queue);
         var isEntered = false;
         try
         {
-            isEntered = await turn.TryAcquire(aborted);
-            return isEntered ? turn : null;
+            isEntered = await lease.TryAcquire(aborted);
+            return isEntered ? lease : null;
         }
         finally
         {
             if (!isEntered)
             {
-                turn.Dispose();
+                lease.Dispose();
             }
         }
     }
 
     public void Dispose()
     {
-        all.Dispose();
+        _all.Dispose();
         GC.SuppressFinalize(this);
     }
 
     private ClientQueue? TryJoinClientQueue(ClientKey client)
     {
-        lock (queues)
+        lock (_queues)
         {
-            if (queues.Count >= mostClients && !queues.ContainsKey(client))
+            if (_queues.Count >= maxClients && !_queues.ContainsKey(client))
             {
                 return null;
             }
 
-            if (!queues.TryGetValue(client, out var queue))
+            if (!_queues.TryGetValue(client, out var queue))
             {
                 queue = new();
-                queues[client] = queue;
+                _queues[client] = queue;
             }
 
             queue.Count++;
@@ -89,11 +89,11 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
     private void LeaveClientQueue(ClientKey client, ClientQueue queue)
     {
-        lock (queues)
+        lock (_queues)
         {
             if (--queue.Count == 0)
             {
-                queues.Remove(client);
+                _queues.Remove(client);
             }
         }
     }
@@ -108,29 +108,29 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
     private sealed class SlotLease(FairLimiter limiter, ClientKey client, ClientQueue queue) : IDisposable
     {
-        private bool holdsClientTurn;
-        private bool holdsSharedSlot;
+        private bool _holdsClientTurn;
+        private bool _holdsSharedSlot;
 
         public async Task<bool> TryAcquire(CancellationToken aborted)
         {
-            holdsClientTurn = await queue.TurnSemaphore.WaitAsync(limiter.MaximumWait, aborted);
-            if (!holdsClientTurn)
+            _holdsClientTurn = await queue.TurnSemaphore.WaitAsync(limiter.MaximumWait, aborted);
+            if (!_holdsClientTurn)
             {
                 return false;
             }
 
-            holdsSharedSlot = await limiter.all.WaitAsync(limiter.MaximumWait, aborted);
-            return holdsSharedSlot;
+            _holdsSharedSlot = await limiter._all.WaitAsync(limiter.MaximumWait, aborted);
+            return _holdsSharedSlot;
         }
 
         public void Dispose()
         {
-            if (holdsSharedSlot)
+            if (_holdsSharedSlot)
             {
-                limiter.all.Release();
+                limiter._all.Release();
             }
 
-            if (holdsClientTurn)
+            if (_holdsClientTurn)
             {
                 queue.TurnSemaphore.Release();
             }

@@ -8,24 +8,24 @@ namespace NetworkBackend.Api.Http.Limits;
 /// </summary>
 internal sealed class RateLimitHeaders(string name, int perMinute)
 {
-    private readonly StringValues policy = string.Create(
+    private readonly StringValues _policy = string.Create(
         CultureInfo.InvariantCulture,
         $"\"{name}\";q={perMinute};w=60"
     );
 
     // The remaining tokens are rounded down to a thousandth of the limit, so that busy pages can reuse the text.
-    private readonly int step = Math.Max(1, perMinute / 1000);
-    private StringValues last;
-    private int lastLeft = -1;
+    private readonly int _step = Math.Max(1, perMinute / 1000);
+    private StringValues _last;
+    private int _lastLeft = -1;
 
     /// <param name="headers">Headers of the response.</param>
     /// <param name="left">Remaining tokens.</param>
     /// <param name="seconds">Seconds to wait after a refusal; 0 otherwise.</param>
     public void Write(IHeaderDictionary headers, int left, int seconds)
     {
-        headers["RateLimit-Policy"] = policy;
+        headers["RateLimit-Policy"] = _policy;
         headers["RateLimit"] =
-            seconds == 0 ? CachedHeaderValue(left - (left % step)) : FormatHeaderValue(left, seconds);
+            seconds == 0 ? CachedHeaderValue(left - (left % _step)) : FormatHeaderValue(left, seconds);
     }
 
     /// <summary>Seconds until so many tokens are available, at least one: the value of <c>Retry-After</c>.</summary>
@@ -37,13 +37,13 @@ internal sealed class RateLimitHeaders(string name, int perMinute)
     private StringValues CachedHeaderValue(int left)
     {
         // Concurrent requests may write an extra value; each value is correct.
-        if (lastLeft != left)
+        if (_lastLeft != left)
         {
-            last = FormatHeaderValue(left, SecondsUntilFull(left));
-            lastLeft = left;
+            _last = FormatHeaderValue(left, SecondsUntilFull(left));
+            _lastLeft = left;
         }
 
-        return last;
+        return _last;
     }
 
     private string FormatHeaderValue(int left, int seconds) =>

@@ -28,10 +28,10 @@ internal readonly record struct ClientKey(string? Key, ulong High, ulong Low);
 /// <summary>Rate limits for each client, by kind of request.</summary>
 internal sealed class RateLimits : IDisposable, ISingleton
 {
-    private readonly TokenBuckets?[] buckets;
+    private readonly TokenBuckets?[] _buckets;
 
     public RateLimits(GatewayOptions options, TimeProvider clock) =>
-        buckets = [
+        _buckets = [
             TokenBuckets.CreateIfLimited("read", options.ReadsPerMinute, clock),
             TokenBuckets.CreateIfLimited("write", options.WritesPerMinute, clock),
             TokenBuckets.CreateIfLimited("rejection", options.RejectionsPerMinute, clock),
@@ -39,20 +39,20 @@ internal sealed class RateLimits : IDisposable, ISingleton
         ];
 
     /// <summary>Takes the cost of a request and writes the headers; returns 0, or the seconds to wait.</summary>
-    public int TakeTokensOrGetWait(HttpContext http, RateLimitKind allowance, Caller? caller = null, int price = 1) =>
-        buckets[(int)allowance]?.TakeTokensOrGetWait(http, ClientKeyOf(http, caller), price) ?? 0;
+    public int TakeTokensOrGetWait(HttpContext http, RateLimitKind limitKind, Caller? caller = null, int price = 1) =>
+        _buckets[(int)limitKind]?.TakeTokensOrGetWait(http, ClientKeyOf(http, caller), price) ?? 0;
 
     /// <summary>The same when the headers have been sent already.</summary>
-    public int TakeTokensOrGetWait(ClientKey client, RateLimitKind allowance, int price) =>
-        buckets[(int)allowance]?.TakeTokensOrGetWait(client, price, out _) ?? 0;
+    public int TakeTokensOrGetWait(ClientKey client, RateLimitKind limitKind, int price) =>
+        _buckets[(int)limitKind]?.TakeTokensOrGetWait(client, price, out _) ?? 0;
 
     /// <summary>True when an address has no tokens left. Takes none.</summary>
-    public bool IsExhausted(HttpContext http, RateLimitKind allowance) =>
-        buckets[(int)allowance]?.IsExhausted(ClientKeyOf(http, null)) == true;
+    public bool IsExhausted(HttpContext http, RateLimitKind limitKind) =>
+        _buckets[(int)limitKind]?.IsExhausted(ClientKeyOf(http, null)) == true;
 
     public void Dispose()
     {
-        foreach (var bucket in buckets)
+        foreach (var bucket in _buckets)
         {
             bucket?.Dispose();
         }

@@ -9,26 +9,26 @@ namespace NetworkBackend.Api.Http.Limits;
 /// </summary>
 internal sealed class RequestLimiter : IDisposable, ISingleton
 {
-    private static readonly TimeSpan longest = TimeSpan.FromSeconds(2);
-    private readonly Lock gate = new();
-    private readonly Dictionary<ClientKey, Present> present = [];
-    private readonly ConcurrencyLimiter? capacity;
-    private readonly ConcurrencyLimiter? readCapacity;
-    private readonly TimeProvider clock;
-    private readonly Present most;
-    private readonly Present mostOfOne;
-    private Present all;
+    private static readonly TimeSpan maxWait = TimeSpan.FromSeconds(2);
+    private readonly Lock _gate = new();
+    private readonly Dictionary<ClientKey, Present> _present = [];
+    private readonly ConcurrencyLimiter? _capacity;
+    private readonly ConcurrencyLimiter? _readCapacity;
+    private readonly TimeProvider _clock;
+    private readonly Present _most;
+    private readonly Present _mostOfOne;
+    private Present _all;
 
     public RequestLimiter(GatewayOptions options, TimeProvider clock)
     {
-        this.clock = clock;
+        _clock = clock;
         var room = options.RequestsAtOnce + options.RequestsWaiting;
-        most = new(room, ReadShareOf(room));
-        mostOfOne = new(Math.Max(1, room / 2), ReadShareOf(Math.Max(1, room / 2)));
+        _most = new(room, ReadShareOf(room));
+        _mostOfOne = new(Math.Max(1, room / 2), ReadShareOf(Math.Max(1, room / 2)));
         if (options.RequestsAtOnce > 0)
         {
-            capacity = CreateConcurrencyLimiter(options.RequestsAtOnce, room);
-            readCapacity = CreateConcurrencyLimiter(ReadShareOf(options.RequestsAtOnce), room);
+            _capacity = CreateConcurrencyLimiter(options.RequestsAtOnce, room);
+            _readCapacity = CreateConcurrencyLimiter(ReadShareOf(options.RequestsAtOnce), room);
         }
     }
 
@@ -37,14 +37,14 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     {
         get
         {
-            lock (gate)
+            lock (_gate)
             {
-                return present.Count;
+                return _present.Count;
             }
         }
     }
 
-    internal bool IsUnlimited => capacity is null;
+    internal bool IsUnlimited => _capacity is null;
 
     /// <summary>Creates a slot for a request, which must then be taken.</summary>
     public RequestSlot CreateUnacquiredSlot(HttpContext http)
@@ -62,8 +62,8 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
 
     public void Dispose()
     {
-        capacity?.Dispose();
-        readCapacity?.Dispose();
+        _capacity?.Dispose();
+        _readCapacity?.Dispose();
     }
 
     /// <summary>Waits for the capacity; null if there is none. Dispose it afterwards.</summary>
@@ -74,18 +74,18 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
             return null;
         }
 
-        CapacityLease usage = new(this, client, reads);
+        CapacityLease lease = new(this, client, reads);
         var isIn = false;
         try
         {
-            isIn = await TryAcquireLeases(usage, reads, aborted);
-            return isIn ? usage : null;
+            isIn = await TryAcquireLeases(lease, reads, aborted);
+            return isIn ? lease : null;
         }
         finally
         {
             if (!isIn)
             {
-                usage.Dispose();
+                lease.Dispose();
             }
         }
     }
@@ -105,33 +105,33 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
 
     private bool TryCountRequestWithinLimits(ClientKey client, bool reads)
     {
-        lock (gate)
+        lock (_gate)
         {
-            var one = present.GetValueOrDefault(client);
-            if (!all.HasRoomForRequest(most, reads) || !one.HasRoomForRequest(mostOfOne, reads))
+            var one = _present.GetValueOrDefault(client);
+            if (!_all.HasRoomForRequest(_most, reads) || !one.HasRoomForRequest(_mostOfOne, reads))
             {
                 return false;
             }
 
-            all = all.AddRequests(1, reads);
-            present[client] = one.AddRequests(1, reads);
+            _all = _all.AddRequests(1, reads);
+            _present[client] = one.AddRequests(1, reads);
             return true;
         }
     }
 
     private void UncountRequest(ClientKey client, bool reads)
     {
-        lock (gate)
+        lock (_gate)
         {
-            var left = present[client].AddRequests(-1, reads);
-            all = all.AddRequests(-1, reads);
+            var left = _present[client].AddRequests(-1, reads);
+            _all = _all.AddRequests(-1, reads);
             if (left.Number == 0)
             {
-                present.Remove(client);
+                _present.Remove(client);
             }
             else
             {
-                present[client] = left;
+                _present[client] = left;
             }
         }
     }
@@ -140,22 +140,22 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     /// Reads first wait for the capacity of reads and then for the total, so that they never hold what a write could
     /// use.
     /// </summary>
-    private async ValueTask<bool> TryAcquireLeases(CapacityLease usage, bool reads, CancellationToken aborted)
+    private async ValueTask<bool> TryAcquireLeases(CapacityLease lease, bool reads, CancellationToken aborted)
     {
         if (
-            (!reads || usage.TryHoldLease(readCapacity!.AttemptAcquire()))
-            && usage.TryHoldLease(capacity!.AttemptAcquire())
+            (!reads || lease.TryHoldLease(_readCapacity!.AttemptAcquire()))
+            && lease.TryHoldLease(_capacity!.AttemptAcquire())
         )
         {
             return true;
         }
 
-        using CancellationTokenSource timeout = new(longest, clock);
+        using CancellationTokenSource timeout = new(maxWait, _clock);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, aborted);
         try
         {
-            return (!reads || usage.HasLease || usage.TryHoldLease(await readCapacity!.AcquireAsync(1, either.Token)))
-                && usage.TryHoldLease(await capacity!.AcquireAsync(1, either.Token));
+            return (!reads || lease.HasLease || lease.TryHoldLease(await _readCapacity!.AcquireAsync(1, either.Token)))
+                && lease.TryHoldLease(await _capacity!.AcquireAsync(1, either.Token));
         }
         catch (OperationCanceledException) when (!aborted.IsCancellationRequested)
         {
@@ -175,11 +175,11 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     /// <summary>The capacity that a request holds.</summary>
     internal sealed class CapacityLease(RequestLimiter limiter, ClientKey client, bool reads) : IDisposable
     {
-        private RateLimitLease? first;
-        private RateLimitLease? second;
+        private RateLimitLease? _first;
+        private RateLimitLease? _second;
 
         /// <summary>True once it holds a lease. A read needs two.</summary>
-        public bool HasLease => first is not null;
+        public bool HasLease => _first is not null;
 
         /// <summary>Keeps the lease until the request ends; false if it was not granted.</summary>
         public bool TryHoldLease(RateLimitLease lease)
@@ -190,15 +190,15 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
                 return false;
             }
 
-            second = first;
-            first = lease;
+            _second = _first;
+            _first = lease;
             return true;
         }
 
         public void Dispose()
         {
-            first?.Dispose();
-            second?.Dispose();
+            _first?.Dispose();
+            _second?.Dispose();
             limiter.UncountRequest(client, reads);
         }
     }
@@ -210,7 +210,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
 /// </summary>
 internal sealed class RequestSlot(RequestLimiter limiter, ClientKey client, bool reads, CancellationToken aborted)
 {
-    private RequestLimiter.CapacityLease? usage;
+    private RequestLimiter.CapacityLease? _lease;
 
     /// <summary>Takes the slot; false if there is no capacity.</summary>
     public async ValueTask<bool> TryAcquire()
@@ -220,14 +220,14 @@ internal sealed class RequestSlot(RequestLimiter limiter, ClientKey client, bool
             return true;
         }
 
-        usage = await limiter.AcquireCapacity(client, reads, aborted);
-        return usage is not null;
+        _lease = await limiter.AcquireCapacity(client, reads, aborted);
+        return _lease is not null;
     }
 
     /// <summary>Takes the slot again after it was released.</summary>
-    public ValueTask<bool> TryReacquire() => usage is null ? TryAcquire() : new(true);
+    public ValueTask<bool> TryReacquire() => _lease is null ? TryAcquire() : new(true);
 
-    public void Release() => Interlocked.Exchange(ref usage, null)?.Dispose();
+    public void Release() => Interlocked.Exchange(ref _lease, null)?.Dispose();
 
     public Task ReleaseOnResponseStart()
     {

@@ -9,19 +9,19 @@ namespace NetworkBackend.Api.Http.Limits;
 /// </summary>
 internal sealed class TokenBuckets : IDisposable
 {
-    private readonly ConcurrentDictionary<ClientKey, TokenBucketRateLimiter> buckets = new();
-    private readonly RateLimitHeaders fields;
-    private readonly TokenBucketRateLimiterOptions options;
-    private readonly Func<ClientKey, TokenBucketRateLimiter> make;
-    private readonly ITimer tending;
+    private readonly ConcurrentDictionary<ClientKey, TokenBucketRateLimiter> _buckets = new();
+    private readonly RateLimitHeaders _headers;
+    private readonly TokenBucketRateLimiterOptions _options;
+    private readonly Func<ClientKey, TokenBucketRateLimiter> _make;
+    private readonly ITimer _tending;
 
     private TokenBuckets(string name, int perMinute, TimeProvider clock)
     {
         // Ten times a second if that adds at least one token, otherwise at the rate of the tokens.
         var perTick = Math.Max(1, perMinute / 600);
         var period = TimeSpan.FromMinutes(1) * perTick / perMinute;
-        fields = new(name, perMinute);
-        options = new()
+        _headers = new(name, perMinute);
+        _options = new()
         {
             TokenLimit = perMinute,
             TokensPerPeriod = perTick,
@@ -29,12 +29,12 @@ internal sealed class TokenBuckets : IDisposable
             QueueLimit = 0,
             AutoReplenishment = false,
         };
-        make = _ => new(options);
-        tending = clock.CreateTimer(_ => RefillAndPrune(), null, period, period);
+        _make = _ => new(_options);
+        _tending = clock.CreateTimer(_ => RefillAndPrune(), null, period, period);
     }
 
     /// <summary>The number of clients that have used tokens.</summary>
-    internal int Count => buckets.Count;
+    internal int Count => _buckets.Count;
 
     /// <summary>The buckets of one limit; null for no limit.</summary>
     public static TokenBuckets? CreateIfLimited(string name, int perMinute, TimeProvider clock) =>
@@ -44,7 +44,7 @@ internal sealed class TokenBuckets : IDisposable
     public int TakeTokensOrGetWait(HttpContext http, ClientKey client, int price = 1)
     {
         var seconds = TakeTokensOrGetWait(client, price, out var left);
-        fields.Write(http.Response.Headers, left, seconds);
+        _headers.Write(http.Response.Headers, left, seconds);
         return seconds;
     }
 
@@ -53,18 +53,18 @@ internal sealed class TokenBuckets : IDisposable
     /// </summary>
     public int TakeTokensOrGetWait(ClientKey client, int price, out int left)
     {
-        var bucket = buckets.GetOrAdd(client, make);
-        price = Math.Min(price, options.TokenLimit);
+        var bucket = _buckets.GetOrAdd(client, _make);
+        price = Math.Min(price, _options.TokenLimit);
         using var lease = bucket.AttemptAcquire(price);
         left = RemainingTokens(bucket);
-        return lease.IsAcquired ? 0 : fields.SecondsUntilAvailable(Math.Max(1, price - left));
+        return lease.IsAcquired ? 0 : _headers.SecondsUntilAvailable(Math.Max(1, price - left));
     }
 
     /// <summary>True when the bucket is empty.</summary>
     public bool IsExhausted(ClientKey client) =>
-        buckets.TryGetValue(client, out var bucket) && RemainingTokens(bucket) == 0;
+        _buckets.TryGetValue(client, out var bucket) && RemainingTokens(bucket) == 0;
 
-    public void Dispose() => tending.Dispose();
+    public void Dispose() => _tending.Dispose();
 
     private static int RemainingTokens(TokenBucketRateLimiter bucket) =>
         (int)bucket.GetStatistics()!.CurrentAvailablePermits;
@@ -75,11 +75,11 @@ internal sealed class TokenBuckets : IDisposable
     /// </summary>
     internal void RefillAndPrune()
     {
-        foreach (var (client, bucket) in buckets)
+        foreach (var (client, bucket) in _buckets)
         {
             if (bucket.IdleDuration is not null)
             {
-                buckets.TryRemove(client, out _);
+                _buckets.TryRemove(client, out _);
             }
             else
             {

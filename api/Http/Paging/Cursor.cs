@@ -12,7 +12,7 @@ namespace NetworkBackend.Api.Http.Paging;
 internal static class Cursor
 {
     /// <summary>The maximum length in characters.</summary>
-    public const int Longest = 400;
+    public const int MaxLength = 400;
 
     private const byte Format = 1;
     private const int SumLength = 6;
@@ -30,7 +30,7 @@ internal static class Cursor
     /// <summary>The key; null if the cursor is damaged, in another format, or from another list.</summary>
     public static string? Decode(string list, string cursor)
     {
-        if (cursor.Length > Longest || !Base64Url.IsValid(cursor))
+        if (cursor.Length > MaxLength || !Base64Url.IsValid(cursor))
         {
             return null;
         }

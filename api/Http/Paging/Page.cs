@@ -29,7 +29,7 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
         IEndpointParameterMetadataProvider
 {
     public const int Usual = 20;
-    public const int Largest = 100;
+    public const int MaxSize = 100;
 
     /// <summary>The limit of this list if a request names none.</summary>
     public int UsualLimit { get; init; } = Usual;

@@ -8,21 +8,23 @@ namespace NetworkBackend.Api.Http.Paging;
 internal sealed class QueryReader(string path, IQueryCollection query)
 {
     /// <summary>The default maximum length of a text in characters.</summary>
-    public const int Longest = 200;
+    public const int MaxTextLength = 200;
 
-    private readonly SortedDictionary<string, ImmutableArray<string>> errors = new(StringComparer.Ordinal);
-    private readonly List<string> filter = [];
+    private readonly SortedDictionary<string, ImmutableArray<string>> _errors = new(StringComparer.Ordinal);
+    private readonly List<string> _filter = [];
 
     public QueryReader(HttpContext http)
         : this(http.Request.Path.Value!, http.Request.Query) { }
 
     /// <summary>The problem with all errors; null if there are none.</summary>
-    public Problem? CombinedErrorsProblem => errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);
+    public Problem? CombinedErrorsProblem => _errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(_errors);
 
     /// <summary>A text that filters the list.</summary>
-    public string? ReadText(string name, int longest = Longest, int shortest = 1) =>
+    public string? ReadText(string name, int maxLength = MaxTextLength, int minLength = 1) =>
         ReadValidateAndRecordFilter(name, text =>
-            text.Length < shortest || text.Length > longest ? $"must have {shortest} to {longest} characters" : null
+            text.Length < minLength || text.Length > maxLength
+                ? $"must have {minLength} to {maxLength} characters"
+                : null
         );
 
     /// <summary>A value of an enum.</summary>
@@ -79,21 +81,21 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     /// </summary>
     public void Add(IEnumerable<string> filters, IReadOnlyDictionary<string, string> wrong)
     {
-        filter.AddRange(filters);
+        _filter.AddRange(filters);
         foreach (var (name, error) in wrong)
         {
-            errors[name] = [error];
+            _errors[name] = [error];
         }
     }
 
     /// <summary>An integer, by default from 1.</summary>
-    public int? ReadInteger(string name, int least = 1)
+    public int? ReadInteger(string name, int minimum = 1)
     {
         var number = 0;
         var text = ReadValidateAndRecordFilter(name, text =>
-            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number >= least
+            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number >= minimum
                 ? null
-                : $"must be a whole number from {least}"
+                : $"must be a whole number from {minimum}"
         );
         return text is null ? null : number;
     }
@@ -112,15 +114,15 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     /// <summary>The requested page. Read all filters first, because the cursor is bound to them.</summary>
     /// <param name="parameter">The name of the cursor.</param>
     /// <param name="usual">The limit if none is given.</param>
-    /// <param name="largest">The largest limit.</param>
+    /// <param name="maxLimit">The largest limit.</param>
     public Page ReadPaginationParameters(
         string parameter = "cursor",
         int usual = Paging.Page.Usual,
-        int largest = Paging.Page.Largest
+        int maxLimit = Paging.Page.MaxSize
     )
     {
-        var limit = ReadLimit(usual, largest);
-        var filters = string.Join('&', filter.Order(StringComparer.Ordinal));
+        var limit = ReadLimit(usual, maxLimit);
+        var filters = string.Join('&', _filter.Order(StringComparer.Ordinal));
         var cursor = ReadSingleValue(parameter);
         var after = cursor is null ? null : Cursor.Decode(Paging.Page.CursorScopeOf(path, filters), cursor);
         return new(
@@ -135,7 +137,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         };
     }
 
-    private int ReadLimit(int usual, int largest)
+    private int ReadLimit(int usual, int maxLimit)
     {
         var text = ReadSingleValue("limit");
         if (text is null)
@@ -146,13 +148,13 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         if (
             int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var limit)
             && limit >= 1
-            && limit <= largest
+            && limit <= maxLimit
         )
         {
             return limit;
         }
 
-        errors["limit"] = [$"must be from 1 to {largest}"];
+        _errors["limit"] = [$"must be from 1 to {maxLimit}"];
         return usual;
     }
 
@@ -166,11 +168,11 @@ internal sealed class QueryReader(string path, IQueryCollection query)
 
         if (error(text) is { } wrong)
         {
-            errors[name] = [wrong];
+            _errors[name] = [wrong];
             return null;
         }
 
-        filter.Add($"{name}={Uri.EscapeDataString(text)}");
+        _filter.Add($"{name}={Uri.EscapeDataString(text)}");
         return text;
     }
 
@@ -179,14 +181,14 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         var values = query[name];
         if (values.Count > 1)
         {
-            errors[name] = ["must not be repeated"];
+            _errors[name] = ["must not be repeated"];
             return null;
         }
 
         var text = values.Count == 1 ? values[0] : null;
         if (text is not null && text.Contains('\0', StringComparison.Ordinal))
         {
-            errors[name] = ["must not contain the NUL character"];
+            _errors[name] = ["must not contain the NUL character"];
             return null;
         }
 

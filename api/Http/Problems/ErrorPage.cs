@@ -226,12 +226,12 @@ internal static class ErrorPage
     private static byte[] Render(Problem problem, Text text, Words words, string traceId, PathString path)
     {
         var (title, advice) = text;
-        var site = SiteWords.ForLanguage(words.Language);
+        var siteWords = SiteWords.ForLanguage(words.Language);
         var isUnknownApiRoute = problem.ListsRoutes && RouteDirectory.Covers(path);
         var reference = isUnknownApiRoute ? "<p><a class=\"more\" href=\"/docs\">API: /docs</a></p>\n" : "";
 
         // A search would meet the same outage or limit.
-        var search = problem.Status is 408 or 429 or >= 500 ? "" : SearchFormHtml(words, new(site.Prefix));
+        var search = problem.Status is 408 or 429 or >= 500 ? "" : SearchFormHtml(words, new(siteWords.Prefix));
 
         // Only a server error shows its trace id, so that it can be found in the log.
         var help =
@@ -243,7 +243,7 @@ internal static class ErrorPage
                 CultureInfo.InvariantCulture,
                 $"""
                 <!doctype html>
-                <html lang="{site.Language}">
+                <html lang="{siteWords.Language}">
                 <head>
                 <meta charset="utf-8">
                 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -255,8 +255,8 @@ internal static class ErrorPage
                 </head>
                 <body>
                 {PageFrame.HeaderHtml(
-                    site,
-                    site.SiteName,
+                    siteWords,
+                    siteWords.SiteName,
                     "",
                     FrontPageUrlIn
                 )}<main id="innhold" lang="{words.Language}">
@@ -270,7 +270,7 @@ internal static class ErrorPage
                 <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
                 {help}</div></div>
                 </main>
-                {PageFrame.FooterHtml(site, FrontPageUrlIn)}</body>
+                {PageFrame.FooterHtml(siteWords, FrontPageUrlIn)}</body>
                 </html>
 
                 """

@@ -18,9 +18,9 @@ internal static class GatewayProblems
     public static Problem TooLarge { get; } = new(413, "body.too_large", "Send at most 1 MiB.");
 
     /// <summary>The same for endpoints with a higher limit, in bytes.</summary>
-    public static Problem BodyTooLargeProblem(int most) =>
-        most <= BodyReader.Largest ? TooLarge
-            : TooLarge with { Detail = string.Create(CultureInfo.InvariantCulture, $"Send at most {most / (1024 * 1024)} MiB.") };
+    public static Problem BodyTooLargeProblem(int maxBytes) =>
+        maxBytes <= BodyReader.MaxBytes ? TooLarge
+            : TooLarge with { Detail = string.Create(CultureInfo.InvariantCulture, $"Send at most {maxBytes / (1024 * 1024)} MiB.") };
 
     public static Problem TooSlow { get; } = new(
         408, "body.too_slow", "The body took too long to arrive. Send it without pauses, or over a faster connection.");

@@ -17,32 +17,32 @@ internal static class ProblemPages
 
     private static IResult ShowProblemPage(string code, HttpContext http)
     {
-        if (!Explanations.All.Errors.TryGetValue(code, out var known))
+        if (!Explanations.All.Errors.TryGetValue(code, out var explanation))
         {
             return GatewayProblems.RouteNotFound;
         }
 
-        var title = WebUtility.HtmlEncode(ProblemTitles.Of(known.Status));
+        var title = WebUtility.HtmlEncode(ProblemTitles.Of(explanation.Status));
         return RenderPage(
             http,
             code,
-            $"<p>{known.Status} {title}</p><p>{DocsLayout.RenderTextWithCodeSpans(known.Text)}</p>"
+            $"<p>{explanation.Status} {title}</p><p>{DocsLayout.RenderTextWithCodeSpans(explanation.Text)}</p>"
         );
     }
 
     private static string RenderProblemList()
     {
         var list = new StringBuilder("<dl>");
-        foreach (var (code, known) in Explanations.All.Errors.OrderBy(it => it.Key, StringComparer.Ordinal))
+        foreach (var (code, explanation) in Explanations.All.Errors.OrderBy(it => it.Key, StringComparer.Ordinal))
         {
             list.Append("<dt><a href=\"/problems/")
                 .Append(code)
                 .Append("\">")
                 .Append(code)
                 .Append("</a> ")
-                .Append(known.Status)
+                .Append(explanation.Status)
                 .Append("</dt>");
-            list.Append("<dd>").Append(DocsLayout.RenderTextWithCodeSpans(known.Text)).Append("</dd>");
+            list.Append("<dd>").Append(DocsLayout.RenderTextWithCodeSpans(explanation.Text)).Append("</dd>");
         }
 
         return list.Append("</dl>").ToString();

@@ -47,9 +47,9 @@ internal sealed class RouteDirectory(EndpointDataSource endpoints) : ISingleton
         ];
     }
 
-    private static int ParentDepthOf(RouteBody route, RouteBody[] all)
+    private static int ParentDepthOf(RouteBody route, RouteBody[] allBodies)
     {
-        var ancestors = all.Where(it => route.Path.StartsWith($"{it.Path}/", StringComparison.Ordinal));
+        var ancestors = allBodies.Where(it => route.Path.StartsWith($"{it.Path}/", StringComparison.Ordinal));
         return ancestors.Select(it => it.Path.AsSpan().Count('/')).DefaultIfEmpty().Max();
     }
 

@@ -20,24 +20,24 @@ internal sealed record Nothing : IOptionalBody;
 internal sealed class Write<TBody> : IBoundParameter, IEndpointParameterMetadataProvider
     where TBody : class
 {
-    private readonly TBody? body;
-    private readonly Command? command;
+    private readonly TBody? _body;
+    private readonly Command? _command;
 
     private Write(Problem problem) => Problem = problem;
 
     private Write(TBody body, Command command, bool mustExist)
     {
-        this.body = body;
-        this.command = command;
+        _body = body;
+        _command = command;
         RequiresExistingResource = mustExist;
     }
 
     public Problem? Problem { get; }
 
     /// <summary>The validated body.</summary>
-    public TBody Body => body ?? throw new InvalidOperationException("did not bind");
+    public TBody Body => _body ?? throw new InvalidOperationException("did not bind");
 
-    public Command Command => command ?? throw new InvalidOperationException("did not bind");
+    public Command Command => _command ?? throw new InvalidOperationException("did not bind");
 
     /// <summary>True for <c>If-None-Match: *</c>.</summary>
     public bool IsCreateOnly => Command.Expected == 0;

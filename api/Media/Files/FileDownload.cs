@@ -14,13 +14,13 @@ namespace NetworkBackend.Api.Files;
 /// </summary>
 internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
 {
-    private readonly AttachedFile file = served.File;
+    private readonly AttachedFile _file = served.File;
 
     public async Task Send(HttpContext http)
     {
         var request = http.Request.Headers;
         var response = http.Response;
-        EntityTag tag = new($"\"{file.Hash[..24]}\"");
+        EntityTag tag = new($"\"{_file.Hash[..24]}\"");
         SecurityHeaders.WriteForUntrustedDocument(http);
         response.Headers.ETag = tag.Value;
         response.Headers.Vary = Representation.Vary;
@@ -30,7 +30,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         response.Headers.CacheControl = served.IsPublic ? "public, no-cache" : "private, no-store";
         if (served.IsOld)
         {
-            response.Headers.Link = $"<{FileUrls.LatestVersionPath(file)}>; rel=\"latest-version\"";
+            response.Headers.Link = $"<{FileUrls.LatestVersionPath(_file)}>; rel=\"latest-version\"";
             response.Headers["X-Robots-Tag"] = "noindex";
         }
 
@@ -48,7 +48,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         }
 
         var from = 0L;
-        var to = file.Length;
+        var to = _file.Length;
         var isRangeRequest = request.Range.Count == 1 && (request.IfRange.Count == 0 || request.IfRange == tag.Value);
         if (
             isRangeRequest
@@ -60,7 +60,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             (from, to) = HalfOpenByteRangeOf(range.Ranges.First());
             if (from >= to)
             {
-                response.Headers.ContentRange = string.Create(CultureInfo.InvariantCulture, $"bytes */{file.Length}");
+                response.Headers.ContentRange = string.Create(CultureInfo.InvariantCulture, $"bytes */{_file.Length}");
                 await FileProblems.Range.ExecuteAsync(http);
                 return;
             }
@@ -68,18 +68,18 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             response.StatusCode = StatusCodes.Status206PartialContent;
             response.Headers.ContentRange = string.Create(
                 CultureInfo.InvariantCulture,
-                $"bytes {from}-{to - 1}/{file.Length}"
+                $"bytes {from}-{to - 1}/{_file.Length}"
             );
         }
 
         ContentDispositionHeaderValue disposition = new("attachment");
         disposition.SetHttpFileName(
             served.IsOld
-                ? string.Create(CultureInfo.InvariantCulture, $"gammel versjon {file.Number} - {file.Name}")
-                : file.Name
+                ? string.Create(CultureInfo.InvariantCulture, $"gammel versjon {_file.Number} - {_file.Name}")
+                : _file.Name
         );
         response.Headers.ContentDisposition = disposition.ToString();
-        response.ContentType = file.MediaType;
+        response.ContentType = _file.MediaType;
         response.ContentLength = to - from;
         if (!HttpMethods.IsHead(http.Request.Method))
         {
@@ -91,9 +91,9 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
     private (long From, long To) HalfOpenByteRangeOf(RangeItemHeaderValue range) =>
         range switch
         {
-            { From: null, To: { } last } => (Math.Max(0, file.Length - last), file.Length),
-            { From: { } first, To: { } last } => (first, Math.Min(file.Length - 1, last) + 1),
-            _ => (range.From ?? 0, file.Length),
+            { From: null, To: { } last } => (Math.Max(0, _file.Length - last), _file.Length),
+            { From: { } first, To: { } last } => (first, Math.Min(_file.Length - 1, last) + 1),
+            _ => (range.From ?? 0, _file.Length),
         };
 
     private async Task Send(HttpContext http, long from, long to)
@@ -102,7 +102,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         {
             var number = (int)(from / FileParts.Size);
             var skipped = (int)(from % FileParts.Size);
-            var part = await grains.FileQueries.Part(file.Id, number, http.RequestAborted);
+            var part = await grains.FileQueries.Part(_file.Id, number, http.RequestAborted);
             if (part.Length <= skipped)
             {
                 http.Abort(); // erased meanwhile

@@ -40,7 +40,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         var owner = query.ReadId<OrganisationId>("owner");
         var replaces = query.ReadId<FileId>("replaces");
         var name = query.ReadText("name", FileIntake.LongestName);
-        var externalId = query.ReadText("externalId", PictureUpload.LongestExternalId);
+        var externalId = query.ReadText("externalId", PictureUpload.MaxExternalIdLength);
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
             return FromProblem(GatewayProblems.IdempotencyKey);
@@ -116,12 +116,12 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         builder.DocumentRequiredQueryParameter(
             "name",
             "The file name. Its ending says the type.",
-            most: FileIntake.LongestName
+            maximum: FileIntake.LongestName
         );
         builder.DocumentOptionalQueryParameter(
             "externalId",
             "Your own id for this version of the file, so that a repeat adds nothing.",
-            most: PictureUpload.LongestExternalId
+            maximum: PictureUpload.MaxExternalIdLength
         );
         builder.DocumentOptionalQueryParameter(
             "replaces",

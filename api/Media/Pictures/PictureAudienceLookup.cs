@@ -14,19 +14,19 @@ internal sealed class PictureAudienceLookup(IGrainFactory grains)
     /// </summary>
     private static readonly TimeSpan previousQueryTimeout = TimeSpan.FromSeconds(1);
 
-    private readonly Lock gate = new();
-    private readonly HashSet<PictureId> asked = [];
-    private Task running = Task.CompletedTask;
-    private Task<ImmutableDictionary<PictureId, PictureAudience>>? next;
+    private readonly Lock _gate = new();
+    private readonly HashSet<PictureId> _askedPictures = [];
+    private Task _running = Task.CompletedTask;
+    private Task<ImmutableDictionary<PictureId, PictureAudience>>? _next;
 
     /// <summary>Who may see a picture, after every change that was acknowledged before this call.</summary>
     public async Task<PictureAudience> GetAudience(PictureId picture, CancellationToken cancellation)
     {
         Task<ImmutableDictionary<PictureId, PictureAudience>> answer;
-        lock (gate)
+        lock (_gate)
         {
-            asked.Add(picture);
-            answer = next ??= QueryBatchAfterPrevious(running);
+            _askedPictures.Add(picture);
+            answer = _next ??= QueryBatchAfterPrevious(_running);
         }
 
         return (await answer.WaitAsync(cancellation)).GetValueOrDefault(picture);
@@ -39,12 +39,12 @@ internal sealed class PictureAudienceLookup(IGrainFactory grains)
             .WaitAsync(previousQueryTimeout)
             .ConfigureAwait(ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
         ImmutableArray<PictureId> pictures;
-        lock (gate)
+        lock (_gate)
         {
-            pictures = [.. asked];
-            asked.Clear();
-            running = next!;
-            next = null;
+            pictures = [.. _askedPictures];
+            _askedPictures.Clear();
+            _running = _next!;
+            _next = null;
         }
 
         var audiences = await grains.PictureQueries.Audiences(pictures, CancellationToken.None);

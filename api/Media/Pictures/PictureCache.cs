@@ -9,14 +9,14 @@ namespace NetworkBackend.Api.Pictures;
 /// </summary>
 internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISingleton
 {
-    private const long MostBytes = 64_000_000;
+    private const long MaxBytes = 64_000_000;
     private static readonly TimeSpan kept = TimeSpan.FromMinutes(1);
-    private readonly PictureAudienceLookup audiences = new(grains);
-    private readonly MemoryCache files = new(new MemoryCacheOptions { SizeLimit = MostBytes });
+    private readonly PictureAudienceLookup _audiences = new(grains);
+    private readonly MemoryCache _files = new(new MemoryCacheOptions { SizeLimit = MaxBytes });
 
     /// <inheritdoc cref="PictureAudienceLookup.GetAudience"/>
     public Task<PictureAudience> AudienceOf(PictureId id, CancellationToken cancellation) =>
-        audiences.GetAudience(id, cancellation);
+        _audiences.GetAudience(id, cancellation);
 
     /// <summary>
     /// The version of a picture that is closest to a width; null if there is none. Only for those who may see it.
@@ -27,9 +27,9 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
         CancellationToken cancellation
     )
     {
-        if (files.TryGetValue((id, width), out Representation? known))
+        if (_files.TryGetValue((id, width), out Representation? knownRepresentation))
         {
-            return known;
+            return knownRepresentation;
         }
 
         if (await grains.PictureQueries.File(id, width, cancellation) is not { } file)
@@ -38,13 +38,13 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
         }
 
         var content = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsArray(file.Content)!;
-        Representation made = new(content, "image/jpeg", EntityTag.Of(content));
-        return files.Set(
+        Representation newRepresentation = new(content, "image/jpeg", EntityTag.Of(content));
+        return _files.Set(
             (id, width),
-            made,
+            newRepresentation,
             new MemoryCacheEntryOptions { Size = content.Length, AbsoluteExpirationRelativeToNow = kept }
         );
     }
 
-    public void Dispose() => files.Dispose();
+    public void Dispose() => _files.Dispose();
 }

@@ -16,19 +16,19 @@ internal static class PictureEncoder
     /// The maximum number of pixels, which is as many as telephones have. Most JPEG files can be decoded at a reduced
     /// size.
     /// </summary>
-    private const long MostPixels = 210_000_000;
+    private const long MaxPixels = 210_000_000;
 
     /// <summary>
     /// The maximum number of pixels of a JPEG file in several scans, each of which takes up to 6 bytes. A small file
     /// can claim to have them.
     /// </summary>
-    private const long MostPixelsInScans = 40_000_000;
+    private const long MaxPixelsInScans = 40_000_000;
 
     /// <summary>
     /// The maximum number of pixels to decode, each of which takes 4 bytes. PNG and GIF cannot be decoded at a reduced
     /// size.
     /// </summary>
-    private const long MostPixelsRead = 50_000_000;
+    private const long MaxPixelsRead = 50_000_000;
 
     private const int Quality = 82;
 
@@ -79,7 +79,7 @@ internal static class PictureEncoder
         }
 
         var isInScans = codec.EncodedFormat == SKEncodedImageFormat.Jpeg && JpegScans.HasMultipleScans(uploaded);
-        if ((long)size.Width * size.Height > (isInScans ? MostPixelsInScans : MostPixels))
+        if ((long)size.Width * size.Height > (isInScans ? MaxPixelsInScans : MaxPixels))
         {
             return ([], TooManyPixels);
         }
@@ -87,7 +87,7 @@ internal static class PictureEncoder
         // Some formats can be decoded at a reduced size, which saves memory and time.
         var scale = Math.Min(1f, 2f * widths[^1] / Math.Min(size.Width, size.Height));
         var read = codec.GetScaledDimensions(scale);
-        if ((long)read.Width * read.Height > MostPixelsRead)
+        if ((long)read.Width * read.Height > MaxPixelsRead)
         {
             return ([], TooManyPixels);
         }

@@ -23,12 +23,12 @@ internal sealed record PictureUpload(
     /// The maximum size in bytes. Telephones only exceed it in modes with 50 million pixels or more; the desk makes
     /// those smaller first.
     /// </summary>
-    public const int Largest = 15 * 1024 * 1024;
+    public const int MaxBytes = 15 * 1024 * 1024;
 
     /// <summary>Long enough for the URL of the original.</summary>
-    public const int LongestExternalId = 2000;
+    public const int MaxExternalIdLength = 2000;
 
-    private const int LongestAlt = PictureCaptionLimits.Alt;
+    private const int MaxAltLength = PictureCaptionLimits.Alt;
 
     /// <summary>
     /// That of any file is first, because generated clients send the first one and know from it that the body is a
@@ -57,9 +57,9 @@ internal sealed record PictureUpload(
         var request = http.Request;
         QueryReader query = new(http);
         var owner = query.ReadId<OrganisationId>("owner");
-        var externalId = query.ReadText("externalId", LongestExternalId);
+        var externalId = query.ReadText("externalId", MaxExternalIdLength);
         var caption = new PictureCaption(
-            query.ReadText("alt", LongestAlt, shortest: 0) ?? "",
+            query.ReadText("alt", MaxAltLength, minLength: 0) ?? "",
             query.ReadInteger("focusX", 0) ?? 50,
             query.ReadInteger("focusY", 0) ?? 50
         );
@@ -68,22 +68,22 @@ internal sealed record PictureUpload(
             return FromProblem(GatewayProblems.IdempotencyKey);
         }
 
-        var wrong = query.CombinedErrorsProblem ?? CheckParameters(owner, request.Query.ContainsKey("alt"), caption);
-        if (wrong is not null)
+        var invalid = query.CombinedErrorsProblem ?? CheckParameters(owner, request.Query.ContainsKey("alt"), caption);
+        if (invalid is not null)
         {
-            return FromProblem(wrong);
+            return FromProblem(invalid);
         }
 
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
-            limit.MaxRequestBodySize = Largest;
+            limit.MaxRequestBodySize = MaxBytes;
         }
 
         var (bytes, problem) = await BodyReader.ReadBytes(
             request,
             HasPictureContentType,
             GatewayProblems.MediaType,
-            Largest
+            MaxBytes
         );
         var refused = problem ?? (bytes.Length == 0 ? noFile : null);
         if (refused is not null)
@@ -120,26 +120,26 @@ internal sealed record PictureUpload(
         builder.DocumentRequiredQueryParameter(
             "alt",
             "The alternative text for people who cannot see the picture. Empty for a decorative picture.",
-            most: LongestAlt
+            maximum: MaxAltLength
         );
         builder.DocumentOptionalQueryParameter(
             "externalId",
             "Your own id for the picture, such as its URL, so that a repeat adds nothing.",
-            most: LongestExternalId
+            maximum: MaxExternalIdLength
         );
         builder.DocumentOptionalQueryParameter(
             "focusX",
             "The horizontal position of the focal point, in percent from the left edge. Default: 50.",
             typeof(int),
             100,
-            least: 0
+            minimum: 0
         );
         builder.DocumentOptionalQueryParameter(
             "focusY",
             "The vertical position of the focal point, in percent from the top edge. Default: 50.",
             typeof(int),
             100,
-            least: 0
+            minimum: 0
         );
     }
 

@@ -25,7 +25,7 @@ internal sealed record Following(FeedId? Feed, string? Language, StreamPosition?
 internal sealed class EventStream(
     Following following,
     Tails tails,
-    StreamLimiter readers,
+    StreamLimiter limiter,
     IGrainFactory grains,
     TimeProvider clock,
     IHostApplicationLifetime lifetime
@@ -37,11 +37,11 @@ internal sealed class EventStream(
     /// <summary>
     /// The maximum duration of a stream that needs a credential. The client must then authenticate again.
     /// </summary>
-    private static readonly TimeSpan longestWithKey = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan maxDurationWithKey = TimeSpan.FromMinutes(1);
 
     public async Task ExecuteAsync(HttpContext http)
     {
-        if (!readers.TryReserveStream(http))
+        if (!limiter.TryReserveStream(http))
         {
             await StreamLimiter.TooManyStreams.ExecuteAsync(http);
             return;
@@ -53,7 +53,7 @@ internal sealed class EventStream(
         }
         finally
         {
-            readers.ReleaseStream(http);
+            limiter.ReleaseStream(http);
         }
     }
 
@@ -70,21 +70,21 @@ internal sealed class EventStream(
 
         // Releases the request slot, because a stream is idle most of the time.
         http.Features.Get<RequestSlot>()?.Release();
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(
             http.RequestAborted,
             lifetime.ApplicationStopping
         );
         if (following.IsAllowed is not null)
         {
-            over.CancelAfter(longestWithKey);
+            stopping.CancelAfter(maxDurationWithKey);
         }
 
         var tail = tails.Subscribe(following.Feed, following.Language);
         try
         {
-            await SendEventsUntilDisconnected(http, tail, over.Token);
+            await SendEventsUntilDisconnected(http, tail, stopping.Token);
         }
-        catch (OperationCanceledException) when (over.IsCancellationRequested)
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {
             // The client has disconnected, or the server is stopping.
         }
@@ -94,21 +94,21 @@ internal sealed class EventStream(
         }
     }
 
-    private async Task SendEventsUntilDisconnected(HttpContext http, StreamTail tail, CancellationToken over)
+    private async Task SendEventsUntilDisconnected(HttpContext http, StreamTail tail, CancellationToken stopping)
     {
-        var epoch = await grains.Installation.Epoch(over);
-        var head = await tail.GetLastReadSequence(over);
+        var epoch = await grains.Installation.Epoch(stopping);
+        var head = await tail.GetLastReadSequence(stopping);
 
         // The position is from before a restored backup, or beyond the end. The client has to resync.
         var isLost =
             following.From is { } from
-            && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.GetLastStoredSequence(over)));
-        var place = new StreamPosition(epoch, isLost ? head : following.From?.Seq ?? head);
+            && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.GetLastStoredSequence(stopping)));
+        var position = new StreamPosition(epoch, isLost ? head : following.From?.Seq ?? head);
         Write(
             http.Response.BodyWriter,
-            $"retry: {StreamReconnects.RandomDelayMilliseconds()}\nid: {place}\n{(isLost ? "event: reset\ndata: {}\n" : "")}\n"
+            $"retry: {StreamReconnects.RandomDelayMilliseconds()}\nid: {position}\n{(isLost ? "event: reset\ndata: {}\n" : "")}\n"
         );
-        if (!await readers.Timeouts.TryFlushOrAbort(http, over))
+        if (!await limiter.Timeouts.TryFlushOrAbort(http, stopping))
         {
             return;
         }
@@ -116,9 +116,9 @@ internal sealed class EventStream(
         var written = clock.GetTimestamp();
         while (true)
         {
-            var frames = tail.BufferedEventsAfter(place.Seq)
-                ?? await ReadStoredEventsWithinQuota(http, tail, place.Seq, over);
-            if (frames.IsEmpty && await WaitForEventsUntilPingDue(tail, place, written, over))
+            var frames = tail.BufferedEventsAfter(position.Seq)
+                ?? await ReadStoredEventsWithinQuota(http, tail, position.Seq, stopping);
+            if (frames.IsEmpty && await WaitForEventsUntilPingDue(tail, position, written, stopping))
             {
                 continue;
             }
@@ -131,16 +131,16 @@ internal sealed class EventStream(
             var isQuiet = true;
             foreach (var frame in frames)
             {
-                place = place with { Seq = frame.Seq };
+                position = position with { Seq = frame.Seq };
                 if (following.Types.IsEmpty || following.Types.Contains(frame.Type))
                 {
-                    Write(http.Response.BodyWriter, $"id: {place}\n");
+                    Write(http.Response.BodyWriter, $"id: {position}\n");
                     http.Response.BodyWriter.Write(frame.Bytes);
                     Write(http.Response.BodyWriter, "\n");
                     isQuiet = false;
                     if (
                         http.Response.BodyWriter.UnflushedBytes > AtOnce
-                        && !await readers.Timeouts.TryFlushOrAbort(http, over)
+                        && !await limiter.Timeouts.TryFlushOrAbort(http, stopping)
                     )
                     {
                         return;
@@ -148,15 +148,15 @@ internal sealed class EventStream(
                 }
             }
 
-            if (isQuiet && clock.GetElapsedTime(written) < readers.Timeouts.BetweenPings)
+            if (isQuiet && clock.GetElapsedTime(written) < limiter.Timeouts.BetweenPings)
             {
                 continue;
             }
 
             // A regular comment keeps the connection alive, and the id lets the client continue after the skipped
             // events.
-            Write(http.Response.BodyWriter, isQuiet ? $"id: {place}\n:\n\n" : "");
-            if (!await readers.Timeouts.TryFlushOrAbort(http, over))
+            Write(http.Response.BodyWriter, isQuiet ? $"id: {position}\n:\n\n" : "");
+            if (!await limiter.Timeouts.TryFlushOrAbort(http, stopping))
             {
                 return;
             }
@@ -168,16 +168,16 @@ internal sealed class EventStream(
     /// <summary>Waits for new events. Returns false when it is time for a keep-alive message.</summary>
     private async Task<bool> WaitForEventsUntilPingDue(
         StreamTail tail,
-        StreamPosition place,
+        StreamPosition position,
         long written,
-        CancellationToken over
+        CancellationToken stopping
     )
     {
-        var rest = readers.Timeouts.BetweenPings - clock.GetElapsedTime(written);
+        var rest = limiter.Timeouts.BetweenPings - clock.GetElapsedTime(written);
         try
         {
-            await tail.WaitForEventsAfter(place.Seq)
-                .WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, clock, over);
+            await tail.WaitForEventsAfter(position.Seq)
+                .WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, clock, stopping);
             return true;
         }
         catch (TimeoutException)
@@ -190,13 +190,13 @@ internal sealed class EventStream(
         HttpContext http,
         StreamTail tail,
         long after,
-        CancellationToken over
+        CancellationToken stopping
     )
     {
-        await readers.AcquireHistoryQuotaAndSlot(http, clock, over);
+        await limiter.AcquireHistoryQuotaAndSlot(http, clock, stopping);
         try
         {
-            return await tail.ReadStoredEvents(after, over);
+            return await tail.ReadStoredEvents(after, stopping);
         }
         finally
         {

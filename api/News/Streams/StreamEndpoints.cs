@@ -40,7 +40,7 @@ internal sealed class StreamEndpoints : IEndpoints
     private static EventStream StreamChanges(
         StreamFilter filter,
         Tails tails,
-        StreamLimiter readers,
+        StreamLimiter limiter,
         IGrainFactory grains,
         TimeProvider clock,
         IHostApplicationLifetime lifetime
@@ -48,7 +48,7 @@ internal sealed class StreamEndpoints : IEndpoints
         new(
             new Following(Feed: null, Language: null, filter.From, filter.Types),
             tails,
-            readers,
+            limiter,
             grains,
             clock,
             lifetime
@@ -121,8 +121,11 @@ internal static class StreamPositions
     {
         var inQuery = query.ReadText("lastEventId");
         var id = http.Request.Headers["Last-Event-ID"] is [{ Length: > 0 } given] ? given : inQuery;
-        var place = StreamPosition.Parse(id);
-        return (place, query.CombinedErrorsProblem ?? (id is not null && place is null ? InvalidLastEventId : null));
+        var position = StreamPosition.Parse(id);
+        return (
+            position,
+            query.CombinedErrorsProblem ?? (id is not null && position is null ? InvalidLastEventId : null)
+        );
     }
 
     public static void DocumentParameters(EndpointBuilder builder)
@@ -147,8 +150,8 @@ internal sealed record StreamFilter(ImmutableArray<string> Types, StreamPosition
     {
         var query = new QueryReader(http);
         var types = query.ReadListOf("types", ChangeTypes.Known);
-        var (place, problem) = StreamPositions.ReadFromRequest(http, query);
-        return new(new StreamFilter(types, place, problem));
+        var (position, problem) = StreamPositions.ReadFromRequest(http, query);
+        return new(new StreamFilter(types, position, problem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -171,8 +174,8 @@ internal sealed record FeedStreamFilter(string? Language, StreamPosition? From, 
     {
         var query = new QueryReader(http);
         var language = query.ReadOneOf("lang", Languages.Known);
-        var (place, problem) = StreamPositions.ReadFromRequest(http, query);
-        return new(new FeedStreamFilter(Languages.Tag(language), place, problem));
+        var (position, problem) = StreamPositions.ReadFromRequest(http, query);
+        return new(new FeedStreamFilter(Languages.Tag(language), position, problem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)

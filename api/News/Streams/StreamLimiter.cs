@@ -60,7 +60,7 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
     /// like a page of a list, and takes a request slot, which the caller must release. This prevents clients from
     /// reading the whole history repeatedly at the cost of one request.
     /// </summary>
-    public async Task AcquireHistoryQuotaAndSlot(HttpContext http, TimeProvider clock, CancellationToken over)
+    public async Task AcquireHistoryQuotaAndSlot(HttpContext http, TimeProvider clock, CancellationToken stopping)
     {
         while (
             limits.TakeTokensOrGetWait(ClientKeyOf(http), RateLimitKind.Read, RequestCosts.Page) is > 0 and var seconds
@@ -68,14 +68,14 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
         {
             // The delay of Retry-After: the response has begun, so it can no longer be a 429. Ends when the quota
             // allows a page, or the client disconnects.
-            await Task.Delay(TimeSpan.FromSeconds(seconds), clock, over);
+            await Task.Delay(TimeSpan.FromSeconds(seconds), clock, stopping);
         }
 
-        while (http.Features.Get<RequestSlot>() is { } place && !await place.TryReacquire())
+        while (http.Features.Get<RequestSlot>() is { } slot && !await slot.TryReacquire())
         {
             // The gateway is overloaded, and the response has begun, so it can no longer be a 503. Ends when a slot is
             // free, or the client disconnects.
-            await Task.Delay(TimeSpan.FromSeconds(1), clock, over);
+            await Task.Delay(TimeSpan.FromSeconds(1), clock, stopping);
         }
     }
 

@@ -13,7 +13,7 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
 
     private const int Kept = 1000;
     private static readonly TimeSpan pause = TimeSpan.FromMilliseconds(250);
-    private readonly CancellationTokenSource _over = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly Lock _gate = new();
     private readonly List<Frame> _frames = [];
     private readonly TaskCompletionSource _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -40,7 +40,7 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
         // Keeps the background loop out of the trace of the request that started it.
         using (ExecutionContext.SuppressFlow())
         {
-            _ = Task.Run(() => RunReadLoop(_over.Token));
+            _ = Task.Run(() => RunReadLoop(_stopping.Token));
         }
     }
 
@@ -77,8 +77,8 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
 
     public void Dispose()
     {
-        _over.Cancel();
-        _over.Dispose();
+        _stopping.Cancel();
+        _stopping.Dispose();
     }
 
     /// <summary>The sequence number of the last stored event.</summary>
@@ -90,16 +90,16 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
     /// <summary>Completes when there may be new events.</summary>
     protected abstract Task WaitForPossibleNewEvents(CancellationToken cancellation);
 
-    private async Task RunReadLoop(CancellationToken over)
+    private async Task RunReadLoop(CancellationToken stopping)
     {
         var isLost = false;
-        while (!over.IsCancellationRequested)
+        while (!stopping.IsCancellationRequested)
         {
             try
             {
                 if (!_begun.Task.IsCompleted)
                 {
-                    var end = await GetLastStoredSequence(over);
+                    var end = await GetLastStoredSequence(stopping);
                     lock (_gate)
                     {
                         _start = _head = end;
@@ -108,25 +108,25 @@ internal abstract class StreamTail(ILogger<StreamTail> log) : IDisposable
                     _begun.SetResult();
                 }
 
-                var frames = await ReadStoredEvents(_head, over);
+                var frames = await ReadStoredEvents(_head, stopping);
                 Add(frames);
                 if (frames.Length < Batch)
                 {
-                    await WaitForPossibleNewEvents(over);
+                    await WaitForPossibleNewEvents(stopping);
                 }
 
                 isLost = false;
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
-                if (!over.IsCancellationRequested && !isLost)
+                if (!stopping.IsCancellationRequested && !isLost)
                 {
                     isLost = true;
                     StreamLogMessages.Lost(log, e);
                 }
 
                 // Nothing signals when the silo is reachable again. This retries until the last reader has left.
-                await Task.Delay(pause, over).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Delay(pause, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
     }

@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Updates;
 
 internal sealed class ExternalUpdateEndpoints : IEndpoints
 {
-    private const int LongestId = 500;
+    private const int MaxIdLength = 500;
 
     private static readonly Problem invalidId = new(
         422,
@@ -38,7 +38,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (string.IsNullOrWhiteSpace(externalId) || externalId.Length > LongestId || externalId.Any(char.IsControl))
+        if (string.IsNullOrWhiteSpace(externalId) || externalId.Length > MaxIdLength || externalId.Any(char.IsControl))
         {
             return invalidId;
         }
@@ -101,7 +101,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     )
     {
         var found = await grains.ExternalUpdateQueries.List(caller, owner, page.After, page.Fetch, cancellation);
-        return found.ToResult(all => page.ToListResponse(all, it => it.Id.Value, SummaryOf));
+        return found.ToResult(allSummaries => page.ToListResponse(allSummaries, it => it.Id.Value, SummaryOf));
     }
 
     /// <summary>The external id is the second parameter of each handler.</summary>

@@ -20,7 +20,7 @@ internal static class PictureFieldConflicts
     public static ConflictingPictures? FindConflictInRequest(UpdateChange change, HttpContext http)
     {
         var hasLead = change.Picture is not null || change.HasNoPicture;
-        return hasLead && change.Pictures is { } all ? FindConflict(change.Picture, all, http) : null;
+        return hasLead && change.Pictures is { } allPictures ? FindConflict(change.Picture, allPictures, http) : null;
     }
 
     /// <summary>Null unless the post was read here, and is sent back with both fields.</summary>
@@ -35,9 +35,9 @@ internal static class PictureFieldConflicts
 
     private static ConflictingPictures? FindConflict(
         PictureId? lead,
-        ImmutableArray<UpdatePicture> all,
+        ImmutableArray<UpdatePicture> allPictures,
         HttpContext http
-    ) => lead == all.FirstOrDefault()?.Id ? null : new(lead, all, RevisionInRequestBody(http));
+    ) => lead == allPictures.FirstOrDefault()?.Id ? null : new(lead, allPictures, RevisionInRequestBody(http));
 
     private static int? RevisionInRequestBody(HttpContext http)
     {

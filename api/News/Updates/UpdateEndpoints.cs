@@ -89,14 +89,14 @@ internal sealed class UpdateEndpoints : IEndpoints
             return problem;
         }
 
-        var found = await grains.UpdateQueries.List(
+        var summaries = await grains.UpdateQueries.List(
             caller,
             filter.Filter,
             filter.Before,
             filter.Page.Fetch,
             http.RequestAborted
         );
-        return filter.Page.ToListResponse(found, UpdateListFilter.CursorKeyOf, it =>
+        return filter.Page.ToListResponse(summaries, UpdateListFilter.CursorKeyOf, it =>
             UpdateSummaryResponse.From(filter.WithRequestedLanguageFirst(it))
         );
     }

@@ -65,7 +65,7 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
         builder.DocumentOptionalQueryParameter(
             "language",
             "Only materials with a text in this language. To choose the text of any update, use `lang`.",
-            most: 64
+            maximum: 64
         );
         builder.DocumentOptionalQueryParameter("state", "Only updates in this state.", typeof(UpdateState));
         builder.DocumentPaginationParameters();

@@ -26,14 +26,16 @@ internal sealed record ConsentResponse(
 {
     public static ConsentResponse From(CentreConsent centre) => new(centre.Id, centre.Consent, centre.Comment);
 
-    public static ImmutableArray<ConsentResponse> ConsentsOfCentres(ImmutableArray<CentreConsent> all) =>
-        [.. all.Where(it => !it.IsMember).Select(From)];
+    public static ImmutableArray<ConsentResponse> ConsentsOfCentres(ImmutableArray<CentreConsent> allConsents) =>
+        [.. allConsents.Where(it => !it.IsMember).Select(From)];
 
-    public static ImmutableArray<ConsentResponse> ConsentsOfMembers(ImmutableArray<CentreConsent> all) =>
-        [.. all.Where(it => it.IsMember).Select(From)];
+    public static ImmutableArray<ConsentResponse> ConsentsOfMembers(ImmutableArray<CentreConsent> allConsents) =>
+        [.. allConsents.Where(it => it.IsMember).Select(From)];
 
-    public static OwnerKind KindOfOwner(ImmutableArray<CentreConsent> all) =>
-        all.Any(it => it is { Consent: ConsentState.Owner, IsMember: true }) ? OwnerKind.Member : OwnerKind.Centre;
+    public static OwnerKind KindOfOwner(ImmutableArray<CentreConsent> allConsents) =>
+        allConsents.Any(it => it is { Consent: ConsentState.Owner, IsMember: true })
+            ? OwnerKind.Member
+            : OwnerKind.Centre;
 }
 
 /// <summary>Whether an owner is listed in <c>/v1/centres</c> or in <c>/v1/members</c>.</summary>

@@ -96,7 +96,7 @@ internal sealed record DoorsResponse(
 internal sealed record DoorFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     /// <summary>More than the country has, because a request without a limit has always returned all.</summary>
-    private const int MostDoors = 2000;
+    private const int MaxDoors = 2000;
 
     private static readonly SelectionRules rules = new("centre", "place");
 
@@ -116,7 +116,7 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBoundParame
         return new(
             new DoorFilter(
                 query.ReadSelection(rules),
-                query.ReadPaginationParameters(usual: MostDoors, largest: MostDoors)
+                query.ReadPaginationParameters(usual: MaxDoors, maxLimit: MaxDoors)
             )
         );
     }
@@ -128,7 +128,7 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBoundParame
             "A town, city district, municipality, postcode or address in Norway, as people type it, e.g. Elverum. Sorts the centres by distance."
         );
         builder.DocumentSelectionAndEnableCache(new SelectionRules("centre"), dated: "");
-        builder.DocumentPaginationParameters(MostDoors, MostDoors);
+        builder.DocumentPaginationParameters(MaxDoors, MaxDoors);
     }
 }
 
@@ -157,8 +157,8 @@ internal sealed class DoorEndpoints : IEndpoints
         var now = clock.GetUtcNow();
         var place = filter.Selection.Place;
         var centres = filter.Selection.Centres;
-        var (near, doors) = await DoorsAt(now);
-        if (place is not null && near is null)
+        var (nearby, doors) = await DoorsAt(now);
+        if (place is not null && nearby is null)
         {
             return noSuchPlace;
         }
@@ -175,18 +175,18 @@ internal sealed class DoorEndpoints : IEndpoints
             DoorResponse.From
         );
         return new DoorsResponse(
-            near?.Name,
-            near?.Others ?? [],
+            nearby?.Name,
+            nearby?.Others ?? [],
             page.Items,
-            near?.IsGuess ?? false,
-            near?.IsFar ?? false,
+            nearby?.IsGuess ?? false,
+            nearby?.IsFar ?? false,
             page.Next
         );
 
         async Task<(DoorsFromPlace? Near, ImmutableArray<Door> Doors)> DoorsAt(DateTimeOffset time)
         {
-            var found = place is null ? null : await grains.DoorQueries.Near(place, time, cancellation);
-            return (found, found?.Doors ?? await grains.DoorQueries.Now(time, cancellation));
+            var foundDoors = place is null ? null : await grains.DoorQueries.Near(place, time, cancellation);
+            return (foundDoors, foundDoors?.Doors ?? await grains.DoorQueries.Now(time, cancellation));
         }
     }
 }

@@ -98,21 +98,21 @@ internal sealed class PersonEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var (presented, problem) = await tokens.Validate(write.Body.Token, cancellation);
-        if (presented is null)
+        var (claims, problem) = await tokens.Validate(write.Body.Token, cancellation);
+        if (claims is null)
         {
             var isRefused = problem!.Status == StatusCodes.Status401Unauthorized;
             return isRefused ? IdentityRequest.InvalidTokenInBody with { Detail = problem.Detail } : problem;
         }
 
-        if (presented.Issuer.About != IssuerKind.Persons)
+        if (claims.Issuer.About != IssuerKind.Persons)
         {
             return IdentityRequest.TokenBelongsToOrganisation;
         }
 
         var outcome = await grains
             .Person(id)
-            .LinkIdentity(write.Command, presented.Issuer.Name, presented.Identity, cancellation);
+            .LinkIdentity(write.Command, claims.Issuer.Name, claims.Identity, cancellation);
         return outcome.ToResult(PersonResponse.From) with { Location = $"/v1/persons/{id}" };
     }
 
@@ -225,7 +225,7 @@ internal sealed record IdentityRequest
         );
 
     /// <summary>A recent token from the issuer, with this installation as its audience.</summary>
-    [StringLength(Credentials.Longest, MinimumLength = 1)]
+    [StringLength(Credentials.MaxLength, MinimumLength = 1)]
     public required string Token { get; init; }
 
     /// <summary>Omits the token, so that it never ends up in logs.</summary>

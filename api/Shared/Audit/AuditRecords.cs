@@ -53,10 +53,10 @@ internal sealed record AuditResponse(
 /// <param name="Next">The path of the next page; null on the last.</param>
 internal sealed record AuditListResponse(ImmutableArray<AuditResponse> Items, string? Next) : IPaged, ISensitive
 {
-    public static AuditListResponse From(AuditPage found, Page page) =>
+    public static AuditListResponse From(AuditPage foundPage, Page page) =>
         new(
-            [.. found.Entries.Select(AuditResponse.From)],
-            found.Next is { } next ? page.NextPageUrl(next.ToString(CultureInfo.InvariantCulture)) : null
+            [.. foundPage.Entries.Select(AuditResponse.From)],
+            foundPage.Next is { } next ? page.NextPageUrl(next.ToString(CultureInfo.InvariantCulture)) : null
         );
 }
 
@@ -97,7 +97,7 @@ internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Befor
             typeof(OrganisationId)
         );
         builder.DocumentOptionalQueryParameter("person", "Only events by this person.", typeof(PersonId));
-        builder.DocumentOptionalQueryParameter("type", "Only events of this type.", most: 64);
+        builder.DocumentOptionalQueryParameter("type", "Only events of this type.", maximum: 64);
         builder.DocumentSelectionAndEnableCache(rules, "the time of the event");
         builder.DocumentPaginationParameters();
     }

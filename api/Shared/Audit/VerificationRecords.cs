@@ -66,7 +66,7 @@ internal sealed record VerificationFilter(string? Stream, Page Page)
         builder.DocumentOptionalQueryParameter(
             "cursor",
             "The position from which to continue. Copy it from `next` in the previous response.",
-            most: Cursor.Longest
+            maximum: Cursor.MaxLength
         );
     }
 }

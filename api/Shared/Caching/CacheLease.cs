@@ -17,15 +17,17 @@ internal sealed partial class CacheLease(
     private static readonly TimeSpan retryPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan sweepInterval = TimeSpan.FromMinutes(1);
 
-    private readonly string name = Guid.NewGuid().ToString("N");
-    private volatile Grant? grant;
+    private readonly string _name = Guid.NewGuid().ToString("N");
+    private volatile Grant? _grant;
 
     /// <summary>The responses that may be served now; null without a lease.</summary>
     public ResponseStore? CurrentResponseStore => CurrentLeaseGrant?.Store;
 
     /// <summary>The version that includes every acknowledged write, with its responses; null without a lease.</summary>
     public Grant? CurrentLeaseGrant =>
-        grant is { IsLost: false } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held : null;
+        _grant is { IsLost: false } grant && clock.GetElapsedTime(grant.Asked) < IPublicVersionGrain.Lease
+            ? grant
+            : null;
 
     /// <summary>Holds the lease until the gateway stops. Never throws.</summary>
     public async Task RenewLeaseUntilStopped(IPublicVersionGrain grain, CancellationToken stopping)
@@ -39,7 +41,7 @@ internal sealed partial class CacheLease(
             }
         }
 
-        grant = null;
+        _grant = null;
         await ReleaseLease(grain).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // if this fails, the lease expires
     }
 
@@ -67,22 +69,22 @@ internal sealed partial class CacheLease(
 
     private async Task<bool> TryRenew(IPublicVersionGrain grain, CancellationToken stopping)
     {
-        var held = grant;
+        var grant = _grant;
         var asked = clock.GetTimestamp();
         try
         {
             var version = await grain
-                .Follow(name, held?.Version, stopping)
+                .Follow(_name, grant?.Version, stopping)
                 .WaitAsync(IPublicVersionGrain.Lease, clock, stopping);
-            grant = new(version, asked, version == held?.Version ? held.Store : new(options));
+            _grant = new(version, asked, version == grant?.Version ? grant.Store : new(options));
             return true;
         }
         catch (Exception failure)
         {
             // The responses are kept: if the version is still the same afterwards, they may be all there is in an
             // outage.
-            grant = held is null ? null : held with { IsLost = true };
-            if (held is { IsLost: false } && !stopping.IsCancellationRequested)
+            _grant = grant is null ? null : grant with { IsLost = true };
+            if (grant is { IsLost: false } && !stopping.IsCancellationRequested)
             {
                 Lost(failure.GetType().Name);
             }
@@ -92,7 +94,7 @@ internal sealed partial class CacheLease(
     }
 
     private async Task ReleaseLease(IPublicVersionGrain grain) =>
-        await grain.Leave(name, CancellationToken.None).WaitAsync(retryPause, clock);
+        await grain.Leave(_name, CancellationToken.None).WaitAsync(retryPause, clock);
 
     [LoggerMessage(
         10,

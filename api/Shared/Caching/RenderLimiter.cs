@@ -35,29 +35,29 @@ internal enum OutputSize
 /// </remarks>
 internal sealed class RenderLimiter : IDisposable, ISingleton
 {
-    public const int MostClients = 256;
+    public const int MaxClients = 256;
 
-    private readonly FairLimiter pages = new(16, MostClients);
-    private readonly FairLimiter searches = new(8, MostClients);
-    private readonly FairLimiter documents = new(2, MostClients);
-    private readonly FairLimiter searchedDocuments = new(1, MostClients);
+    private readonly FairLimiter _pages = new(16, MaxClients);
+    private readonly FairLimiter _searches = new(8, MaxClients);
+    private readonly FairLimiter _documents = new(2, MaxClients);
+    private readonly FairLimiter _searchedDocuments = new(1, MaxClients);
 
     /// <summary>The slots for a response; null if it needs none.</summary>
     public FairLimiter? LimiterFor(OutputSize size, bool isSearch) =>
         (size, isSearch) switch
         {
-            (OutputSize.Document, true) => searchedDocuments,
-            (OutputSize.Document, false) => documents,
-            (_, true) => searches,
-            (OutputSize.Page, false) => pages,
+            (OutputSize.Document, true) => _searchedDocuments,
+            (OutputSize.Document, false) => _documents,
+            (_, true) => _searches,
+            (OutputSize.Page, false) => _pages,
             _ => null,
         };
 
     public void Dispose()
     {
-        pages.Dispose();
-        searches.Dispose();
-        documents.Dispose();
-        searchedDocuments.Dispose();
+        _pages.Dispose();
+        _searches.Dispose();
+        _documents.Dispose();
+        _searchedDocuments.Dispose();
     }
 }

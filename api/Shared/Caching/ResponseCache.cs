@@ -71,9 +71,9 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
         return await FindAfterPendingRender(request.Key, waiting) ?? await RenderAndStore(request, render);
     }
 
-    private async ValueTask<PreparedResponse?> FindAfterPendingRender(CacheKey? address, CancellationToken waiting)
+    private async ValueTask<PreparedResponse?> FindAfterPendingRender(CacheKey? cacheKey, CancellationToken waiting)
     {
-        if (address is not { } key || lease.CurrentResponseStore is not { } store)
+        if (cacheKey is not { } key || lease.CurrentResponseStore is not { } store)
         {
             return null;
         }

@@ -14,24 +14,24 @@ namespace NetworkBackend.Api.Caching;
 /// </remarks>
 internal sealed class ResponseStore(GatewayOptions options)
 {
-    public const long MostBytes = 96_000_000;
+    public const long MaxBytes = 96_000_000;
 
-    private const long ProbationBytes = MostBytes / 4;
+    private const long ProbationBytes = MaxBytes / 4;
 
     /// <summary>What an entry takes besides its bodies and its address.</summary>
     private const int Overhead = 1000;
 
     /// <summary>How many rounds of eviction a response can outlast without a new reader.</summary>
-    private const int MostCredit = 15;
+    private const int MaxCredit = 15;
 
-    private readonly ConcurrentDictionary<CacheKey, Entry> entries = new();
-    private readonly Lock gate = new();
-    private readonly LinkedList<Entry> probation = new();
-    private readonly LinkedList<Entry> popular = new();
-    private readonly Dictionary<string, int> responsesOfFeeds = new(StringComparer.Ordinal);
-    private readonly TimeSpan feedIdleTime = TimeSpan.FromMinutes(options.FeedIdleMinutes);
-    private long bytes;
-    private long bytesOnProbation;
+    private readonly ConcurrentDictionary<CacheKey, Entry> _entries = new();
+    private readonly Lock _gate = new();
+    private readonly LinkedList<Entry> _probation = new();
+    private readonly LinkedList<Entry> _popular = new();
+    private readonly Dictionary<string, int> _responsesOfFeeds = new(StringComparer.Ordinal);
+    private readonly TimeSpan _feedIdleTime = TimeSpan.FromMinutes(options.FeedIdleMinutes);
+    private long _bytes;
+    private long _bytesOnProbation;
 
     /// <summary>The responses that are being rendered. Their tasks never fail.</summary>
     public ConcurrentDictionary<CacheKey, Task> Rendering { get; } = new();
@@ -41,13 +41,13 @@ internal sealed class ResponseStore(GatewayOptions options)
 
     public PreparedResponse? FindAndCountRead(CacheKey key, DateTimeOffset now)
     {
-        if (!entries.TryGetValue(key, out var entry) || !IsStillServable(entry, now))
+        if (!_entries.TryGetValue(key, out var entry) || !IsStillServable(entry, now))
         {
             return null;
         }
 
         // Concurrent readers may lose an increment, which does not matter.
-        entry.ReadsProtectingFromEviction = Math.Min(entry.ReadsProtectingFromEviction + 1, MostCredit);
+        entry.ReadsProtectingFromEviction = Math.Min(entry.ReadsProtectingFromEviction + 1, MaxCredit);
         entry.LastReadTicks = now.UtcTicks;
         return entry.Response;
     }
@@ -57,9 +57,9 @@ internal sealed class ResponseStore(GatewayOptions options)
     public void Add(CacheKey key, PreparedResponse response, DateTimeOffset made)
     {
         Entry entry = new(key, response, made);
-        lock (gate)
+        lock (_gate)
         {
-            if (entries.TryGetValue(key, out var expired))
+            if (_entries.TryGetValue(key, out var expired))
             {
                 entry.ReadsProtectingFromEviction = expired.ReadsProtectingFromEviction;
                 Remove(expired);
@@ -70,9 +70,9 @@ internal sealed class ResponseStore(GatewayOptions options)
                 return;
             }
 
-            entries[key] = entry;
-            Enqueue(entry, probation);
-            while (bytes > MostBytes)
+            _entries[key] = entry;
+            Enqueue(entry, _probation);
+            while (_bytes > MaxBytes)
             {
                 EvictOrPromoteOldest();
             }
@@ -82,9 +82,9 @@ internal sealed class ResponseStore(GatewayOptions options)
     /// <summary>Frees the memory of responses that can no longer be served.</summary>
     public void RemoveExpired(DateTimeOffset now)
     {
-        lock (gate)
+        lock (_gate)
         {
-            foreach (var (_, entry) in entries.Where(it => !IsStillServable(it.Value, now)))
+            foreach (var (_, entry) in _entries.Where(it => !IsStillServable(it.Value, now)))
             {
                 Remove(entry);
             }
@@ -94,7 +94,7 @@ internal sealed class ResponseStore(GatewayOptions options)
     /// <summary>A response from the future is of a clock that has been set back since.</summary>
     private bool IsStillServable(Entry entry, DateTimeOffset now)
     {
-        var isIdleFeed = entry.Response.Feed is not null && now.UtcTicks - entry.LastReadTicks >= feedIdleTime.Ticks;
+        var isIdleFeed = entry.Response.Feed is not null && now.UtcTicks - entry.LastReadTicks >= _feedIdleTime.Ticks;
         return entry.CreatedAt <= now && now < entry.Expires && !isIdleFeed;
     }
 
@@ -105,18 +105,18 @@ internal sealed class ResponseStore(GatewayOptions options)
             return true;
         }
 
-        if (!responsesOfFeeds.TryGetValue(feed, out var responses) && responsesOfFeeds.Count >= options.FeedsFollowed)
+        if (!_responsesOfFeeds.TryGetValue(feed, out var responses) && _responsesOfFeeds.Count >= options.FeedsFollowed)
         {
             return false;
         }
 
-        responsesOfFeeds[feed] = responses + 1;
+        _responsesOfFeeds[feed] = responses + 1;
         return true;
     }
 
     private void EvictOrPromoteOldest()
     {
-        var queue = bytesOnProbation > ProbationBytes ? probation : popular;
+        var queue = _bytesOnProbation > ProbationBytes ? _probation : _popular;
         var oldest = queue.First!.Value;
         if (oldest.ReadsProtectingFromEviction == 0)
         {
@@ -126,19 +126,19 @@ internal sealed class ResponseStore(GatewayOptions options)
 
         oldest.ReadsProtectingFromEviction--;
         Dequeue(oldest);
-        Enqueue(oldest, popular);
+        Enqueue(oldest, _popular);
     }
 
     private void Remove(Entry entry)
     {
-        entries.TryRemove(entry.Key, out _);
+        _entries.TryRemove(entry.Key, out _);
         Dequeue(entry);
         if (entry.Response.Feed is { } feed)
         {
-            responsesOfFeeds[feed]--;
-            if (responsesOfFeeds[feed] == 0)
+            _responsesOfFeeds[feed]--;
+            if (_responsesOfFeeds[feed] == 0)
             {
-                responsesOfFeeds.Remove(feed);
+                _responsesOfFeeds.Remove(feed);
             }
         }
     }
@@ -146,16 +146,16 @@ internal sealed class ResponseStore(GatewayOptions options)
     private void Enqueue(Entry entry, LinkedList<Entry> queue)
     {
         entry.QueueNode = queue.AddLast(entry);
-        bytes += entry.SizeInBytes;
-        bytesOnProbation += queue == probation ? entry.SizeInBytes : 0;
+        _bytes += entry.SizeInBytes;
+        _bytesOnProbation += queue == _probation ? entry.SizeInBytes : 0;
     }
 
     private void Dequeue(Entry entry)
     {
         var queue = entry.QueueNode!.List!;
         queue.Remove(entry.QueueNode);
-        bytes -= entry.SizeInBytes;
-        bytesOnProbation -= queue == probation ? entry.SizeInBytes : 0;
+        _bytes -= entry.SizeInBytes;
+        _bytesOnProbation -= queue == _probation ? entry.SizeInBytes : 0;
     }
 
     private sealed class Entry(CacheKey key, PreparedResponse response, DateTimeOffset made)

@@ -138,7 +138,7 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
         builder.DocumentOptionalQueryParameter(
             "after",
             "Another name for `cursor`, which `next` uses.",
-            most: Cursor.Longest
+            maximum: Cursor.MaxLength
         );
     }
 }

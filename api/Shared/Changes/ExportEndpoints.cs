@@ -15,7 +15,7 @@ internal sealed class ExportEndpoints : IEndpoints
     private const string Path = "/v1/export";
 
     /// <summary>The maximum time to create a page of the list.</summary>
-    private static readonly TimeSpan longest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan maxTimePerPage = TimeSpan.FromSeconds(1);
 
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
@@ -30,16 +30,16 @@ internal sealed class ExportEndpoints : IEndpoints
         Page page,
         HttpContext http,
         IGrainFactory grains,
-        ExportLimiter room,
+        ExportLimiter limiter,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
         var epoch = await grains.Installation.Epoch(cancellation);
-        var found = page.After is null
+        var foundPlace = page.After is null
             ? new ExportPlace(epoch, await grains.ChangeQueries.Last(cancellation), ExportedKind.All[0].Type, "")
             : ExportPlace.Parse(page.After);
-        if (found is not { } place || ExportedKind.Find(place.Type) is not { } kind)
+        if (foundPlace is not { } place || ExportedKind.Find(place.Type) is not { } kind)
         {
             return GatewayProblems.CursorInvalid;
         }
@@ -49,7 +49,7 @@ internal sealed class ExportEndpoints : IEndpoints
             return ChangeEndpoints.ResyncRequired;
         }
 
-        using var turn = await room.AcquireSlot(http);
+        using var turn = await limiter.AcquireSlot(http);
         if (turn is null)
         {
             return GatewayProblems.Overloaded;
@@ -59,7 +59,7 @@ internal sealed class ExportEndpoints : IEndpoints
         var began = clock.GetTimestamp();
         while (
             kind is not null
-            && (parts.Count == 0 || (parts.Count < page.Limit && clock.GetElapsedTime(began) < longest))
+            && (parts.Count == 0 || (parts.Count < page.Limit && clock.GetElapsedTime(began) < maxTimePerPage))
         )
         {
             var lines = await kind.Read(
@@ -108,7 +108,7 @@ internal sealed class ExportEndpoints : IEndpoints
         ExportPartFilter filter,
         HttpContext http,
         IGrainFactory grains,
-        ExportLimiter room,
+        ExportLimiter limiter,
         CancellationToken cancellation
     )
     {
@@ -122,7 +122,7 @@ internal sealed class ExportEndpoints : IEndpoints
             return ChangeEndpoints.ResyncRequired;
         }
 
-        using var turn = await room.AcquireSlot(http);
+        using var turn = await limiter.AcquireSlot(http);
         if (turn is null)
         {
             return GatewayProblems.Overloaded;

@@ -22,22 +22,22 @@ internal sealed record FoundThingResponse(
     ImmutableArray<string> Topics
 )
 {
-    public static FoundThingResponse From(FoundThing found) =>
+    public static FoundThingResponse From(FoundThing thing) =>
         new(
-            Kind: found.Kind,
-            Id: found.Id,
-            Url: ChangedThing.UrlOf(EnumNames.ApiNameOf(found.Kind), found.Id),
-            Date: found.Date,
-            Language: found.Language,
-            Title: MarkedTextResponse.From(found.Title),
-            Snippet: MarkedTextResponse.From(found.Snippet),
-            Centres: found.Centres,
-            Members: found.Members,
-            Networks: found.Networks,
-            Topics: found.Topics
+            Kind: thing.Kind,
+            Id: thing.Id,
+            Url: ChangedThing.UrlOf(EnumNames.ApiNameOf(thing.Kind), thing.Id),
+            Date: thing.Date,
+            Language: thing.Language,
+            Title: MarkedTextResponse.From(thing.Title),
+            Snippet: MarkedTextResponse.From(thing.Snippet),
+            Centres: thing.Centres,
+            Members: thing.Members,
+            Networks: thing.Networks,
+            Topics: thing.Topics
         )
         {
-            Warnings = DayWarning.ListFromUncertainOrCancelledDays(found.Days),
+            Warnings = DayWarning.ListFromUncertainOrCancelledDays(thing.Days),
         };
 
     /// <summary>Of an activity or its announcement: the days that are cancelled or in doubt, if any.</summary>

@@ -40,8 +40,8 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
     public async Task<FeedOutput> ReadAgendaFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         var page = request.Page;
-        var wanted = AgendaSelection.NextOfEach(request.Selection, at.Today);
-        var agenda = await AgendaFeedPage.Read(grains, wanted, page.OccurrenceCursor, page.Limit, at, cancellation);
+        var selection = AgendaSelection.NextOfEach(request.Selection, at.Today);
+        var agenda = await AgendaFeedPage.Read(grains, selection, page.OccurrenceCursor, page.Limit, at, cancellation);
         var items = agenda.Items.AsEnumerable();
         if (request.Format == FeedFormat.Rss)
         {

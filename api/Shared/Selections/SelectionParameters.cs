@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Selections;
 /// </summary>
 internal static class SelectionParameters
 {
-    private const int LongestIds = SelectionReader.MostValues * 65;
+    private const int MaxIdsLength = SelectionReader.MostValues * 65;
     private const string Ways =
         "Only items that people join in this way, or in any of several. Cancelled and full dates stay listed.";
     private const string Topics =
@@ -51,14 +51,14 @@ internal static class SelectionParameters
     private static QueryParameter DescribeParameter(string name, SelectionRules rules, string dated) =>
         name switch
         {
-            "centre" => TextParameter(name, "Only items of these centres: ids, separated by commas.", LongestIds),
+            "centre" => TextParameter(name, "Only items of these centres: ids, separated by commas.", MaxIdsLength),
             "member" => TextParameter(
                 name,
                 "Only items of these member organisations: ids, separated by commas. "
                     + "Items that no centre stands behind are included only with `member` or `network`.",
-                LongestIds
+                MaxIdsLength
             ),
-            "network" => TextParameter(name, "Only items of these networks: ids, separated by commas.", LongestIds),
+            "network" => TextParameter(name, "Only items of these networks: ids, separated by commas.", MaxIdsLength),
             "region" => TextParameter(
                 name,
                 "Only items of centres with this `region`, for example Innlandet. Repeat it for several."
@@ -133,8 +133,11 @@ internal static class SelectionParameters
             ),
         };
 
-    private static QueryParameter TextParameter(string name, string description, int most = SelectionReader.Longest) =>
-        new(name, description, typeof(string), Maximum: most);
+    private static QueryParameter TextParameter(
+        string name,
+        string description,
+        int maxLength = SelectionReader.Longest
+    ) => new(name, description, typeof(string), Maximum: maxLength);
 
     /// <summary>The schema has one word, not an array: programs with a generated client depend on that type.</summary>
     private static QueryParameter ChoiceParameter(string name, string description, IReadOnlyList<string> words) =>

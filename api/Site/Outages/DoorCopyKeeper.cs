@@ -15,10 +15,10 @@ internal sealed partial class DoorCopyKeeper(
     ILogger<DoorCopyKeeper> log
 ) : ISingleton
 {
-    private volatile OpeningHoursSnapshot? copy;
+    private volatile OpeningHoursSnapshot? _snapshot;
 
     /// <summary>The copy; null if this gateway has never had the data.</summary>
-    public OpeningHoursSnapshot? CurrentOpeningHoursCopy => copy;
+    public OpeningHoursSnapshot? CurrentOpeningHoursCopy => _snapshot;
 
     /// <summary>
     /// Confirms the copy, or reads it again. If that fails, the earlier one stays, with its age. Never throws.
@@ -32,13 +32,13 @@ internal sealed partial class DoorCopyKeeper(
                 return;
             }
 
-            if (copy is { } known && known.IsUpToDateWithDatabase(answer.Change, answer.Asked))
+            if (_snapshot is { } knownSnapshot && knownSnapshot.IsUpToDateWithDatabase(answer.Change, answer.Asked))
             {
-                copy = known with { ConfirmedAt = answer.Asked };
+                _snapshot = knownSnapshot with { ConfirmedAt = answer.Asked };
                 return;
             }
 
-            copy = await LoadOpeningHoursCopy(answer, cancellation);
+            _snapshot = await LoadOpeningHoursCopy(answer, cancellation);
             Copied(answer.Change);
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)

@@ -19,13 +19,13 @@ internal sealed class OutageMiddleware(RequestDelegate next, OutageProbe probe, 
 {
     public Task InvokeAsync(HttpContext http)
     {
-        if (!probe.IsOutage || pages.FindFallbackCopyForRequest(http.Request) is not { } copy)
+        if (!probe.IsOutage || pages.FindFallbackCopyForRequest(http.Request) is not { } snapshot)
         {
             return next(http);
         }
 
         return limits.TakeTokensOrGetWait(http, RateLimitKind.Read) is > 0 and var seconds
             ? GatewayProblems.TooManyRequests(seconds).ExecuteAsync(http)
-            : pages.ServeFromCopy(http, copy);
+            : pages.ServeFromCopy(http, snapshot);
     }
 }

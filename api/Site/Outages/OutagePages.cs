@@ -26,7 +26,7 @@ internal sealed partial class OutagePages(
     /// By <see cref="OutagePageKind"/>. The first page of each kind is slow without any fault, because its code is
     /// compiled.
     /// </summary>
-    private readonly bool[] wasRendered = new bool[Enum.GetValues<OutagePageKind>().Length];
+    private readonly bool[] _wasRendered = new bool[Enum.GetValues<OutagePageKind>().Length];
 
     /// <summary>
     /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a
@@ -37,9 +37,9 @@ internal sealed partial class OutagePages(
     {
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
         if (
-            keeper.CurrentOpeningHoursCopy is not { } copy
+            keeper.CurrentOpeningHoursCopy is not { } snapshot
             || !isRead
-            || CopiedPages.PageKindAtPath(copy, request.Path.Value!) is null
+            || CopiedPages.PageKindAtPath(snapshot, request.Path.Value!) is null
         )
         {
             return null;
@@ -51,25 +51,25 @@ internal sealed partial class OutagePages(
         }
 
         var isCrawler = request.Headers.UserAgent.ToString().Contains("bot/", StringComparison.OrdinalIgnoreCase);
-        return isCrawler ? null : copy;
+        return isCrawler ? null : snapshot;
     }
 
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
-    /// <param name="copy">The result of <see cref="FindFallbackCopyForRequest"/>.</param>
+    /// <param name="snapshot">The result of <see cref="FindFallbackCopyForRequest"/>.</param>
     /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
     public async Task<IResult?> GetLivePageUnlessOutage(
         HttpContext http,
-        OpeningHoursSnapshot copy,
+        OpeningHoursSnapshot snapshot,
         Func<CancellationToken, Task<IResult>> find
     )
     {
-        var kind = (int)CopiedPages.PageKindAtPath(copy, http.Request.Path.Value!)!;
+        var kind = (int)CopiedPages.PageKindAtPath(snapshot, http.Request.Path.Value!)!;
         var started = clock.GetTimestamp();
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
         var real = find(waiting.Token);
         try
         {
-            if (!await WaitWhileDatabaseResponds(real, started, wasRendered[kind]))
+            if (!await WaitWhileDatabaseResponds(real, started, _wasRendered[kind]))
             {
                 _ = LogFailureOfAbandonedPage(real);
                 await waiting.CancelAsync();
@@ -82,7 +82,7 @@ internal sealed partial class OutagePages(
                 return null;
             }
 
-            wasRendered[kind] = true;
+            _wasRendered[kind] = true;
             return answer;
         }
         catch (Exception failure)
@@ -97,10 +97,16 @@ internal sealed partial class OutagePages(
     }
 
     /// <summary>Sends the page of a request from the copy. Nobody may store it: it would outlast the outage.</summary>
-    public async Task ServeFromCopy(HttpContext http, OpeningHoursSnapshot copy)
+    public async Task ServeFromCopy(HttpContext http, OpeningHoursSnapshot snapshot)
     {
-        var asked = PageAddress.Of(http.Request);
-        var page = await pages.RenderFromSnapshot(copy, asked.Path, asked.Query, asked.Host, clock.GetUtcNow());
+        var askedAddress = PageAddress.Of(http.Request);
+        var page = await pages.RenderFromSnapshot(
+            snapshot,
+            askedAddress.Path,
+            askedAddress.Query,
+            askedAddress.Host,
+            clock.GetUtcNow()
+        );
         var content = Encoding.UTF8.GetBytes(page.Content!);
         SecurityHeaders.WriteForSite(http);
         http.Response.Headers["X-Robots-Tag"] = "noindex";

@@ -24,28 +24,28 @@ internal sealed partial class OutageProbe(
     /// </summary>
     private static readonly TimeSpan grace = TimeSpan.FromSeconds(4);
 
-    private readonly Lock gate = new();
-    private Task call = Task.CompletedTask;
-    private Task<ProbeAnswer?> result = Task.FromResult<ProbeAnswer?>(null);
-    private volatile bool isOutage;
+    private readonly Lock _gate = new();
+    private Task _call = Task.CompletedTask;
+    private Task<ProbeAnswer?> _result = Task.FromResult<ProbeAnswer?>(null);
+    private volatile bool _isOutage;
 
     /// <summary>True if the last probe failed, or was late.</summary>
-    public bool IsOutage => isOutage;
+    public bool IsOutage => _isOutage;
 
     /// <summary>Probes, or joins the probe that is under way. Null if it fails or is late. Never throws.</summary>
     public Task<ProbeAnswer?> ProbeOrJoinRunningProbe()
     {
-        lock (gate)
+        lock (_gate)
         {
-            if (call.IsCompleted && result.IsCompleted)
+            if (_call.IsCompleted && _result.IsCompleted)
             {
                 var started = QueryDatabase();
                 started.Ignore(); // it can fail after its result was given up
-                call = started;
-                result = AwaitAndUpdateOutageState(started);
+                _call = started;
+                _result = AwaitAndUpdateOutageState(started);
             }
 
-            return result;
+            return _result;
         }
     }
 
@@ -63,9 +63,9 @@ internal sealed partial class OutageProbe(
         try
         {
             var answer = await started.WaitAsync(options.OutageFallbackTimeouts.ForProbe, clock);
-            if (isOutage)
+            if (_isOutage)
             {
-                isOutage = false;
+                _isOutage = false;
                 Ended();
             }
 
@@ -73,9 +73,9 @@ internal sealed partial class OutageProbe(
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
-            if (!isOutage)
+            if (!_isOutage)
             {
-                isOutage = true;
+                _isOutage = true;
                 Began(failure.GetType().Name);
             }
 

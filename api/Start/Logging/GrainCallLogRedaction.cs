@@ -73,7 +73,7 @@ internal static partial class GrainCallLogRedaction
         };
 
     private static string CutOffCallContent(string text) =>
-        OrleansMessageStartPattern().Match(text) is { Success: true } found ? $"{text[..found.Index]}(left out)" : text;
+        OrleansMessageStartPattern().Match(text) is { Success: true } match ? $"{text[..match.Index]}(left out)" : text;
 
     /// <summary>
     /// The start of a message in Orleans' text format: its direction, followed by the addresses and the content.

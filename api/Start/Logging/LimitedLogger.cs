@@ -12,7 +12,7 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
     /// The maximum number of distinct entries to track. Protects the memory from callers that build a new template for
     /// each entry.
     /// </summary>
-    private const int MostLines = 1_000;
+    private const int MaxLines = 1_000;
 
     private readonly ConcurrentDictionary<(int Event, string? Template, Type? Exception), LogEntryThrottle> _lines =
         new();
@@ -32,13 +32,13 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
     {
         if (logLevel is LogLevel.Warning or LogLevel.Error && IsEnabled(logLevel))
         {
-            if (_lines.Count > MostLines)
+            if (_lines.Count > MaxLines)
             {
                 _lines.Clear();
             }
 
-            var line = _lines.GetOrAdd((eventId.Id, FindTemplate(state), exception?.GetType()), _ => new(clock));
-            if (!line.TryAdmitEntry(out var leftOut))
+            var throttle = _lines.GetOrAdd((eventId.Id, FindTemplate(state), exception?.GetType()), _ => new(clock));
+            if (!throttle.TryAdmitEntry(out var leftOut))
             {
                 return;
             }

@@ -6,8 +6,8 @@ namespace NetworkBackend.ApiClient;
 internal static class Retries
 {
     private const double FirstBackoffSeconds = 0.5;
-    private const double LongestBackoffSeconds = 10;
-    private static readonly TimeSpan longestRetryAfter = TimeSpan.FromMinutes(2);
+    private const double MaxBackoffSeconds = 10;
+    private static readonly TimeSpan maxRetryAfter = TimeSpan.FromMinutes(2);
 
     /// <summary>The pause after a failure and this many retries; null if the caller should get the exception.</summary>
     public static TimeSpan? Delay(Exception failure, int retries)
@@ -15,11 +15,11 @@ internal static class Retries
         // The jitter keeps clients from returning all at once after an outage.
         var jitter = RandomNumberGenerator.GetInt32(75, 101) / 100.0;
         var backoff = TimeSpan.FromSeconds(
-            Math.Min(FirstBackoffSeconds * Math.Pow(2, retries), LongestBackoffSeconds) * jitter
+            Math.Min(FirstBackoffSeconds * Math.Pow(2, retries), MaxBackoffSeconds) * jitter
         );
         return failure switch
         {
-            ApiException refusal when !IsTransient(refusal) || refusal.RetryAfter > longestRetryAfter => null,
+            ApiException refusal when !IsTransient(refusal) || refusal.RetryAfter > maxRetryAfter => null,
             ApiException refusal when refusal.RetryAfter > backoff => refusal.RetryAfter,
             ApiException or ConnectionException { IsPermanent: false } => backoff,
             _ => null,

@@ -13,7 +13,7 @@ namespace NetworkBackend.ApiClient;
 public static partial class WebhookReceiver
 {
     /// <summary>Deliveries have about 1 KiB, and anybody can send to a receiver.</summary>
-    private const int LargestBody = 64 * 1024;
+    private const int MaxBodyBytes = 64 * 1024;
 
     /// <summary>Returns the event of a delivery, from its raw body.</summary>
     /// <exception cref="WebhookVerificationException">The signature is wrong, or older than five minutes.</exception>
@@ -75,13 +75,13 @@ public static partial class WebhookReceiver
 
     private static async Task<WebhookEvent?> ReadAsync(HttpContext http, string secret)
     {
-        var body = new byte[LargestBody + 1];
+        var body = new byte[MaxBodyBytes + 1];
         var length = await http
             .Request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false, http.RequestAborted)
             .ConfigureAwait(false);
         try
         {
-            return length > LargestBody
+            return length > MaxBodyBytes
                 ? null
                 : Verify(secret, Encoding.UTF8.GetString(body, 0, length), http.Request.Headers);
         }

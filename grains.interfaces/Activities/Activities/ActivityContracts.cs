@@ -224,6 +224,6 @@ public sealed partial record ActivityProfile(
     public ImmutableArray<SignUpQuestion>? QuestionsAfter(ImmutableArray<SignUpQuestion>? was)
     {
         var questions = Questions ?? was;
-        return questions is { IsDefaultOrEmpty: false } asked ? [.. asked.Distinct().Order()] : null;
+        return questions is { IsDefaultOrEmpty: false } askedQuestions ? [.. askedQuestions.Distinct().Order()] : null;
     }
 }

@@ -125,18 +125,18 @@ public sealed partial record ActivityChange(
     /// <summary>The new description; null if it stays as it is.</summary>
     public ActivityProfile? ProfileFrom(ActivityProfile? now)
     {
-        ActivityProfile? whole = null;
+        ActivityProfile? wholeProfile = null;
         if (Profile is not null)
         {
-            whole = ActivityProfileFields.All.KeepOmitted(Profile, now) with
+            wholeProfile = ActivityProfileFields.All.KeepOmitted(Profile, now) with
             {
                 Location = Profile.Location ?? now?.Location,
                 Access = Profile.Access ?? now?.Access,
             };
         }
 
-        var baseProfile = whole ?? now;
-        return baseProfile is { } profile && Fields is { } fields ? fields.Applied(profile) : whole;
+        var baseProfile = wholeProfile ?? now;
+        return baseProfile is { } profile && Fields is { } fields ? fields.Applied(profile) : wholeProfile;
     }
 
     /// <summary>On how many days somebody has to be there for a certificate; 0 for no such limit.</summary>

@@ -162,12 +162,12 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
 [GenerateSerializer, Immutable, Alias("agenda-cursor")]
 public sealed partial record AgendaCursor(DateTimeOffset Starts, string Id)
 {
-    private const int LongestId = 100;
+    private const int MaxIdLength = 100;
 
     /// <summary>Reads what <see cref="Write"/> returns; null for any other text.</summary>
     public static AgendaCursor? Read(string? text)
     {
-        if (text?.Split('_') is not [var start, { Length: > 0 and <= LongestId } id])
+        if (text?.Split('_') is not [var start, { Length: > 0 and <= MaxIdLength } id])
         {
             return null;
         }

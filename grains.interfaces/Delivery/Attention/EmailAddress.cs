@@ -6,7 +6,7 @@ namespace NetworkBackend.Attention;
 /// <summary>Cleans and checks e-mail addresses as people type and paste them.</summary>
 public static partial class EmailAddress
 {
-    private const int Longest = 254;
+    private const int MaxLength = 254;
     private const string Scheme = "mailto:";
 
     /// <summary>
@@ -17,9 +17,9 @@ public static partial class EmailAddress
     {
         var visible = string.Concat(text.Where(it => char.GetUnicodeCategory(it) != UnicodeCategory.Format));
         var bare = TrimTrailingPunctuation(visible);
-        if (EnclosedAddressPattern().Match(bare) is { Success: true } found)
+        if (EnclosedAddressPattern().Match(bare) is { Success: true } match)
         {
-            bare = found.Groups["address"].Value.Trim();
+            bare = match.Groups["address"].Value.Trim();
         }
 
         return bare.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
@@ -32,7 +32,7 @@ public static partial class EmailAddress
     /// asked.
     /// </summary>
     public static bool IsPossible(string? text) =>
-        text is { Length: <= Longest } && PlausibleAddressPattern().IsMatch(text);
+        text is { Length: <= MaxLength } && PlausibleAddressPattern().IsMatch(text);
 
     private static string TrimTrailingPunctuation(string text) => text.Trim().TrimEnd(',', ';', '.').TrimEnd();
 

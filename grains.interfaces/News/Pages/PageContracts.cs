@@ -22,8 +22,8 @@ public readonly partial record struct PageId(string Value)
     /// </summary>
     public static string PrefixOf(OrganisationId centre)
     {
-        const int Longest = 50;
-        var beginning = centre.Value[..Math.Min(centre.Value.Length, Longest)];
+        const int MaxLength = 50;
+        var beginning = centre.Value[..Math.Min(centre.Value.Length, MaxLength)];
         return $"{beginning.TrimEnd('-')}-";
     }
 }

@@ -40,21 +40,21 @@ public static class UpdatePictures
     {
         /// <summary>All its pictures, the lead picture first.</summary>
         public ImmutableArray<UpdatePicture> Pictures =>
-            content is { Gallery.IsEmpty: true, Picture: { } only } ? [new(only)] : content.Gallery;
+            content is { Gallery.IsEmpty: true, Picture: { } onlyPicture } ? [new(onlyPicture)] : content.Gallery;
 
         /// <summary>
         /// The content with these pictures instead of its own. Blank captions and credits become null.
         /// </summary>
         public UpdateContent WithPictures(IEnumerable<UpdatePicture> pictures)
         {
-            ImmutableArray<UpdatePicture> all =
+            ImmutableArray<UpdatePicture> allPictures =
             [
                 .. pictures.Select(it => it with { Caption = TrimToNull(it.Caption), Credit = TrimToNull(it.Credit) }),
             ];
             return content with
             {
-                Picture = all.FirstOrDefault()?.Id,
-                Gallery = all is [{ Caption: null, Credit: null }] ? [] : all,
+                Picture = allPictures.FirstOrDefault()?.Id,
+                Gallery = allPictures is [{ Caption: null, Credit: null }] ? [] : allPictures,
             };
         }
 

@@ -10,7 +10,7 @@ public readonly partial record struct KeyId(string Value)
 {
     /// <summary>Extracts the id from a complete key; null if the text is not a key.</summary>
     public static KeyId? In(string key) =>
-        key.Split('_') is ["rbs", var id, { Length: > 0 }] && TryFrom($"key-{id}", out var found) ? found : null;
+        key.Split('_') is ["rbs", var id, { Length: > 0 }] && TryFrom($"key-{id}", out var foundKey) ? foundKey : null;
 }
 
 /// <summary>The purpose of a key that is not for an API client.</summary>

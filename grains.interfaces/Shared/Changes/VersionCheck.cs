@@ -11,15 +11,15 @@ public sealed class VersionCheck
     /// <summary>
     /// The version also stands still while the database is out of reach, and readers must notice that.
     /// </summary>
-    private static readonly TimeSpan longest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan maxAge = TimeSpan.FromSeconds(1);
 
-    private readonly PublicVersion version;
-    private readonly DateTimeOffset begun;
+    private readonly PublicVersion _version;
+    private readonly DateTimeOffset _begun;
 
     private VersionCheck(PublicVersion version, DateTimeOffset begun)
     {
-        this.version = version;
-        this.begun = begun;
+        _version = version;
+        _begun = begun;
     }
 
     /// <summary>Says that the calling async method, and the queries that it calls, need nothing newer.</summary>
@@ -32,9 +32,9 @@ public sealed class VersionCheck
     /// <summary>True if a finished check makes this one unnecessary.</summary>
     public bool IsCoveredBy(VersionCheck? finished) =>
         finished is not null
-        && finished.version.Activation == version.Activation
-        && finished.version.Position >= version.Position
-        && (begun - finished.begun).Duration() < longest;
+        && finished._version.Activation == _version.Activation
+        && finished._version.Position >= _version.Position
+        && (_begun - finished._begun).Duration() < maxAge;
 }
 
 /// <summary>

@@ -39,9 +39,9 @@ public static class IdShape
         && text.Length <= prefix.Length + 41
         && text.StartsWith(prefix, StringComparison.Ordinal)
         && text[prefix.Length] == '-'
-        && text.AsSpan(prefix.Length + 1).IndexOfAnyExcept(Letters) < 0;
+        && text.AsSpan(prefix.Length + 1).IndexOfAnyExcept(letters) < 0;
 
-    private static readonly System.Buffers.SearchValues<char> Letters = System.Buffers.SearchValues.Create(
+    private static readonly System.Buffers.SearchValues<char> letters = System.Buffers.SearchValues.Create(
         "abcdefghijklmnopqrstuvwxyz0123456789"
     );
 }

@@ -22,21 +22,21 @@ public sealed class SelectionReader
     /// <summary>The maximum length of any other value.</summary>
     public const int Longest = 200;
 
-    private const int LongestQuoted = 40;
+    private const int MaxQuotedLength = 40;
 
     private static readonly TimeZoneInfo oslo = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
 
-    private readonly SortedDictionary<string, string> errors = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> parts = new(StringComparer.Ordinal);
-    private readonly SelectionRules rules;
-    private readonly Func<string, IEnumerable<string?>> query;
+    private readonly SortedDictionary<string, string> _errors = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _parts = new(StringComparer.Ordinal);
+    private readonly SelectionRules _rules;
+    private readonly Func<string, IEnumerable<string?>> _query;
 
     /// <param name="rules">What applies to the list.</param>
     /// <param name="query">Returns the decoded values of a parameter.</param>
     public SelectionReader(SelectionRules rules, Func<string, IEnumerable<string?>> query)
     {
-        this.rules = rules;
-        this.query = query;
+        _rules = rules;
+        _query = query;
         Selection = new()
         {
             Centres = ReadIds<OrganisationId>("centre"),
@@ -65,10 +65,10 @@ public sealed class SelectionReader
     public Selection Selection { get; }
 
     /// <summary>What is wrong, by parameter.</summary>
-    public IReadOnlyDictionary<string, string> Errors => errors;
+    public IReadOnlyDictionary<string, string> Errors => _errors;
 
     /// <summary>The parameters in canonical order, each as <c>name=value</c>. Cursors are bound to them.</summary>
-    public IReadOnlyCollection<string> Parts => parts;
+    public IReadOnlyCollection<string> Parts => _parts;
 
     /// <summary>Splits and decodes a query string, with or without its question mark.</summary>
     public static ILookup<string, string> Split(string query) =>
@@ -92,7 +92,7 @@ public sealed class SelectionReader
     private ImmutableArray<string> ReadTopics()
     {
         var topics = ReadCommaSeparated("topic");
-        return rules.TakesUnknownTopic && topics.Length == 1
+        return _rules.TakesUnknownTopic && topics.Length == 1
             ? topics
             : ValidateAgainstAllowed("topic", topics, [.. RecoveryTopic.All.Select(it => it.Key)]);
     }
@@ -124,7 +124,7 @@ public sealed class SelectionReader
             return words;
         }
 
-        errors["q"] = "must contain a letter or a digit";
+        _errors["q"] = "must contain a letter or a digit";
         return null;
     }
 
@@ -163,7 +163,7 @@ public sealed class SelectionReader
             return time;
         }
 
-        errors[name] = "must be a date, e.g. 2026-05-17, or a time with its offset, e.g. 2026-05-17T12:00:00Z";
+        _errors[name] = "must be a date, e.g. 2026-05-17, or a time with its offset, e.g. 2026-05-17T12:00:00Z";
         return null;
     }
 
@@ -174,7 +174,7 @@ public sealed class SelectionReader
     )
     {
         var hint =
-            name == "topic" && rules.Parameters.Contains("tag") ? "; other subjects are selected with `tag`" : "";
+            name == "topic" && _rules.Parameters.Contains("tag") ? "; other subjects are selected with `tag`" : "";
         return values.Except(known).FirstOrDefault() is { } wrong
             ? RecordError<string>(
                 name,
@@ -188,39 +188,40 @@ public sealed class SelectionReader
         var values = ValidateValues(name, SplitAtCommas(name).Select(it => it.ToLowerInvariant()), Longest);
         if (!values.IsEmpty)
         {
-            parts.Add($"{name}={string.Join(',', values.Select(Uri.EscapeDataString))}");
+            _parts.Add($"{name}={string.Join(',', values.Select(Uri.EscapeDataString))}");
         }
 
         return values;
     }
 
     private IEnumerable<string> SplitAtCommas(string name) =>
-        query(name).SelectMany(it => (it ?? "").Split(',', StringSplitOptions.TrimEntries));
+        _query(name).SelectMany(it => (it ?? "").Split(',', StringSplitOptions.TrimEntries));
 
-    private ImmutableArray<string> ReadRepeatableParameter(string name, int longest)
+    private ImmutableArray<string> ReadRepeatableParameter(string name, int maxLength)
     {
-        var values = ValidateValues(name, query(name).Select(it => it ?? ""), longest);
-        parts.UnionWith(values.Select(it => $"{name}={Uri.EscapeDataString(it)}"));
+        var values = ValidateValues(name, _query(name).Select(it => it ?? ""), maxLength);
+        _parts.UnionWith(values.Select(it => $"{name}={Uri.EscapeDataString(it)}"));
         return values;
     }
 
     private string? ReadSingle(string name) =>
         (
-            query(name).Count() > 1
+            _query(name).Count() > 1
                 ? RecordError<string>(name, "must not be repeated")
                 : ReadRepeatableParameter(name, Longest)
         ).FirstOrDefault();
 
-    private ImmutableArray<string> ValidateValues(string name, IEnumerable<string> given, int longest)
+    private ImmutableArray<string> ValidateValues(string name, IEnumerable<string> given, int maxLength)
     {
         ImmutableArray<string> values = [.. given.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         var error = values switch
         {
             [] => null,
-            _ when !rules.Parameters.Contains(name) =>
-                $"does not apply to this list, which takes {string.Join(", ", rules.Parameters)}",
+            _ when !_rules.Parameters.Contains(name) =>
+                $"does not apply to this list, which takes {string.Join(", ", _rules.Parameters)}",
             { Length: > MostValues } => $"must have at most {MostValues} values",
-            _ when values.Any(it => it.Length == 0 || it.Length > longest) => $"must have 1 to {longest} characters",
+            _ when values.Any(it => it.Length == 0 || it.Length > maxLength) =>
+                $"must have 1 to {maxLength} characters",
             _ when values.Any(it => it.Contains('\0', StringComparison.Ordinal)) =>
                 "must not contain the NUL character",
             _ => null,
@@ -230,12 +231,12 @@ public sealed class SelectionReader
 
     private ImmutableArray<T> RecordError<T>(string name, string error)
     {
-        errors[name] = error;
+        _errors[name] = error;
         return [];
     }
 
     private static string QuoteAndTruncate(string value) =>
-        value.Length <= LongestQuoted
+        value.Length <= MaxQuotedLength
             ? $"`{value}`"
-            : $"`{string.Concat(value.EnumerateRunes().Take(LongestQuoted))}…`";
+            : $"`{string.Concat(value.EnumerateRunes().Take(MaxQuotedLength))}…`";
 }

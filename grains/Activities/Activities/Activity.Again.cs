@@ -22,7 +22,7 @@ internal sealed partial record Activity
         }
 
         var (starts, startRefusal) = Oslo.InstantOrRefusalOf(again.Starts);
-        var (ends, endRefusal) = again.Ends is { } given ? Oslo.InstantOrRefusalOf(given) : (null, null);
+        var (ends, endRefusal) = again.Ends is { } givenTime ? Oslo.InstantOrRefusalOf(givenTime) : (null, null);
         var timeRefusal = startRefusal ?? endRefusal;
         if (timeRefusal is not null)
         {

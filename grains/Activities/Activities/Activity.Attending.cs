@@ -27,8 +27,8 @@ internal sealed partial record Activity
     /// The days on which a registrant was there; empty for an activity of one day. Attendance that an earlier release
     /// recorded without a day counts for the first.
     /// </summary>
-    public ImmutableArray<DateOnly> DaysAttendedBy(Registration who) =>
-        who switch
+    public ImmutableArray<DateOnly> DaysAttendedBy(Registration registration) =>
+        registration switch
         {
             { Days: { IsEmpty: false } days } => days,
             { State: RegistrationState.Attended } when DaysIfMultiDay is [var first, ..] => [first],
@@ -58,7 +58,7 @@ internal sealed partial record Activity
             return ActivityRefusals.IsHalted;
         }
 
-        var soon = now + DoorsOpenBefore;
+        var soon = now + doorsOpenBefore;
         return !Schedule.HasBegun(soon) || day > Oslo.DayOf(soon) ? ActivityRefusals.NotYetOver : null;
     }
 

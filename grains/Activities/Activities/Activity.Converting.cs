@@ -23,11 +23,13 @@ internal sealed partial record Activity
         var seats = Seats;
         List<ConvertedRepeat> repeats = [];
         foreach (
-            var who in Seats.All.Values.Where(it => it is { IsConcealed: true, IsNeitherCancelledNorAttended: true })
+            var registration in Seats.All.Values.Where(it =>
+                it is { IsConcealed: true, IsNeitherCancelledNorAttended: true }
+            )
         )
         {
-            var hasRoom = seats.Of(who.Mode)?.HasRoomFor(who, Rules.MostPasses) == true;
-            repeats.Add(new(who.Id, hasRoom ? RegistrationState.Registered : RegistrationState.Waitlisted));
+            var hasRoom = seats.Of(registration.Mode)?.HasRoomFor(registration, Rules.MostPasses) == true;
+            repeats.Add(new(registration.Id, hasRoom ? RegistrationState.Registered : RegistrationState.Waitlisted));
             seats = WithConvertedRepeat(seats, repeats[^1], now);
         }
 
@@ -36,16 +38,19 @@ internal sealed partial record Activity
 
     private static Seats WithConvertedRepeat(Seats seats, ConvertedRepeat repeat, DateTimeOffset at)
     {
-        var who = seats.FindRegistration(repeat.Registration)!;
+        var registration = seats.FindRegistration(repeat.Registration)!;
         return seats.WithRegistration(
-            who with
+            registration with
             {
                 State = repeat.State,
                 RepeatOf = null,
                 IsConcealed = false,
-                DuplicateOf = who.RepeatOf,
+                DuplicateOf = registration.RepeatOf,
                 OfferUntil = null,
-                Changed = who.State == repeat.State ? null : new(Count: 1, ScheduleAspects.Seat, at, HasReason: false),
+                Changed =
+                    registration.State == repeat.State
+                        ? null
+                        : new(Count: 1, ScheduleAspects.Seat, at, HasReason: false),
             }
         );
     }

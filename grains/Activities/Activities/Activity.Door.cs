@@ -67,7 +67,7 @@ internal sealed partial record Activity
 
     /// <summary>True while people arrive. Only then a link shows names.</summary>
     public bool IsCheckInOpen(DateTimeOffset now) =>
-        Halt == ActivityHaltState.None && Schedule.HasBegun(now + DoorsOpenBefore) && !(DoorLinkExpiresAt <= now);
+        Halt == ActivityHaltState.None && Schedule.HasBegun(now + doorsOpenBefore) && !(DoorLinkExpiresAt <= now);
 
     public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now, int? demotions = null)
     {

@@ -118,12 +118,9 @@ internal sealed partial record Activity
     }
 
     /// <summary>Merges an edit into the facts. Omitted fields keep their values.</summary>
-    private Outcome<ActivityFacts> MergeFacts(ActivityChange change, VenueLookup surroundings, DateTimeOffset now)
+    private Outcome<ActivityFacts> MergeFacts(ActivityChange change, VenueLookup venues, DateTimeOffset now)
     {
-        var profile = surroundings.ReconcilePlaceAndVenue(
-            Facts!.Profile,
-            change.ProfileFrom(Facts.Profile) ?? Facts.Profile
-        );
+        var profile = venues.ReconcilePlaceAndVenue(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
         var keepsSchedule = change.Time is null && change.Programme is null;
         var (facts, factsRefusal) = keepsSchedule
             ? (Facts with { Profile = profile }, ActivityInputValidation.Check(profile))

@@ -10,7 +10,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> WithChangeNotifications(
         Decision<ActivityEvent> decision,
         Caller by,
-        VenueLookup surroundings,
+        VenueLookup venues,
         DateTimeOffset now,
         bool isPlaceCorrection = false
     )
@@ -23,7 +23,7 @@ internal sealed partial record Activity
         var events = decision
             .Events.Select(it => it is ActivityReshaped reshaped ? reshaped with { IsCompared = true } : it)
             .ToList();
-        var before = ToPlacedActivity(surroundings);
+        var before = ToPlacedActivity(venues);
         var after = With(events);
         var keepsPlace =
             (after.Facts!.Profile.Place, after.Facts.Profile.Location)
@@ -37,7 +37,7 @@ internal sealed partial record Activity
 
         var difference = ScheduleComparison.Compare(
             before,
-            With(events).ToPlacedActivity(surroundings),
+            With(events).ToPlacedActivity(venues),
             now,
             isPlaceCorrection
         );
@@ -107,7 +107,7 @@ internal sealed partial record Activity
         Caller by,
         DateOnly day,
         bool goesOn,
-        VenueLookup surroundings,
+        VenueLookup venues,
         DateTimeOffset now
     )
     {
@@ -125,31 +125,31 @@ internal sealed partial record Activity
         }
 
         // Only a closing that staff can have seen is overruled.
-        var placed = ToPlacedActivity(surroundings);
+        var placed = ToPlacedActivity(venues);
         var cause = ActivityOccurrences.Of(placed, now).FirstOrDefault(it => it.Day == day)?.Cause;
-        return cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours && placed.VenueCentre is { } house
-            ? new ClosingOverruled(new(house.Id, day), GoesOn: true, now)
+        return cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours && placed.VenueCentre is { } centre
+            ? new ClosingOverruled(new(centre.Id, day), GoesOn: true, now)
             : Decision.AlreadySo;
     }
 
     /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
     public ImmutableArray<ParticipantFollowUp> FilterOpenFollowUps(
-        IEnumerable<ParticipantFollowUp> stored,
+        IEnumerable<ParticipantFollowUp> storedSignUps,
         DateTimeOffset now
     )
     {
         var isOver = Phase >= ActivityPhase.Held || (Schedule.IsPast(now) && Halt != ActivityHaltState.Postponed);
         return
         [
-            .. from followUp in stored
-            let who = Seats.FindRegistration(followUp.Id)
-            where who is { IsSeatedOrWaiting: true }
+            .. from followUp in storedSignUps
+            let registration = Seats.FindRegistration(followUp.Id)
+            where registration is { IsSeatedOrWaiting: true }
 
             // A postponed activity can be cancelled after its date, while people wait for a new one.
-            let isLateNews = followUp.Kind == FollowUpKind.Change && who.Changed?.At > Times.Ends
+            let isLateNews = followUp.Kind == FollowUpKind.Change && registration.Changed?.At > Times.Ends
             where !isOver || isLateNews
-            orderby who.Order
-            group followUp by (followUp.Kind, Person: who.DuplicateOf ?? who.Id) into same
+            orderby registration.Order
+            group followUp by (followUp.Kind, Person: registration.DuplicateOf ?? registration.Id) into same
             where same.Key.Kind != FollowUpKind.Duplicate || (same.Count() > 1 && Halt != ActivityHaltState.Cancelled)
             from followUp in same
             select followUp,
@@ -161,13 +161,14 @@ internal sealed partial record Activity
         {
             ({ } refusal, _) => refusal,
             (_, null) => ActivityRefusals.NoRegistration,
-            (_, { } who) when followUp.Kind == FollowUpKind.Change && who.Changed?.Count != changesSeen =>
+            (_, { } registration)
+                when followUp.Kind == FollowUpKind.Change && registration.Changed?.Count != changesSeen =>
                 Decision.AlreadySo,
             _ => new ParticipantContacted(followUp.Id, followUp.Kind),
         };
 
-    private PlacedActivity ToPlacedActivity(VenueLookup surroundings) =>
-        surroundings.ResolvePlace(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
+    private PlacedActivity ToPlacedActivity(VenueLookup venues) =>
+        venues.ResolvePlace(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
 
     private ActivityEvent[] MoveToVenue(OrganisationId house, string? place, DateTimeOffset now)
     {
@@ -203,9 +204,9 @@ internal sealed partial record Activity
         }
 
         notices.AddRange(
-            from who in after.Seats.All.Values
-            where who.IsSeatedOrWaiting
-            group who.Id by ChangedAspectsFor(who, aspects) into same
+            from registration in after.Seats.All.Values
+            where registration.IsSeatedOrWaiting
+            group registration.Id by ChangedAspectsFor(registration, aspects) into same
             where same.Key != ScheduleAspects.None
             from some in same.Chunk(MaxChangesPerEvent)
             select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now) { Days = difference.Days }
@@ -219,17 +220,17 @@ internal sealed partial record Activity
     private ScheduleAspects ChangedAspectsFor(Registration after, ScheduleAspects aspects)
     {
         var before = Seats.FindRegistration(after.Id)!;
-        var own = after.Mode == AttendanceMode.Digital ? aspects & ~ScheduleAspects.Place : aspects;
-        var isOnlyAsked = own == ScheduleAspects.None && before.ChooseUntil != after.ChooseUntil;
+        var ownAspects = after.Mode == AttendanceMode.Digital ? aspects & ~ScheduleAspects.Place : aspects;
+        var isOnlyAsked = ownAspects == ScheduleAspects.None && before.ChooseUntil != after.ChooseUntil;
         var hasOtherSeat = after.Cause == SeatCause.Reshaped && (before.State != after.State || isOnlyAsked);
-        return hasOtherSeat ? own | ScheduleAspects.Seat : own;
+        return hasOtherSeat ? ownAspects | ScheduleAspects.Seat : ownAspects;
     }
 
     private static Seats WithNotification(Seats seats, RegistrationId id, ParticipantsNotified notice)
     {
-        var who = seats.FindRegistration(id)!;
-        var count = (who.Changed?.Count ?? 0) + 1;
-        var aspects = (who.Changed?.Aspects ?? ScheduleAspects.None) | notice.Aspects;
-        return seats.WithRegistration(who with { Changed = new(count, aspects, notice.At, notice.HasReason) });
+        var registration = seats.FindRegistration(id)!;
+        var count = (registration.Changed?.Count ?? 0) + 1;
+        var aspects = (registration.Changed?.Aspects ?? ScheduleAspects.None) | notice.Aspects;
+        return seats.WithRegistration(registration with { Changed = new(count, aspects, notice.At, notice.HasReason) });
     }
 }

@@ -150,7 +150,7 @@ internal sealed partial record Activity
         Caller by,
         OrganisationId organisation,
         bool agrees,
-        VenueLookup houses,
+        VenueLookup venues,
         DateTimeOffset now
     )
     {
@@ -168,7 +168,7 @@ internal sealed partial record Activity
             MentionAnswered mention = new(organisation, agrees, now);
             var after = With(events);
             var isPartner = after.OrganiserList.Partners.Any(it => it.Id == organisation);
-            var isHost = after.With(mention).ToPlacedActivity(houses).DisplayedPlace.House == organisation;
+            var isHost = after.With(mention).ToPlacedActivity(venues).DisplayedPlace.House == organisation;
             var isNew = !Mentions.HasGivenSameAnswer(organisation, agrees);
             return isNew && (agrees || isPartner || isHost) ? mention : Decision.AlreadySo;
         }

@@ -7,8 +7,8 @@ internal sealed partial record Activity
 {
     /// <summary>Repeats a cancellation. It was made in time, also if the activity has begun since.</summary>
     public Decision<ActivityEvent> RepeatCancellation(RegistrationId id, SeatCause cause, DateTimeOffset now) =>
-        Seats.FindRegistration(id) is { State: not RegistrationState.Cancelled } who
-            ? EndRegistration(who, cause, now)
+        Seats.FindRegistration(id) is { State: not RegistrationState.Cancelled } registration
+            ? EndRegistration(registration, cause, now)
             : Decision.AlreadySo;
 
     /// <summary>Repeats that a centre or a member left, or declined.</summary>
@@ -39,26 +39,26 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var given = SeatAllocation.Unchanged(Seats);
+        var allocation = SeatAllocation.Unchanged(Seats);
         foreach (
-            var who in Seats
+            var registration in Seats
                 .OffersAndChoicesExpiredBy(resumed)
                 .Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil)))
         )
         {
-            given = given.WithChangedRegistration(
-                who with
+            allocation = allocation.WithChangedRegistration(
+                registration with
                 {
                     OfferUntil =
-                        who.OfferUntil <= resumed
+                        registration.OfferUntil <= resumed
                             ? SeatAllocatorAt(now).OfferExpiresAt ?? ChoiceDeadline(now)
-                            : who.OfferUntil,
-                    ChooseUntil = who.ChooseUntil <= resumed ? ChoiceDeadline(now) : who.ChooseUntil,
+                            : registration.OfferUntil,
+                    ChooseUntil = registration.ChooseUntil <= resumed ? ChoiceDeadline(now) : registration.ChooseUntil,
                 }
             );
         }
 
-        return ToSeatDecision(given);
+        return ToSeatDecision(allocation);
     }
 
     /// <summary>Begins the offers again that run out before their e-mail has left.</summary>
@@ -73,11 +73,11 @@ internal sealed partial record Activity
     /// <summary>
     /// When an offer expires of which no e-mail tells. A program may tell its own people, so theirs get no more time.
     /// </summary>
-    public DateTimeOffset? UnreachedOfferDeadline(Registration who)
+    public DateTimeOffset? UnreachedOfferDeadline(Registration registration)
     {
-        if (who is not { IsFromForm: true, OfferUntil: { } until })
+        if (registration is not { IsFromForm: true, OfferUntil: { } until })
         {
-            return who.OfferUntil;
+            return registration.OfferUntil;
         }
 
         // An offer that already lasts until a day begins must not move on to the day after.
@@ -91,10 +91,17 @@ internal sealed partial record Activity
     )
     {
         var changes =
-            from who in Seats.OffersAndChoicesExpiredBy(now)
-            let until = UnreachedOfferDeadline(who)
-            where IsGoingAhead && unreached.Contains(who.Id) && until > now
-            select new SeatChange(who.Id, who.State, who.Mode, who.Cause, until, who.ChooseUntil);
+            from registration in Seats.OffersAndChoicesExpiredBy(now)
+            let until = UnreachedOfferDeadline(registration)
+            where IsGoingAhead && unreached.Contains(registration.Id) && until > now
+            select new SeatChange(
+                registration.Id,
+                registration.State,
+                registration.Mode,
+                registration.Cause,
+                until,
+                registration.ChooseUntil
+            );
         return changes
             .Chunk(MaxChangesPerEvent)
             .Select(it => new SeatsChanged([.. it]) { IsMailed = true })
@@ -107,13 +114,16 @@ internal sealed partial record Activity
     /// </summary>
     public DateTimeOffset? RestartedOfferDeadline(RegistrationId id, DateTimeOffset now)
     {
-        if (!IsAllocatingSeats(now) || Seats.FindRegistration(id) is not { State: RegistrationState.Offered } who)
+        if (
+            !IsAllocatingSeats(now)
+            || Seats.FindRegistration(id) is not { State: RegistrationState.Offered } registration
+        )
         {
             return null;
         }
 
         var restarted = SeatAllocatorAt(now).OfferExpiresAt;
-        return restarted > who.OfferUntil ? restarted : who.OfferUntil;
+        return restarted > registration.OfferUntil ? restarted : registration.OfferUntil;
     }
 
     /// <summary>Gives an offer the deadline that its delayed e-mail has stated.</summary>
@@ -121,7 +131,7 @@ internal sealed partial record Activity
     {
         if (
             !IsAllocatingSeats(now)
-            || Seats.FindRegistration(offer.Registration) is not { State: RegistrationState.Offered } who
+            || Seats.FindRegistration(offer.Registration) is not { State: RegistrationState.Offered } registration
         )
         {
             return Decision.AlreadySo;
@@ -129,12 +139,19 @@ internal sealed partial record Activity
 
         // The activity may have been moved to an earlier time while the e-mail was being sent.
         var until = Earlier(offer.Until, Schedule.NextDayStart(now));
-        if (until <= who.OfferUntil)
+        if (until <= registration.OfferUntil)
         {
             return Decision.AlreadySo;
         }
 
-        SeatChange extended = new(who.Id, who.State, who.Mode, who.Cause, until, who.ChooseUntil);
+        SeatChange extended = new(
+            registration.Id,
+            registration.State,
+            registration.Mode,
+            registration.Cause,
+            until,
+            registration.ChooseUntil
+        );
         return new SeatsChanged([extended]) { IsMailed = true };
     }
 

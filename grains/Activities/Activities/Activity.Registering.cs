@@ -34,15 +34,17 @@ internal sealed partial record Activity
     /// <summary>
     /// When the details of one registrant are erased; null if that has happened, or if the activity has no end yet.
     /// </summary>
-    public DateTimeOffset? ErasureTimeOf(Registration who)
+    public DateTimeOffset? ErasureTimeOf(Registration registration)
     {
-        if (IsForgotten || who.Cause == SeatCause.Erased)
+        if (IsForgotten || registration.Cause == SeatCause.Erased)
         {
             return null;
         }
 
         var forEverybody = RegistrantsErasureDueAt;
-        return who.ErasureDueAt is { } own && (forEverybody is null || own <= forEverybody) ? own : forEverybody;
+        return registration.ErasureDueAt is { } own && (forEverybody is null || own <= forEverybody)
+            ? own
+            : forEverybody;
     }
 
     /// <summary>
@@ -55,7 +57,7 @@ internal sealed partial record Activity
             null => ActivityRefusals.NoRegistration,
             { State: RegistrationState.Cancelled } => Decision.AlreadySo,
             _ when HasTakenPlace(now) => ActivityRefusals.CountsStay,
-            { } who => EndRegistration(who, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
+            { } registration => EndRegistration(registration, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
         };
 
     /// <summary>
@@ -63,9 +65,9 @@ internal sealed partial record Activity
     /// </summary>
     public Decision<ActivityEvent> CancelOrUndoRegistration(RegistrationId id, bool isOwn, DateTimeOffset now)
     {
-        var who = Seats.FindRegistration(id);
-        return !isOwn && who is { IsAddedLate: true, State: not RegistrationState.Cancelled }
-            ? EndRegistration(who, SeatCause.Removal, now)
+        var registration = Seats.FindRegistration(id);
+        return !isOwn && registration is { IsAddedLate: true, State: not RegistrationState.Cancelled }
+            ? EndRegistration(registration, SeatCause.Removal, now)
             : CancelRegistration(id, isOwn, now);
     }
 
@@ -84,8 +86,8 @@ internal sealed partial record Activity
             .Select(Seats.FindRegistration)
             .OfType<Registration>()
             .Where(it => IsExpectedToAttend(it, now))
-            .Aggregate(SeatAllocation.Unchanged(Seats), (current, who) =>
-                current.WithChangedRegistration(CancelAsErased(who))
+            .Aggregate(SeatAllocation.Unchanged(Seats), (current, registration) =>
+                current.WithChangedRegistration(CancelAsErased(registration))
             );
         return ToSeatDecision(
             IsAllocatingSeats(now) && !allocation.ChangedRegistrations.IsEmpty
@@ -103,14 +105,15 @@ internal sealed partial record Activity
             { State: RegistrationState.Registered or RegistrationState.Attended } => Decision.AlreadySo,
             { State: RegistrationState.Cancelled, Cause: SeatCause.OfferExpired } => ActivityRefusals.OfferExpired,
             { State: not RegistrationState.Offered } => ActivityRefusals.NothingOffered,
-            { } who when (isUnreached ? UnreachedOfferDeadline(who) : who.OfferUntil) <= now =>
+            { } registration
+                when (isUnreached ? UnreachedOfferDeadline(registration) : registration.OfferUntil) <= now =>
                 ActivityRefusals.OfferExpired,
             // Accepting a seat after a format or schedule change also answers the question about attendance.
-            { } who => ToSeatDecision(
+            { } registration => ToSeatDecision(
                 SeatAllocation
                     .Unchanged(Seats)
                     .WithChangedRegistration(
-                        who with
+                        registration with
                         {
                             State = RegistrationState.Registered,
                             OfferUntil = null,
@@ -126,34 +129,34 @@ internal sealed partial record Activity
     /// </summary>
     public Decision<ActivityEvent> ResizeParty(RegistrationId id, int party, DateTimeOffset now)
     {
-        if (Seats.FindRegistration(id) is not { } who)
+        if (Seats.FindRegistration(id) is not { } registration)
         {
             return ActivityRefusals.NoRegistration;
         }
 
-        if (who.Party == party)
+        if (registration.Party == party)
         {
             return Decision.AlreadySo;
         }
 
-        if (!IsExpectedToAttend(who, now))
+        if (!IsExpectedToAttend(registration, now))
         {
             return ActivityRefusals.RegistrationOver;
         }
 
-        if (!IsGoingAhead || Seats.Of(who.Mode) is not { } pool)
+        if (!IsGoingAhead || Seats.Of(registration.Mode) is not { } pool)
         {
             return ActivityRefusals.NotOpen;
         }
 
-        var resized = who with { Party = party };
+        var resized = registration with { Party = party };
         if (IsPartyTooLarge(pool, resized))
         {
             return ActivityRefusals.PartyTooLarge;
         }
 
-        var needsMoreSeats = who.IsShownAsSeated && party > who.Party;
-        if (needsMoreSeats && !HasRoomToGrow(pool, who, resized))
+        var needsMoreSeats = registration.IsShownAsSeated && party > registration.Party;
+        if (needsMoreSeats && !HasRoomToGrow(pool, registration, resized))
         {
             return ActivityRefusals.GroupFull;
         }
@@ -167,22 +170,22 @@ internal sealed partial record Activity
     /// <summary>
     /// A repeat that the pool does not count has no seats to give back. It gets the same answer as if it had.
     /// </summary>
-    private bool HasRoomToGrow(SeatPool pool, Registration who, Registration enlarged) =>
-        who.RepeatOf is null
-            ? pool.Remove(who).HasRoomFor(enlarged, Rules.MostPasses)
-            : pool.HasRoomFor(enlarged with { Party = enlarged.Party - who.Party }, Rules.MostPasses);
+    private bool HasRoomToGrow(SeatPool pool, Registration registration, Registration enlarged) =>
+        registration.RepeatOf is null
+            ? pool.Remove(registration).HasRoomFor(enlarged, Rules.MostPasses)
+            : pool.HasRoomFor(enlarged with { Party = enlarged.Party - registration.Party }, Rules.MostPasses);
 
     /// <summary>
     /// Confirms the mode of attendance after a format or schedule change, or switches to the other mode.
     /// </summary>
     public Decision<ActivityEvent> ChooseAttendanceMode(RegistrationId id, AttendanceMode mode, DateTimeOffset now)
     {
-        if (Seats.FindRegistration(id) is not { } who)
+        if (Seats.FindRegistration(id) is not { } registration)
         {
             return ActivityRefusals.NoRegistration;
         }
 
-        if (!IsExpectedToAttend(who, now))
+        if (!IsExpectedToAttend(registration, now))
         {
             return ActivityRefusals.RegistrationOver;
         }
@@ -197,17 +200,17 @@ internal sealed partial record Activity
             return ActivityRefusals.NoSuchMode;
         }
 
-        if (who.Mode == mode)
+        if (registration.Mode == mode)
         {
-            return who.ChooseUntil is null
+            return registration.ChooseUntil is null
                 ? Decision.AlreadySo
                 : ToSeatDecision(
-                    SeatAllocation.Unchanged(Seats).WithChangedRegistration(who with { ChooseUntil = null })
+                    SeatAllocation.Unchanged(Seats).WithChangedRegistration(registration with { ChooseUntil = null })
                 );
         }
 
         // A registration that switches modes goes to the end of the order there.
-        var switched = who with
+        var switched = registration with
         {
             Order = Seats.NextOrder,
             Mode = mode,
@@ -221,12 +224,13 @@ internal sealed partial record Activity
         }
 
         var hasRoom = pool.HasRoomFor(switched, Rules.MostPasses);
-        if (who.IsShownAsSeated && !hasRoom)
+        if (registration.IsShownAsSeated && !hasRoom)
         {
             return ActivityRefusals.ModeFull;
         }
 
-        var seated = who.State == RegistrationState.Attended ? who.State : RegistrationState.Registered;
+        var seated =
+            registration.State == RegistrationState.Attended ? registration.State : RegistrationState.Registered;
         var state = hasRoom ? seated : RegistrationState.Waitlisted;
         var allocation = SeatAllocation.Unchanged(Seats).WithChangedRegistration(switched with { State = state });
         return ToSeatDecision(SeatAllocatorAt(now).FillFreeSeats(allocation, SeatCause.Switched));
@@ -247,24 +251,24 @@ internal sealed partial record Activity
             ({ } refusal, _) => refusal,
             (_, null) => ActivityRefusals.NoRegistration,
             _ when !TakesPlaceOn(day) => ActivityRefusals.NotADay,
-            (_, { State: RegistrationState.Attended } who)
-                when DayToRecordAttendance(day, now) is not { } on || DaysAttendedBy(who).Contains(on) =>
+            (_, { State: RegistrationState.Attended } registration)
+                when DayToRecordAttendance(day, now) is not { } on || DaysAttendedBy(registration).Contains(on) =>
                 Decision.AlreadySo,
             (_, { State: RegistrationState.Cancelled }) => ActivityRefusals.WasCancelled,
             _ when CheckTakesAttendance(day, now) is { } closed => closed,
-            (_, { } who) => ToSeatDecision(
+            (_, { } registration) => ToSeatDecision(
                 SeatAllocation
                     .Unchanged(Seats)
                     .WithChangedRegistration(
-                        who with
+                        registration with
                         {
                             State = RegistrationState.Attended,
                             OfferUntil = null,
                             ChooseUntil = null,
-                            Cause = who.IsWaiting ? SeatCause.CameAnyway : who.Cause,
+                            Cause = registration.IsWaiting ? SeatCause.CameAnyway : registration.Cause,
                             Days = DayToRecordAttendance(day, now) is { } on
-                                ? [.. DaysAttendedBy(who).Append(on).Order()]
-                                : who.Days,
+                                ? [.. DaysAttendedBy(registration).Append(on).Order()]
+                                : registration.Days,
                         }
                     )
             ),
@@ -281,26 +285,27 @@ internal sealed partial record Activity
             (_, null) => ActivityRefusals.NoRegistration,
             _ when !TakesPlaceOn(day) => ActivityRefusals.NotADay,
             (_, { State: not RegistrationState.Attended }) => Decision.AlreadySo,
-            (_, { } who) when day is { } one && DaysAttendedBy(who) is { IsEmpty: false } days && !days.Contains(one) =>
+            (_, { } registration)
+                when day is { } one && DaysAttendedBy(registration) is { IsEmpty: false } days && !days.Contains(one) =>
                 Decision.AlreadySo,
             _ when IsAttendanceFinal => ActivityRefusals.IsOver,
-            (_, { } who) when DaysAttendedBy(who) is { Length: > 1 } days => ToSeatDecision(
+            (_, { } registration) when DaysAttendedBy(registration) is { Length: > 1 } days => ToSeatDecision(
                 SeatAllocation
                     .Unchanged(Seats)
-                    .WithChangedRegistration(who with { Days = days.Remove(day ?? days[^1]) })
+                    .WithChangedRegistration(registration with { Days = days.Remove(day ?? days[^1]) })
             ),
-            (_, { } who) => ToSeatDecision(
+            (_, { } registration) => ToSeatDecision(
                 SeatAllocation
                     .Unchanged(Seats)
                     .WithChangedRegistration(
-                        who with
+                        registration with
                         {
                             State =
-                                who.Cause == SeatCause.CameAnyway
+                                registration.Cause == SeatCause.CameAnyway
                                     ? RegistrationState.Waitlisted
                                     : RegistrationState.Registered,
                             Cause = SeatCause.Free,
-                            Days = who.Days is null ? null : [],
+                            Days = registration.Days is null ? null : [],
                         }
                     )
             ),
@@ -309,17 +314,17 @@ internal sealed partial record Activity
     /// <summary>Why no certificate can be issued for a registration; null if one can.</summary>
     public Refusal? CheckCanCertify(RegistrationId id)
     {
-        if (Seats.FindRegistration(id) is not { } who)
+        if (Seats.FindRegistration(id) is not { } registration)
         {
             return ActivityRefusals.NoRegistration;
         }
 
-        if (who.State != RegistrationState.Attended && !who.LeftAfterAttending)
+        if (registration.State != RegistrationState.Attended && !registration.LeftAfterAttending)
         {
             return ActivityRefusals.NotAttended;
         }
 
-        if (DaysRequiredForCertificate is not { } needed || DaysAttendedBy(who) is not { IsEmpty: false } days)
+        if (DaysRequiredForCertificate is not { } needed || DaysAttendedBy(registration) is not { IsEmpty: false } days)
         {
             return null;
         }
@@ -413,9 +418,9 @@ internal sealed partial record Activity
         || (Halt == ActivityHaltState.None && Schedule.HasBegun(now) && Schedule.NextDayStart(now) is null);
 
     /// <summary>Somebody who has attended one day of a course is still expected on the others.</summary>
-    private bool IsExpectedToAttend(Registration who, DateTimeOffset now) =>
-        who.IsNeitherCancelledNorAttended
-        || (who.State == RegistrationState.Attended && !DaysIfMultiDay.IsEmpty && !HasTakenPlace(now));
+    private bool IsExpectedToAttend(Registration registration, DateTimeOffset now) =>
+        registration.IsNeitherCancelledNorAttended
+        || (registration.State == RegistrationState.Attended && !DaysIfMultiDay.IsEmpty && !HasTakenPlace(now));
 
     private SeatAllocation CapOffersAtNextDayStart(SeatAllocation allocation, DateTimeOffset now)
     {
@@ -423,15 +428,15 @@ internal sealed partial record Activity
         var late = allocation.ResultingSeats.All.Values.Where(it =>
             it.State == RegistrationState.Offered && it.OfferUntil > next
         );
-        return late.Aggregate(allocation, (current, who) =>
-            current.WithChangedRegistration(who with { OfferUntil = next, Cause = SeatCause.Reshaped })
+        return late.Aggregate(allocation, (current, registration) =>
+            current.WithChangedRegistration(registration with { OfferUntil = next, Cause = SeatCause.Reshaped })
         );
     }
 
     private bool IsAllocatingSeats(DateTimeOffset now) => IsGoingAhead && Schedule.NextDayStart(now) is not null;
 
     /// <summary>How long before the start organisers can record attendance.</summary>
-    private static readonly TimeSpan DoorsOpenBefore = TimeSpan.FromHours(3);
+    private static readonly TimeSpan doorsOpenBefore = TimeSpan.FromHours(3);
 
     /// <summary>
     /// The allocator with the activity's rules. An offer never lasts beyond the start of the next day.
@@ -455,17 +460,22 @@ internal sealed partial record Activity
     {
         var allocation = SeatAllocation.Unchanged(Seats);
         foreach (
-            var who in Seats
+            var registration in Seats
                 .OffersAndChoicesExpiredBy(now)
                 .Select(it => allocation.ResultingSeats.FindRegistration(it.Id)!)
                 .Where(it => it.IsNeitherCancelledNorAttended)
         )
         {
-            allocation = who.State switch
+            allocation = registration.State switch
             {
-                RegistrationState.Offered => CancelWithRepeats(allocation, who, SeatCause.OfferExpired, now),
-                _ when Unanswered == Unanswered.Release => CancelWithRepeats(allocation, who, SeatCause.NotChosen, now),
-                _ => allocation.WithChangedRegistration(who with { ChooseUntil = null }),
+                RegistrationState.Offered => CancelWithRepeats(allocation, registration, SeatCause.OfferExpired, now),
+                _ when Unanswered == Unanswered.Release => CancelWithRepeats(
+                    allocation,
+                    registration,
+                    SeatCause.NotChosen,
+                    now
+                ),
+                _ => allocation.WithChangedRegistration(registration with { ChooseUntil = null }),
             };
         }
 
@@ -484,10 +494,12 @@ internal sealed partial record Activity
     private static SeatAllocation CancelRemainingAsErased(SeatAllocation allocation) =>
         allocation
             .ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended)
-            .Aggregate(allocation, (current, who) => current.WithChangedRegistration(CancelAsErased(who)));
+            .Aggregate(allocation, (current, registration) =>
+                current.WithChangedRegistration(CancelAsErased(registration))
+            );
 
-    private static Registration CancelAsErased(Registration who) =>
-        who with
+    private static Registration CancelAsErased(Registration registration) =>
+        registration with
         {
             State = RegistrationState.Cancelled,
             OfferUntil = null,
@@ -499,16 +511,16 @@ internal sealed partial record Activity
         allocation
             .ResultingSeats.DueForErasureBy(now)
             .ToArray()
-            .Aggregate(allocation, (current, who) =>
-                current.WithChangedRegistration(who with { Cause = SeatCause.Erased })
+            .Aggregate(allocation, (current, registration) =>
+                current.WithChangedRegistration(registration with { Cause = SeatCause.Erased })
             );
 
-    private Decision<ActivityEvent> EndRegistration(Registration who, SeatCause cause, DateTimeOffset now)
+    private Decision<ActivityEvent> EndRegistration(Registration registration, SeatCause cause, DateTimeOffset now)
     {
         // Somebody who leaves a course keeps the days that they attended. An entry that is undone had none.
-        var isUndone = who.IsAddedLate && cause == SeatCause.Removal && HasTakenPlace(now);
-        var days = DaysAttendedBy(who);
-        var withDays = days.IsEmpty ? who : who with { Days = isUndone ? [] : days };
+        var isUndone = registration.IsAddedLate && cause == SeatCause.Removal && HasTakenPlace(now);
+        var days = DaysAttendedBy(registration);
+        var withDays = days.IsEmpty ? registration : registration with { Days = isUndone ? [] : days };
         var allocation = CancelWithRepeats(SeatAllocation.Unchanged(Seats), withDays, cause, now);
         return ToSeatDecision(
             IsAllocatingSeats(now) ? SeatAllocatorAt(now).FillFreeSeats(allocation, cause) : allocation
@@ -518,14 +530,14 @@ internal sealed partial record Activity
     /// <summary>Cancels a registration and its repeats.</summary>
     private static SeatAllocation CancelWithRepeats(
         SeatAllocation allocation,
-        Registration who,
+        Registration target,
         SeatCause cause,
         DateTimeOffset now
     ) =>
         allocation
-            .ResultingSeats.RepeatedSignUpsOf(who.Id)
+            .ResultingSeats.RepeatedSignUpsOf(target.Id)
             .Where(it => it.IsNeitherCancelledNorAttended)
-            .Prepend(who)
+            .Prepend(target)
             .ToArray()
             .Aggregate(allocation, (current, registration) =>
                 current.WithChangedRegistration(

@@ -27,16 +27,16 @@ internal sealed partial record Activity
     /// <param name="basedOn">The revision that the change is based on.</param>
     /// <param name="change">The requested change.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    /// <param name="surroundings">The centres that can be venues, if the place may change.</param>
-    /// <param name="isHouseMissing">True if a centre that is newly named as the venue does not exist.</param>
-    public Decision<ActivityEvent> ChangeFormatOrSchedule(
+    /// <param name="venues">The centres that can be venues, if the place may change.</param>
+    /// <param name="isVenueMissing">True if a centre that is newly named as the venue does not exist.</param>
+    public Decision<ActivityEvent> Reshape(
         Caller by,
         long? basedOn,
         ShapeChange change,
         string reasonHash,
         DateTimeOffset now,
-        VenueLookup? surroundings = null,
-        bool isHouseMissing = false
+        VenueLookup? venues = null,
+        bool isVenueMissing = false
     )
     {
         var refused = CheckIsOrganiser(by) ?? CheckRevision(basedOn) ?? CheckShapeInput(change);
@@ -54,7 +54,7 @@ internal sealed partial record Activity
         var hasOtherPlace = profile != Facts.Profile;
         var hasOtherMeeting = change.Meeting is { } meeting && meeting != (Facts.Meeting ?? "");
         var edit = ActivityChange.None with { Profile = profile, Meeting = change.Meeting };
-        var context = ActivityContext.Empty with { Venues = surroundings ?? VenueLookup.None };
+        var context = ActivityContext.Empty with { Venues = venues ?? VenueLookup.None };
         var edited =
             hasOtherPlace || hasOtherMeeting
                 ? ChangeFactsSeatsAndRules(by, basedOn, edit, context, now)
@@ -62,10 +62,10 @@ internal sealed partial record Activity
         var reshaped =
             !hasOtherPlace && ChangesOnlyReason(change) && reasonHash != ReasonHash
                 ? edited.Then(_ => CorrectReshapeReason(reasonHash, now))
-                : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
+                : edited.Then(events => With(events).ReshapeWithReason(by, change, reasonHash, hasOtherPlace, now));
         return reshaped
             .Then(_ => ConfirmScheduleAfterRestore(HasTimeAndPlace(change), now))
-            .WithFallbackRefusal(CheckVenueExists(isHouseMissing));
+            .WithFallbackRefusal(CheckVenueExists(isVenueMissing));
     }
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
@@ -231,7 +231,7 @@ internal sealed partial record Activity
         return refusal is null ? facts : refusal;
     }
 
-    private Decision<ActivityEvent> ChangeShapeWithReason(
+    private Decision<ActivityEvent> ReshapeWithReason(
         Caller by,
         ShapeChange change,
         string reasonHash,
@@ -322,10 +322,10 @@ internal sealed partial record Activity
     }
 
     private Activity WithOrganisersNotified(
-        ImmutableArray<OrganisationId> told,
+        ImmutableArray<OrganisationId> notifiedIds,
         TaskEventKind kind,
         OrganisationId? by
-    ) => this with { Unaware = [.. Unaware.Union(told)], Notices = Notices.WithNotice(told, kind, by) };
+    ) => this with { Unaware = [.. Unaware.Union(notifiedIds)], Notices = Notices.WithNotice(notifiedIds, kind, by) };
 
     private Activity WithOrganisersNotified(OrganisersTold told)
     {
@@ -340,7 +340,7 @@ internal sealed partial record Activity
 
     private Activity WithOrganisersNotified(ActivityReshaped reshaped)
     {
-        if (reshaped.Told is not { } told)
+        if (reshaped.Told is not { } notifiedIds)
         {
             return this;
         }
@@ -348,7 +348,7 @@ internal sealed partial record Activity
         var declines = Notices.WithOnlyDeclines();
         var before = this with { Unaware = [.. declines.Recipients().Distinct()], Notices = declines };
         var kind = reshaped.To == ActivityShape.Cancelled ? TaskEventKind.Cancelled : TaskEventKind.Changed;
-        return before.WithOrganisersNotified(told, kind, reshaped.By);
+        return before.WithOrganisersNotified(notifiedIds, kind, reshaped.By);
     }
 
     private Activity WithChangesSeenBy(OrganisationId organiser) =>
@@ -388,14 +388,14 @@ internal sealed partial record Activity
 
         // An activity that was not postponed in time has kept its seats for the attendance counts. They are released
         // once it is resumed.
-        var known = reshaped.IsForgotten
+        var knownAllocation = reshaped.IsForgotten
             ? CancelRemainingAsErased(SeatAllocation.Unchanged(reshaped.Seats))
             : SeatAllocation.Unchanged(reshaped.Seats);
         var asksAgain = Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release;
         var isHalted = reshaped.Halt != ActivityHaltState.None;
         var allocation = isHalted
-            ? SuspendOffersAndChoices(known)
-            : reshaped.ReallocateSeats(known, moved, asksAgain, now);
+            ? SuspendOffersAndChoices(knownAllocation)
+            : reshaped.ReallocateSeats(knownAllocation, moved, asksAgain, now);
         foreach (var change in ToChangeEvents(reshaped.Seats, allocation))
         {
             yield return change;
@@ -418,13 +418,13 @@ internal sealed partial record Activity
                 it.State == RegistrationState.Offered
                 || (it.IsNeitherCancelledNorAttended && it.ChooseUntil is not null)
             )
-            .Aggregate(allocation, (current, who) =>
+            .Aggregate(allocation, (current, registration) =>
                 current.WithChangedRegistration(
-                    who with
+                    registration with
                     {
                         State =
-                            who.IsShownAsSeated && who.State != RegistrationState.Offered
-                                ? who.State
+                            registration.IsShownAsSeated && registration.State != RegistrationState.Offered
+                                ? registration.State
                                 : RegistrationState.Waitlisted,
                         OfferUntil = null,
                         ChooseUntil = null,
@@ -449,23 +449,29 @@ internal sealed partial record Activity
         var attended = allocation.ResultingSeats.All.Values.Where(it =>
             it.State == RegistrationState.Attended || it.LeftAfterAttending
         );
-        foreach (var who in attended.Where(it => Seats.Of(it.Mode) is null))
+        foreach (var registration in attended.Where(it => Seats.Of(it.Mode) is null))
         {
-            var cause = who.Cause == SeatCause.Erased ? who.Cause : SeatCause.Reshaped;
-            allocation = allocation.WithChangedRegistration(who with { Mode = OppositeMode(who.Mode), Cause = cause });
+            var cause = registration.Cause == SeatCause.Erased ? registration.Cause : SeatCause.Reshaped;
+            allocation = allocation.WithChangedRegistration(
+                registration with
+                {
+                    Mode = OppositeMode(registration.Mode),
+                    Cause = cause,
+                }
+            );
         }
 
         foreach (
-            var who in allocation.ResultingSeats.All.Values.Where(it =>
+            var registration in allocation.ResultingSeats.All.Values.Where(it =>
                 it.IsNeitherCancelledNorAttended && Seats.Of(it.Mode) is null
             )
         )
         {
             allocation = allocator.MoveInFromOtherMode(
                 allocation,
-                who with
+                registration with
                 {
-                    Mode = OppositeMode(who.Mode),
+                    Mode = OppositeMode(registration.Mode),
                     OfferUntil = null,
                     ChooseUntil = until,
                     Cause = SeatCause.Reshaped,
@@ -477,13 +483,15 @@ internal sealed partial record Activity
             .Aggregate(allocation, (current, mode) =>
                 Seating.SeatAllocator.TakeBackOverbookedSeats(current, mode, SeatCause.Reshaped)
             );
-        var asked = displaced
+        var askedAllocation = displaced
             .ChangedRegistrations[allocation.ChangedRegistrations.Length..]
-            .Aggregate(displaced, (current, who) => current.WithChangedRegistration(who with { ChooseUntil = until }));
+            .Aggregate(displaced, (current, registration) =>
+                current.WithChangedRegistration(registration with { ChooseUntil = until })
+            );
         var reminded =
             moved || asksAgain
-                ? AskToChooseAttendanceMode(asked, until, it => moved || it.ChooseUntil is not null)
-                : asked;
+                ? AskToChooseAttendanceMode(askedAllocation, until, it => moved || it.ChooseUntil is not null)
+                : askedAllocation;
         reminded = CapOffersAtNextDayStart(reminded, now);
         return IsAllocatingSeats(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
@@ -498,8 +506,8 @@ internal sealed partial record Activity
             .ResultingSeats.All.Values.Where(it =>
                 it.IsNeitherCancelledNorAttended && isIncluded(it) && it.ChooseUntil != until
             )
-            .Aggregate(allocation, (current, who) =>
-                current.WithChangedRegistration(who with { ChooseUntil = until, Cause = SeatCause.Reshaped })
+            .Aggregate(allocation, (current, registration) =>
+                current.WithChangedRegistration(registration with { ChooseUntil = until, Cause = SeatCause.Reshaped })
             );
 
     public static AttendanceMode OppositeMode(AttendanceMode mode) =>

@@ -12,7 +12,7 @@ internal sealed partial record Activity
     /// <param name="id">The id of the new registration.</param>
     /// <param name="registration">The requested registration.</param>
     /// <param name="earlier">The same person's earlier registrations.</param>
-    /// <param name="repeats">
+    /// <param name="earlierRegistration">
     /// The registration that the same person has already, if that is no reason to refuse this one.
     /// </param>
     /// <param name="isFromForm">True on the site and at the desk.</param>
@@ -22,7 +22,7 @@ internal sealed partial record Activity
         NewRegistration registration,
         ImmutableArray<RegistrationId> earlier,
         DateTimeOffset now,
-        EarlierRegistrationOfPerson? repeats = null,
+        EarlierRegistrationOfPerson? earlierRegistration = null,
         bool isFromForm = false
     )
     {
@@ -52,10 +52,10 @@ internal sealed partial record Activity
         return new Registered(id, requested.Mode, requested.Party, requested.ShareOf, isWaitlisted)
         {
             // A repeat shares the seat of the first registration.
-            RepeatOf = repeats is { IsKnownToCaller: true } ? repeats.Id : null,
+            RepeatOf = earlierRegistration is { IsKnownToCaller: true } ? earlierRegistration.Id : null,
 
             // A duplicate counts like any other, so that the caller does not learn that the person has signed up.
-            DuplicateOf = repeats is { IsKnownToCaller: false } ? repeats.Id : null,
+            DuplicateOf = earlierRegistration is { IsKnownToCaller: false } ? earlierRegistration.Id : null,
             EnteredWith = registration.Person is null ? null : by.Key,
             IsAddedLate = HasTakenPlace(now),
             IsFromForm = isFromForm,

@@ -195,9 +195,9 @@ internal sealed partial record Activity
     /// <summary>Why the caller may not manage the activity; null if they may.</summary>
     public Refusal? CheckIsOrganiser(Caller by)
     {
-        if (CheckVisible(by) is { } hidden)
+        if (CheckVisible(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         if (OwnerAndAcceptedCentres.Any(by.MayEditFor))
@@ -237,8 +237,14 @@ internal sealed partial record Activity
         {
             IsUnlisted = Facts.IsUnlisted,
             IsCommissioned = Commissioners.Any(),
-            OtherSignUps = seat is { } own
-                ? [.. Seats.RegistrationsOfSamePerson(own).Select(it => it.Id).Where(it => it != own)]
+            OtherSignUps = seat is { } ownRegistration
+                ?
+                [
+                    .. Seats
+                        .RegistrationsOfSamePerson(ownRegistration)
+                        .Select(it => it.Id)
+                        .Where(it => it != ownRegistration),
+                ]
                 : [],
         };
     }

@@ -25,7 +25,7 @@ internal sealed class ActivityAnnouncer(
         var activity = journal.LastCommit.State;
         var command = CommandFor(id, journal, $"{version}");
         var text = await ComposeText(journal.Stream, activity, await DaysInDoubt(id, activity));
-        Announcement wanted = new(activity.Owner, text)
+        Announcement wantedAnnouncement = new(activity.Owner, text)
         {
             State = UpdateState.Published,
             Labels = await LoadLabelsOwnerMayUse(activity),
@@ -46,18 +46,22 @@ internal sealed class ActivityAnnouncer(
             await SendAnnouncementToUpdate(
                 command,
                 earlier,
-                wanted with
+                wantedAnnouncement with
                 {
                     State = UpdateState.Withdrawn,
                     Reason = reason,
                 }
             );
-            wanted = await InheritWithdrawals(wanted, earlier);
+            wantedAnnouncement = await InheritWithdrawals(wantedAnnouncement, earlier);
         }
 
         if (activity.IsListed)
         {
-            await SendAnnouncementToUpdate(command, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), wanted);
+            await SendAnnouncementToUpdate(
+                command,
+                ActivityAnnouncement.IdFor(id, activity.TimesUnlisted),
+                wantedAnnouncement
+            );
         }
     }
 
@@ -77,12 +81,16 @@ internal sealed class ActivityAnnouncer(
         // Names change without a new version of the activity, and a repetition changes nothing.
         var command = CommandFor(id, journal, $"{Guid.NewGuid():N}");
         var inDoubt = await DaysInDoubt(id, activity);
-        Announcement wanted = new(activity.Owner, await ComposeText(journal.Stream, activity, inDoubt))
+        Announcement wantedAnnouncement = new(activity.Owner, await ComposeText(journal.Stream, activity, inDoubt))
         {
             ReplacesEdits = haveDaysChanged && inDoubt.Length > 0,
         };
 
-        await SendAnnouncementToUpdate(command, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), wanted);
+        await SendAnnouncementToUpdate(
+            command,
+            ActivityAnnouncement.IdFor(id, activity.TimesUnlisted),
+            wantedAnnouncement
+        );
     }
 
     private static async Task<SourceLabels> LoadDroppedLabels(IJournal<Activity, ActivityEvent> journal)
@@ -104,23 +112,23 @@ internal sealed class ActivityAnnouncer(
         return command with { IsFromDesk = waiting.Any(it => it.IsFromDesk) };
     }
 
-    private Task SendAnnouncementToUpdate(Command command, UpdateId update, Announcement wanted) =>
-        grains.Update(update).Follow(command.Step(update.Value), wanted, CancellationToken.None);
+    private Task SendAnnouncementToUpdate(Command command, UpdateId update, Announcement wantedAnnouncement) =>
+        grains.Update(update).Follow(command.Step(update.Value), wantedAnnouncement, CancellationToken.None);
 
     /// <summary>A withdrawal from an earlier announcement also holds for the next one.</summary>
-    private async Task<Announcement> InheritWithdrawals(Announcement wanted, UpdateId earlier)
+    private async Task<Announcement> InheritWithdrawals(Announcement wantedAnnouncement, UpdateId earlier)
     {
         if (await log.IsWithdrawnByStaff(earlier, CancellationToken.None))
         {
-            wanted = wanted with { State = UpdateState.Unknown };
+            wantedAnnouncement = wantedAnnouncement with { State = UpdateState.Unknown };
         }
 
         var update = (await grains.Update(earlier).Get(Caller.System, CancellationToken.None)).Value;
         var refusing = (update?.Centres ?? []).Where(it => it.Consent == ConsentState.Withdrawn).Select(it => it.Id);
-        return wanted with
+        return wantedAnnouncement with
         {
-            Parties = wanted.Parties.RemoveRange(refusing.Except(wanted.Joined)),
-            RemovedFrom = [.. wanted.RemovedFrom.Union((update?.Removals ?? []).Select(it => it.Network))],
+            Parties = wantedAnnouncement.Parties.RemoveRange(refusing.Except(wantedAnnouncement.Joined)),
+            RemovedFrom = [.. wantedAnnouncement.RemovedFrom.Union((update?.Removals ?? []).Select(it => it.Network))],
         };
     }
 

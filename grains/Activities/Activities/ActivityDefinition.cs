@@ -165,50 +165,50 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             _ => change,
         };
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Activity, ActivityEvent> happened) =>
-        happened.Change switch
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Activity, ActivityEvent> applied) =>
+        applied.Change switch
         {
-            OrganiserDeclined declined => happened.After.OrganisersAndInvitees.Append(declined.Centre),
-            OrganiserWithdrew withdrew => happened.After.OrganisersAndInvitees.Append(withdrew.Centre),
+            OrganiserDeclined declined => applied.After.OrganisersAndInvitees.Append(declined.Centre),
+            OrganiserWithdrew withdrew => applied.After.OrganisersAndInvitees.Append(withdrew.Centre),
             Registered
             or SeatsChanged
             or DoorLinkMade
             or DoorLinkWithdrawn
             or PrivateLinkShown
-            or PrivateLinkReplaced => happened.After.OwnerAndAcceptedCentres,
-            ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.OwnerAndAcceptedCentres,
-            MemberAnswered answered => happened.After.OrganisersAndInvitees.Union([answered.Member]),
-            ActivityNetworkRemoved or ActivityRedacted { Network: not null } => [happened.After.Owner],
-            _ => happened.After.OrganisersAndInvitees,
+            or PrivateLinkReplaced => applied.After.OwnerAndAcceptedCentres,
+            ParticipantsNotified or ParticipantContacted or RepeatsConverted => applied.After.OwnerAndAcceptedCentres,
+            MemberAnswered answered => applied.After.OrganisersAndInvitees.Union([answered.Member]),
+            ActivityNetworkRemoved or ActivityRedacted { Network: not null } => [applied.After.Owner],
+            _ => applied.After.OrganisersAndInvitees,
         };
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Activity, ActivityEvent> happened) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Activity, ActivityEvent> applied) =>
         [
-            .. ActivityRows.StatementsFor(happened),
-            .. ActivityRows.NoticeStatements(happened),
-            .. AttendanceRows.StatementsFor(happened),
-            .. happened
+            .. ActivityRows.StatementsFor(applied),
+            .. ActivityRows.NoticeStatements(applied),
+            .. AttendanceRows.StatementsFor(applied),
+            .. applied
                 .After.NetworkRemovalsForTasks()
-                .OwnerTaskRows($"activity/a:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
-            .. FollowUpRows.Of(happened),
-            .. ActivityNotices.StatementsFor(happened),
-            .. PublicChangeStatements(happened),
+                .OwnerTaskRows($"activity/a:{applied.Id}", applied.Id, applied.Before.Owner, applied.After.Owner),
+            .. FollowUpRows.Of(applied),
+            .. ActivityNotices.StatementsFor(applied),
+            .. PublicChangeStatements(applied),
             .. PictureUses.StatementsFor(
                 GrainTypeName,
-                happened.Id,
-                PictureAndAudienceOf(happened.Before),
-                PictureAndAudienceOf(happened.After)
+                applied.Id,
+                PictureAndAudienceOf(applied.Before),
+                PictureAndAudienceOf(applied.After)
             ),
             .. SearchDocument.IndexStatementsForChange(
-                $"activity/a:{happened.Id}",
-                happened.Id,
-                SearchDocumentOf(happened.Before),
-                SearchDocumentOf(happened.After)
+                $"activity/a:{applied.Id}",
+                applied.Id,
+                SearchDocumentOf(applied.Before),
+                SearchDocumentOf(applied.After)
             ),
             .. Deadlines.RowsForChange(
-                $"activity/a:{happened.Id}",
-                happened.Before.NextAutomaticChangeAt,
-                happened.After.NextAutomaticChangeAt
+                $"activity/a:{applied.Id}",
+                applied.Before.NextAutomaticChangeAt,
+                applied.After.NextAutomaticChangeAt
             ),
         ];
 

@@ -29,13 +29,13 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        var (written, refusal) = NormalisedText.Normalise(shape.Reason);
-        if (written is null)
+        var (writtenText, refusal) = NormalisedText.Normalise(shape.Reason);
+        if (writtenText is null)
         {
             return refusal!;
         }
 
-        var reason = StoredTextFactory.FromBody(written.Text.Trim());
+        var reason = StoredTextFactory.FromBody(writtenText.Text.Trim());
         shape = shape with { Reason = reason.Body };
 
         // An empty reason is not stored, so it reads as none.
@@ -82,18 +82,18 @@ internal sealed partial class ActivityGrain
             return refusal;
         }
 
-        var stored = Committed.Facts?.Profile;
+        var storedProfile = Committed.Facts?.Profile;
         if (change.Profile is { } profile)
         {
             profile = profile with
             {
-                Picture = PictureOrNull(profile.Picture ?? stored?.Picture),
-                Questions = profile.QuestionsAfter(stored?.Questions),
+                Picture = PictureOrNull(profile.Picture ?? storedProfile?.Picture),
+                Questions = profile.QuestionsAfter(storedProfile?.Questions),
             };
             change = change with { Profile = profile };
         }
 
-        var (context, checks) = await LoadEditContext(command.By, change, stored, cancellation);
+        var (context, checks) = await LoadEditContext(command.By, change, storedProfile, cancellation);
         var outcome = change.ErasesEarlier
             ? await EraseEarlierTexts(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation, extras.Texts)
             : await DispatchOutboxAndBuildView(
@@ -142,15 +142,15 @@ internal sealed partial class ActivityGrain
     private async Task<(ActivityContext Context, OrganiserCommandChecks Checks)> LoadEditContext(
         Caller by,
         ActivityChange change,
-        ActivityProfile? stored,
+        ActivityProfile? storedProfile,
         CancellationToken cancellation
     )
     {
-        var profile = change.ProfileFrom(stored);
+        var profile = change.ProfileFrom(storedProfile);
         var context = await LoadContext(profile, change.Organisers ?? [], change.Programme ?? [], cancellation);
         var partners = (profile?.Partners ?? []).Select(it => it.Id);
         var checks = await LoadOrganiserCommandChecks(by, [.. change.Organisers ?? [], .. partners], cancellation);
-        var picture = (profile ?? stored)?.Picture;
+        var picture = (profile ?? storedProfile)?.Picture;
         context = context with
         {
             Venues = checks.Venues,
@@ -176,10 +176,10 @@ internal sealed partial class ActivityGrain
     {
         var partners = (profile?.Partners ?? []).Select(it => it.Id);
         var speakers = programme.SelectMany(it => it.Speakers).Select(it => it.Organisation).OfType<OrganisationId>();
-        OrganisationId[] named = [.. partners.Union(speakers)];
+        OrganisationId[] namedIds = [.. partners.Union(speakers)];
         return new(
             centres.Count == 0 ? [] : await GrainFactory.CentreQueries.Missing([.. centres.Distinct()], cancellation),
-            named.Length == 0 ? [] : await GrainFactory.MemberQueries.Missing([.. named], cancellation),
+            namedIds.Length == 0 ? [] : await GrainFactory.MemberQueries.Missing([.. namedIds], cancellation),
             profile?.Network is not { } network
                 || (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty
         );

@@ -40,10 +40,10 @@ internal sealed partial class ActivityGrain
 
     public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
     {
-        var surroundings = await LoadVenueLookup(cancellation);
+        var venues = await LoadVenueLookup(cancellation);
         var outcome = await Record(
             command,
-            it => it.OnVenueOrOfferingChanged(change, surroundings, Clock.Now()),
+            it => it.OnVenueOrOfferingChanged(change, venues, Clock.Now()),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
@@ -52,9 +52,9 @@ internal sealed partial class ActivityGrain
 
     public async Task<AffectedActivity> PreviewFollow(Caller by, WatchedChange change, CancellationToken cancellation)
     {
-        var surroundings = await LoadVenueLookup(cancellation);
+        var venues = await LoadVenueLookup(cancellation);
         var view = (await Get(by, cancellation)).Value;
-        var decision = Committed.OnVenueOrOfferingChanged(change, surroundings, Clock.Now());
+        var decision = Committed.OnVenueOrOfferingChanged(change, venues, Clock.Now());
         var affected = await AffectedParticipants(decision.Events, cancellation);
         var isHidden = view is { IsUnlisted: true } && !Committed.OwnerAndAcceptedCentres.Any(by.MayReadFor);
         return new(isHidden ? null : view, affected);
@@ -87,8 +87,8 @@ internal sealed partial class ActivityGrain
             return false;
         }
 
-        var surroundings = await LoadVenueLookup(cancellation);
-        return location.Centre is not { } centre || surroundings.FindCentre(centre) is null;
+        var venues = await LoadVenueLookup(cancellation);
+        return location.Centre is not { } centre || venues.FindCentre(centre) is null;
     }
 
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>

@@ -244,13 +244,13 @@ internal sealed partial class ActivityGrain
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
-        if (Committed.CheckVisible(by) is { } hidden)
+        if (Committed.CheckVisible(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
-        var own = await registrants.FindOwnRegistrations(Id, by, cancellation);
-        return Committed.StatusForCaller(by, own, Clock.Now());
+        var ownRegistrations = await registrants.FindOwnRegistrations(Id, by, cancellation);
+        return Committed.StatusForCaller(by, ownRegistrations, Clock.Now());
     }
 
     private async Task<Outcome<RegistrationView>> RecordAttendance(

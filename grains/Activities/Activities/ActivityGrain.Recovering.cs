@@ -46,9 +46,11 @@ internal sealed partial class ActivityGrain
             );
 
             // Other changes of a seat send their own notice.
-            var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
+            var askedChanges = changes.Where(it =>
+                it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped
+            );
             var mail = ParticipantMail.QueueForParticipantsStatements(
-                asked.Select(it => it.Registration),
+                askedChanges.Select(it => it.Registration),
                 ParticipantMail.Reshaped,
                 Clock.Now()
             );

@@ -7,13 +7,13 @@ internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<ActivityView>> SendMessage(Command command, string text, CancellationToken cancellation)
     {
-        var (written, refusal) = NormalisedText.Normalise(text);
-        if (written is null)
+        var (writtenText, refusal) = NormalisedText.Normalise(text);
+        if (writtenText is null)
         {
             return refusal!;
         }
 
-        var message = StoredTextFactory.FromBody(written.Text.Trim());
+        var message = StoredTextFactory.FromBody(writtenText.Text.Trim());
         AppendExtras extras = new(
             [message],
             ParticipantMail.QueueForParticipantsStatements(

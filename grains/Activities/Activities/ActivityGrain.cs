@@ -64,8 +64,8 @@ internal sealed partial class ActivityGrain(
         await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
         var activity = Committed;
-        return activity.CheckVisible(by) is { } hidden
-            ? hidden
+        return activity.CheckVisible(by) is { } refusal
+            ? refusal
             : ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
     }
 
@@ -87,9 +87,9 @@ internal sealed partial class ActivityGrain(
     {
         DeactivateSoonIfUnknown();
         var activity = Committed;
-        if (activity.CheckVisible(by) is { } hidden)
+        if (activity.CheckVisible(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         string[] hashes = [.. activity.Shapes.Select(it => it.ReasonHash).Distinct()];
@@ -214,15 +214,15 @@ internal sealed partial class ActivityGrain(
         CancellationToken cancellation
     )
     {
-        var (written, refusal) = NormalisedText.Normalise(change.Reason);
-        if (written is null)
+        var (writtenText, refusal) = NormalisedText.Normalise(change.Reason);
+        if (writtenText is null)
         {
             return refusal!;
         }
 
-        var reason = StoredTextFactory.FromBody(written.Text.Trim());
+        var reason = StoredTextFactory.FromBody(writtenText.Text.Trim());
         var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        var isHouseMissing = await IsVenueMissing(change.Location, cancellation);
+        var isVenueMissing = await IsVenueMissing(change.Location, cancellation);
         var before = Committed;
         change = change with { Reason = reason.Body };
         if (isDryRun)
@@ -253,14 +253,14 @@ internal sealed partial class ActivityGrain(
         Decision<ActivityEvent> Decide(Activity activity)
         {
             before = activity;
-            return activity.ChangeFormatOrSchedule(
+            return activity.Reshape(
                 command.By,
                 basedOn,
                 change,
                 reason.Hash,
                 Clock.Now(),
                 checks.Venues,
-                isHouseMissing
+                isVenueMissing
             );
         }
     }
@@ -401,12 +401,12 @@ internal sealed partial class ActivityGrain(
     /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
     private async Task<OrganiserCommandChecks> LoadOrganiserCommandChecks(
         Caller by,
-        OrganisationId[] named,
+        OrganisationId[] namedIds,
         CancellationToken cancellation
     )
     {
         var activity = Committed;
-        OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. named];
+        OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. namedIds];
         var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
         return new(by, closed, await OpenNetworks(by, cancellation), await LoadVenueLookup(cancellation));
     }

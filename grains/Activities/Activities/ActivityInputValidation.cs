@@ -12,19 +12,19 @@ internal static class ActivityInputValidation
         ActivityProfile profile,
         ActivityTime time,
         ImmutableArray<ProgrammeSession> programme
-    ) => ParseFacts(profile, time, was: null, programme, had: []);
+    ) => ParseFacts(profile, time, previousTime: null, programme, had: []);
 
     /// <summary>Like the other overload; fields that are null keep their value.</summary>
     public static (ActivityFacts? Facts, Refusal? Refusal) ParseFacts(
         ActivityProfile profile,
         ActivityTime? time,
-        PlannedTime? was,
+        PlannedTime? previousTime,
         ImmutableArray<ProgrammeSession>? programme,
         ImmutableArray<ShownSession> had
     )
     {
-        var (times, mistimed) = time is null ? (was, null) : ParseTimes(time);
-        var (sessions, misplanned) = programme is { } given ? ParseSessions(given) : (had, null);
+        var (times, mistimed) = time is null ? (previousTime, null) : ParseTimes(time);
+        var (sessions, misplanned) = programme is { } givenSessions ? ParseSessions(givenSessions) : (had, null);
         var refusal = Check(profile) ?? mistimed ?? misplanned ?? Check(times!, sessions);
         return refusal is null ? (new(profile, times!, sessions), null) : (null, refusal);
     }
@@ -62,12 +62,12 @@ internal static class ActivityInputValidation
 
     /// <summary>
     /// The planned seats after a change. A mode that it does not name keeps its seats, and so do shares in
-    /// <paramref name="kept"/>.
+    /// <paramref name="keptModes"/>.
     /// </summary>
     public static (PlannedSeats? Seats, Refusal? Refusal) ParseSeats(
         SeatPlan plan,
         PlannedSeats current,
-        ImmutableArray<AttendanceMode> kept
+        ImmutableArray<AttendanceMode> keptModes
     )
     {
         var (seats, refusal) = ParseSeats(plan);
@@ -79,7 +79,7 @@ internal static class ActivityInputValidation
         var isPartial =
             (plan.Physical is null && current.Physical is not null)
             || (plan.Digital is null && current.Digital is not null);
-        var keepsShares = isPartial || !kept.IsDefaultOrEmpty;
+        var keepsShares = isPartial || !keptModes.IsDefaultOrEmpty;
         PlannedSeats merged = new(
             PoolOf(plan.Physical, current.Physical, AttendanceMode.Physical),
             PoolOf(plan.Digital, current.Digital, AttendanceMode.Digital),
@@ -87,14 +87,19 @@ internal static class ActivityInputValidation
         );
         return (merged, null);
 
-        PoolPlan? PoolOf(PoolPlan? sent, PoolPlan? stored, AttendanceMode mode)
+        PoolPlan? PoolOf(PoolPlan? sentPlan, PoolPlan? storedPlan, AttendanceMode mode)
         {
-            if (sent is null)
+            if (sentPlan is null)
             {
-                return stored;
+                return storedPlan;
             }
 
-            return stored is not null && kept.Contains(mode) ? sent with { Shares = stored.Shares } : sent;
+            return storedPlan is not null && keptModes.Contains(mode)
+                ? sentPlan with
+                {
+                    Shares = storedPlan.Shares,
+                }
+                : sentPlan;
         }
     }
 
@@ -227,7 +232,13 @@ internal static class ActivityInputValidation
         {
             var (from, startRefusal) = Oslo.InstantOrRefusalOf(session.Starts);
             var (to, endRefusal) = Oslo.InstantOrRefusalOf(session.Ends);
-            string?[] lines = [session.Title, session.Track, session.Room, .. session.Speakers.Select(who => who.Role)];
+            string?[] lines =
+            [
+                session.Title,
+                session.Track,
+                session.Room,
+                .. session.Speakers.Select(speaker => speaker.Role),
+            ];
             var refusal = startRefusal ?? endRefusal;
             if (refusal is not null)
             {

@@ -102,16 +102,16 @@ internal sealed partial class ActivityOutbox(
         CancellationToken cancellation
     )
     {
-        List<UpdateView> found = [];
+        List<UpdateView> updates = [];
         foreach (var update in ActivityAnnouncement.IdsFor(id, activity))
         {
             if ((await grains.Update(update).Get(by, cancellation)).Value is { Content.Texts.IsEmpty: false } view)
             {
-                found.Add(view);
+                updates.Add(view);
             }
         }
 
-        return [.. found];
+        return [.. updates];
     }
 
     /// <summary>A new programme can move a day without raising the sequence.</summary>

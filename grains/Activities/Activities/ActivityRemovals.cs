@@ -24,12 +24,12 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string DoorLinkEnded = "door-link-ended";
     private const string RegistrationCancelled = "registration-cancelled";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Activity, ActivityEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Activity, ActivityEvent> transition)
     {
-        var before = change.Before;
-        var after = change.After;
+        var before = transition.Before;
+        var after = transition.After;
         var cancellations =
-            from seat in change.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes)
+            from seat in transition.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes)
             where seat is { State: RegistrationState.Cancelled, Cause: SeatCause.Withdrawal or SeatCause.Removal }
             select new Removal(RegistrationCancelled, $"{seat.Registration},{seat.Cause.LowerCaseName()}");
         return
@@ -74,7 +74,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             ),
             .. Removal.ForListChange(NetworkRemoved, NetworkIds(before.Facts), NetworkIds(after.Facts)),
             .. RemovalsForCancelledDays(before.Facts, after.Facts),
-            .. Removal.ForFlagChange(Moved, wasInForce: false, HasChangedTimeOrPlace(change)),
+            .. Removal.ForFlagChange(Moved, wasInForce: false, HasChangedTimeOrPlace(transition)),
             .. Removal.ForListChange(ClosingApplies, OverruledClosingDayKeys(before), OverruledClosingDayKeys(after)),
             .. Mentions.RemovalsBetween(before.Mentions, after.Mentions),
             .. cancellations,
@@ -141,17 +141,17 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         state.Facts is { Profile.Title: "" } ? state.Owner : null;
 
     /// <summary>True if people who trust the earlier plan come at the wrong time, or to the wrong place.</summary>
-    private static bool HasChangedTimeOrPlace(Transition<Activity, ActivityEvent> change)
+    private static bool HasChangedTimeOrPlace(Transition<Activity, ActivityEvent> transition)
     {
-        var before = change.Before;
-        var after = change.After;
+        var before = transition.Before;
+        var after = transition.After;
         if (!before.IsPublic || before.Revision == after.Revision)
         {
             return false;
         }
 
         var losesMode = before.Format != after.Format && after.Format != ActivityFormat.Hybrid;
-        var hasOtherPlace = change.Events.Any(it =>
+        var hasOtherPlace = transition.Events.Any(it =>
             it is ActivityReshaped { HasOtherPlace: true } or ScheduleChanged { HasOtherPlace: true }
         );
         return losesMode || hasOtherPlace || after.Schedule.HasNewTimesComparedTo(before.Schedule);
@@ -205,10 +205,13 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             Digital: null,
             Unanswered: activity.Unanswered
         );
-        var decision = activity.ChangeFormatOrSchedule(Caller.System, basedOn: null, change, reason.Hash, now);
+        var decision = activity.Reshape(Caller.System, basedOn: null, change, reason.Hash, now);
         return decision with
         {
-            Events = [.. decision.Events.Select(it => it is ActivityReshaped told ? told with { Told = null } : it)],
+            Events =
+            [
+                .. decision.Events.Select(it => it is ActivityReshaped reshaped ? reshaped with { Told = null } : it),
+            ],
         };
     }
 }

@@ -15,24 +15,24 @@ internal static class ActivityRows
     /// <summary>The kind of the label that names the centre on whose premises it takes place.</summary>
     public const string HouseLabel = "house";
 
-    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> happened) =>
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> applied) =>
         [
-            ActivityRowStatement(happened),
-            .. MemberConsentStatements(happened),
-            .. UpdateDoubtsStatements(happened),
-            .. MentionStatements(happened),
-            .. LabelStatements(happened),
+            ActivityRowStatement(applied),
+            .. MemberConsentStatements(applied),
+            .. UpdateDoubtsStatements(applied),
+            .. MentionStatements(applied),
+            .. LabelStatements(applied),
         ];
 
     /// <summary>
     /// One notification for each changed registration, and for each participant whom a change touches.
     /// </summary>
-    public static IEnumerable<Statement> NoticeStatements(AppliedEvent<Activity, ActivityEvent> happened)
+    public static IEnumerable<Statement> NoticeStatements(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        IEnumerable<(RegistrationId Id, string? Type)> notices = happened.Change switch
+        IEnumerable<(RegistrationId Id, string? Type)> notices = applied.Change switch
         {
             ParticipantsNotified notified => notified.Registrations.Select(id => (id, (string?)"activity.reshaped")),
-            ActivityReshaped { IsCompared: false } when happened.Before.IsPublic => happened
+            ActivityReshaped { IsCompared: false } when applied.Before.IsPublic => applied
                 .Before.Seats.All.Values.Where(it =>
                     it is { IsNeitherCancelledNorAttended: true, GetsChangeNotices: true }
                 )
@@ -40,12 +40,12 @@ internal static class ActivityRows
             SeatsChanged { IsMailed: false } changed => changed
                 .Changes.Where(change =>
                     change.Cause != SeatCause.Reshaped
-                    && happened.After.Seats.FindRegistration(change.Registration)!.GetsChangeNotices
+                    && applied.After.Seats.FindRegistration(change.Registration)!.GetsChangeNotices
                 )
                 .Select(change => (change.Registration, NoticeTypeOf(change))),
             _ => [],
         };
-        var difference = happened.Change is ParticipantsNotified { Days: { } days } notice
+        var difference = applied.Change is ParticipantsNotified { Days: { } days } notice
             ? JournalJson.Write(new ScheduleDifference(notice.Aspects, days))
             : null;
         return notices
@@ -55,11 +55,11 @@ internal static class ActivityRows
 
         Statement Insert(RegistrationId id, string? type)
         {
-            var isConcealed = happened.After.Seats.FindRegistration(id)!.IsConcealed;
+            var isConcealed = applied.After.Seats.FindRegistration(id)!.IsConcealed;
             return Statement.Of(
                 $"""
                 INSERT INTO registration_notice (activity, registration, seq, type, at, concealed, difference)
-                VALUES ({happened.Id}, {id.Value}, {EventPosition.OfThisEvent}, {type}, {happened.At}, {isConcealed},
+                VALUES ({applied.Id}, {id.Value}, {EventPosition.OfThisEvent}, {type}, {applied.At}, {isConcealed},
                   {difference})
                 """
             );
@@ -182,12 +182,12 @@ internal static class ActivityRows
         ];
     }
 
-    private static IEnumerable<Statement> MentionStatements(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> MentionStatements(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        var before = happened.Before;
-        var after = happened.After;
+        var before = applied.Before;
+        var after = applied.After;
         if (
-            happened.Change is Registered or SeatsChanged
+            applied.Change is Registered or SeatsChanged
             || (
                 before.Mentions == after.Mentions
                 && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations)
@@ -199,27 +199,27 @@ internal static class ActivityRows
 
         var declined = after.Mentions.Declined.IsEmpty ? null : JournalJson.Write(after.Mentions.Declined);
         return after
-            .Mentions.ReplaceRowsStatements(happened.Id, after.Owner, after.MentionedOrganisations)
-            .Append(Statement.Of($"UPDATE activity_row SET declined = {declined} WHERE id = {happened.Id}"));
+            .Mentions.ReplaceRowsStatements(applied.Id, after.Owner, after.MentionedOrganisations)
+            .Append(Statement.Of($"UPDATE activity_row SET declined = {declined} WHERE id = {applied.Id}"));
     }
 
-    private static IEnumerable<Statement> UpdateDoubtsStatements(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> UpdateDoubtsStatements(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        if (happened.Before.Doubts != happened.After.Doubts)
+        if (applied.Before.Doubts != applied.After.Doubts)
         {
-            var doubts = JournalJson.Write(happened.After.Doubts);
-            yield return Statement.Of($"UPDATE activity_row SET doubts = {doubts} WHERE id = {happened.Id}");
+            var doubts = JournalJson.Write(applied.After.Doubts);
+            yield return Statement.Of($"UPDATE activity_row SET doubts = {doubts} WHERE id = {applied.Id}");
         }
     }
 
-    private static IEnumerable<Statement> MemberConsentStatements(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> MemberConsentStatements(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        if (happened.Before.MemberConsentsIncludingOwner.SequenceEqual(happened.After.MemberConsentsIncludingOwner))
+        if (applied.Before.MemberConsentsIncludingOwner.SequenceEqual(applied.After.MemberConsentsIncludingOwner))
         {
             return [];
         }
 
-        var members = JournalJson.Write(happened.After.MemberConsentsIncludingOwner);
-        return [Statement.Of($"UPDATE activity_row SET members = {members} WHERE id = {happened.Id}")];
+        var members = JournalJson.Write(applied.After.MemberConsentsIncludingOwner);
+        return [Statement.Of($"UPDATE activity_row SET members = {members} WHERE id = {applied.Id}")];
     }
 }

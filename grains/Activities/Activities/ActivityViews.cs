@@ -56,7 +56,7 @@ internal static class ActivityViews
     public static RegistrationView Of(
         Versioned<Activity> activity,
         Registration registration,
-        Registrant? who = null
+        Registrant? registrant = null
     ) =>
         new(
             Id: registration.Id,
@@ -69,11 +69,11 @@ internal static class ActivityViews
             OfferExpires: registration.State == RegistrationState.Offered ? registration.OfferUntil : null,
             ChooseUntil: registration.ChooseUntil,
             Cause: registration.Cause,
-            Person: who is { IsEnteredByName: false } ? who.Person : null,
-            Organisation: who?.Organisation
+            Person: registrant is { IsEnteredByName: false } ? registrant.Person : null,
+            Organisation: registrant?.Organisation
         )
         {
-            Details = who?.Details,
+            Details = registrant?.Details,
             Days = activity.State.DaysAttendedBy(registration),
             ActivityState = activity.State.State,
             Changed = registration.Changed,

@@ -46,10 +46,10 @@ internal sealed record AnnounceActivityMessage(
             return null;
         }
 
-        OrganisationId[] was = before.IsAnnounced ? [.. before.PubliclyShownOrganisers] : [after.Owner];
+        OrganisationId[] previousIds = before.IsAnnounced ? [.. before.PubliclyShownOrganisers] : [after.Owner];
         AnnounceActivityMessage announcement = new(
-            [.. after.PubliclyShownOrganisers.Except(was)],
-            [.. was.Except(after.PubliclyShownOrganisers)]
+            [.. after.PubliclyShownOrganisers.Except(previousIds)],
+            [.. previousIds.Except(after.PubliclyShownOrganisers)]
         )
         {
             ErasesEarlier = erases,

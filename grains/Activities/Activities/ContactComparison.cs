@@ -68,14 +68,14 @@ internal static class ContactComparison
         };
 
     /// <summary>True if the e-mail address is another one, or was added or removed.</summary>
-    public static bool HasOtherEmail(RegistrantDetails was, RegistrantDetails corrected) =>
-        NormaliseEmail(was.Email ?? "") != NormaliseEmail(corrected.Email ?? "");
+    public static bool HasOtherEmail(RegistrantDetails previousDetails, RegistrantDetails corrected) =>
+        NormaliseEmail(previousDetails.Email ?? "") != NormaliseEmail(corrected.Email ?? "");
 
     /// <summary>
     /// True if a telephone number was replaced or removed. Nothing can have been sent to one that was missing.
     /// </summary>
-    public static bool HasOtherPhone(RegistrantDetails was, RegistrantDetails corrected) =>
-        was.Phone is { } phone && NormalisePhone(phone) != NormalisePhone(corrected.Phone ?? "");
+    public static bool HasOtherPhone(RegistrantDetails previousDetails, RegistrantDetails corrected) =>
+        previousDetails.Phone is { } phone && NormalisePhone(phone) != NormalisePhone(corrected.Phone ?? "");
 
     /// <summary>The address or number in one form, however it was typed.</summary>
     public static string NormalisedEmailOrPhone(RegistrantDetails details) =>

@@ -5,9 +5,9 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
 {
     public const string Table = "follow_up";
 
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened)
+    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        return happened.Change switch
+        return applied.Change switch
         {
             ParticipantsNotified notified => notified.Registrations.Select(id => Add(id, FollowUpKind.Change)),
             Registered { DuplicateOf: { } first } registered =>
@@ -21,17 +21,17 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             ParticipantContacted contacted =>
             [
                 Statement.Of(
-                    $"DELETE FROM follow_up WHERE activity = {happened.Id} AND registration = {contacted.Registration.Value} AND kind = {contacted.Kind.LowerCaseName()}"
+                    $"DELETE FROM follow_up WHERE activity = {applied.Id} AND registration = {contacted.Registration.Value} AND kind = {contacted.Kind.LowerCaseName()}"
                 ),
             ],
-            RegistrantsForgotten => [Statement.Of($"DELETE FROM follow_up WHERE activity = {happened.Id}")],
+            RegistrantsForgotten => [Statement.Of($"DELETE FROM follow_up WHERE activity = {applied.Id}")],
             _ => [],
         };
 
         Statement Add(RegistrationId id, FollowUpKind kind) =>
             Statement.Of(
                 $"""
-                INSERT INTO follow_up (activity, registration, kind) VALUES ({happened.Id}, {id.Value}, {kind.LowerCaseName()})
+                INSERT INTO follow_up (activity, registration, kind) VALUES ({applied.Id}, {id.Value}, {kind.LowerCaseName()})
                 ON CONFLICT (activity, registration, kind) DO NOTHING
                 """
             );

@@ -99,8 +99,11 @@ internal sealed record OrganiserCommandChecks(
 
     private static Decision<ActivityEvent> NotifyMentioned(Activity before, Activity after)
     {
-        var named = after.Mentions.OrganisationsToNotify(before.MentionedOrganisations, after.MentionedOrganisations);
-        return named.IsEmpty ? Decision.AlreadySo : new OrganisationsNamed(named);
+        var namedIds = after.Mentions.OrganisationsToNotify(
+            before.MentionedOrganisations,
+            after.MentionedOrganisations
+        );
+        return namedIds.IsEmpty ? Decision.AlreadySo : new OrganisationsNamed(namedIds);
     }
 
     /// <summary>Thanks those who attended, when the activity is marked as held for the first time.</summary>

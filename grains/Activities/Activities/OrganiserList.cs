@@ -40,8 +40,8 @@ internal sealed record OrganiserList(
     {
         NamedOrganisation[] hosts = house is { } host ? [new(host, IsHost: true)] : [];
         var partners = Partners.Select(it => it.Id).Union(mentions.Declined);
-        var named = hosts.Concat(partners.Select(it => new NamedOrganisation(it, IsHost: false)));
-        return named.Where(it => IsPublic && !OrganisersAndInvitees.Contains(it.Id));
+        var namedOrganisations = hosts.Concat(partners.Select(it => new NamedOrganisation(it, IsHost: false)));
+        return namedOrganisations.Where(it => IsPublic && !OrganisersAndInvitees.Contains(it.Id));
     }
 
     /// <summary>
@@ -126,5 +126,7 @@ internal sealed record OrganiserList(
     public ImmutableArray<CentreConsent> MemberConsentsAfterEdit(ActivityProfile profile) =>
         InvitedMembers
             .AcceptedIds.Where(it => !profile.Partners.Contains(new(it, PartnerRole.CoOrganiser)))
-            .Aggregate(InvitedMembers, (all, removed) => all.WithAnswer(removed, ConsentState.Withdrawn));
+            .Aggregate(InvitedMembers, (allConsents, removed) =>
+                allConsents.WithAnswer(removed, ConsentState.Withdrawn)
+            );
 }

@@ -24,13 +24,13 @@ internal sealed record OrganiserNotices(int Count, ImmutableArray<OrganiserNotic
         OrganisationId? from
     )
     {
-        TaskEvent happened = new(kind, from, Count + 1);
-        var kept = Unseen.RemoveAll(it =>
+        TaskEvent taskEvent = new(kind, from, Count + 1);
+        var keptNotices = Unseen.RemoveAll(it =>
             recipients.Contains(it.Recipient) && it.Event.Kind == kind && it.Event.From == from
         );
         return new OrganiserNotices(
             Count + 1,
-            [.. kept, .. recipients.Select(it => new OrganiserNotice(it, happened))]
+            [.. keptNotices, .. recipients.Select(it => new OrganiserNotice(it, taskEvent))]
         );
     }
 

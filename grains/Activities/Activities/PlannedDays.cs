@@ -12,7 +12,7 @@ internal static class PlannedDays
     /// <summary>
     /// People go home between two days that are farther apart. A trip can have days without sessions.
     /// </summary>
-    private const int LongestGapOfStay = 3;
+    private const int MaxNightsBetweenDays = 3;
 
     /// <summary>An activity that is not longer has one day, also overnight.</summary>
     private static readonly TimeSpan oneDay = TimeSpan.FromHours(12);
@@ -82,7 +82,7 @@ internal static class PlannedDays
     /// <summary>True for a weekly course, and false for a conference or a trip.</summary>
     public static bool HasGapsBetweenDays(ImmutableArray<ActivityDay> days) =>
         days.Zip(days.Skip(1))
-            .Any(it => Oslo.CountMidnightsBetween(it.First.Ends, it.Second.Starts) > LongestGapOfStay);
+            .Any(it => Oslo.CountMidnightsBetween(it.First.Ends, it.Second.Starts) > MaxNightsBetweenDays);
 
     /// <summary>When each day begins. Without a programme that says so, it is at the same hour as the first.</summary>
     public static IEnumerable<DateTimeOffset?> DayStartTimes(ActivityFacts facts)

@@ -65,30 +65,30 @@ internal sealed class RegistrantPseudonyms(IRegistrationsSecret key) : ISingleto
     /// What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's
     /// list has added.
     /// </summary>
-    public Registrant WithoutOrganiserListDetails(Registrant who)
+    public Registrant WithoutOrganiserListDetails(Registrant registrant)
     {
-        if (who is not { IsSignUpMergedWithList: true, LastSentDigests: { } sent, Details: { } details })
+        if (registrant is not { IsSignUpMergedWithList: true, LastSentDigests: { } sentDigests, Details: { } details })
         {
-            return who;
+            return registrant;
         }
 
         var digests = DigestSentFields(
             new NewRegistration(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details)
         );
-        return who with { Details = sent.WithoutSentDetails(details, digests), Organisation = null };
+        return registrant with { Details = sentDigests.WithoutSentDetails(details, digests), Organisation = null };
     }
 
     /// <summary>A digest of the name.</summary>
     public string NameDigest(string name) => SentParticipantDigests.NameDigest(name, KeyedDigest);
 
     /// <summary>True if the person has this name, or had it when the organisation last sent them.</summary>
-    public bool HasOrHadName(Registrant who, string name) =>
-        who.LastSentDigests?.Name == NameDigest(name)
-        || (who.Details?.Name is { } currentName && NameDigest(currentName) == NameDigest(name));
+    public bool HasOrHadName(Registrant registrant, string name) =>
+        registrant.LastSentDigests?.Name == NameDigest(name)
+        || (registrant.Details?.Name is { } currentName && NameDigest(currentName) == NameDigest(name));
 
     /// <summary>True if the caller's organisation registered the person with an external id.</summary>
-    public bool IsSentByCaller(Caller by, Registrant who) =>
-        who.Details?.ExternalId is { } id && who.Person == DeriveIdFromExternalId(by, id);
+    public bool IsSentByCaller(Caller by, Registrant registrant) =>
+        registrant.Details?.ExternalId is { } id && registrant.Person == DeriveIdFromExternalId(by, id);
 
     private PersonId DeriveIdFromExternalId(Caller by, string externalId) =>
         new($"per-{KeyedDigest($"external\n{by.Organisation}\n{externalId}")[..32]}");

@@ -16,27 +16,32 @@ internal static class RegistrantRows
     /// Stores the registrant. Fails if the same person's number of registrations for the activity is no longer
     /// <paramref name="times"/>.
     /// </summary>
-    public static Statement InsertStatement(ActivityId activity, Registrant who, int times) =>
+    public static Statement InsertStatement(ActivityId activity, Registrant registrant, int times) =>
         Statement.Of(
             $"""
             INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
               link, seat_link, name_digest, email_digest, phone_digest, language)
-            SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
-              {who.Details?.Note}, {who.Details?.Answers?.Food}, {ToYesOrNo(who.Details?.Answers?.Overnight)},
-              {who.Details?.Answers?.Transport}, {who.Details?.ExternalId}, {who.MadeWithKey?.Value ?? ""},
-              {who.LastSentDigests?.ToString()}, {who.Links.OwnLink.LinkPersonId?.Value}, {who.Links.SeatLink.LinkPersonId?.Value},
-              {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(who.Details?.Email)},
-              {RegistrantDigests.OfPhone(who.Details?.Phone)}, {who.SignUpLanguage}
-            WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}
+            SELECT {registrant.Registration.Value}, {activity.Value}, {registrant.Person.Value}, {registrant.Organisation?.Value}, {registrant.Details?.Name}, {registrant.Details?.Email}, {registrant.Details?.Phone},
+              {registrant.Details?.Note}, {registrant.Details?.Answers?.Food}, {ToYesOrNo(
+                registrant.Details?.Answers?.Overnight
+            )},
+              {registrant.Details?.Answers?.Transport}, {registrant.Details?.ExternalId}, {registrant.MadeWithKey?.Value
+                ?? ""},
+              {registrant.LastSentDigests?.ToString()}, {registrant.Links.OwnLink.LinkPersonId?.Value}, {registrant.Links.SeatLink.LinkPersonId?.Value},
+              {RegistrantDigests.OfName(registrant.Details?.Name)}, {RegistrantDigests.OfEmail(
+                registrant.Details?.Email
+            )},
+              {RegistrantDigests.OfPhone(registrant.Details?.Phone)}, {registrant.SignUpLanguage}
+            WHERE (SELECT COUNT(*) FROM registrant WHERE person = {registrant.Person.Value} AND activity || '' = {activity.Value}) = {times}
             """,
             ActivityRefusals.ComingMeanwhile.Code
         );
 
     /// <summary>
     /// Replaces the details of a registrant without an API key. Fails if the links were replaced since
-    /// <paramref name="who"/> was read: a wrong address would come back, and get the new link.
+    /// <paramref name="registrant"/> was read: a wrong address would come back, and get the new link.
     /// </summary>
-    public static Statement ReplaceDetailsStatement(Registrant who, RegistrantDetails to) =>
+    public static Statement ReplaceDetailsStatement(Registrant registrant, RegistrantDetails to) =>
         Statement.Of(
             $"""
             UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
@@ -45,7 +50,7 @@ internal static class RegistrantRows
             )}, transport = {to.Answers?.Transport},
               name_digest = {RegistrantDigests.OfName(to.Name)}, email_digest = {RegistrantDigests.OfEmail(to.Email)},
               phone_digest = {RegistrantDigests.OfPhone(to.Phone)}
-            WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.OwnLink.Salt}
+            WHERE registration = {registrant.Registration.Value} AND link_salt = {registrant.Links.OwnLink.Salt}
             """,
             ActivityRefusals.ComingMeanwhile.Code
         ) with
@@ -57,10 +62,10 @@ internal static class RegistrantRows
     public static Statement UpdateLastSentStatement(
         RegistrationId registration,
         OrganisationId? organisation,
-        SentParticipantDigests sent
+        SentParticipantDigests sentDigests
     ) =>
         Statement.Of(
-            $"UPDATE registrant SET organisation = {organisation?.Value}, sent = {sent.ToString()} WHERE registration = {registration.Value}"
+            $"UPDATE registrant SET organisation = {organisation?.Value}, sent = {sentDigests.ToString()} WHERE registration = {registration.Value}"
         );
 
     /// <summary>
@@ -69,15 +74,15 @@ internal static class RegistrantRows
     /// </summary>
     public static ImmutableArray<Statement> AssignExternalIdStatements(
         PrivateLinkCodes linkCodes,
-        Registrant who,
+        Registrant registrant,
         PersonId person,
         string externalId,
         bool isMerged
     ) =>
         [
-            .. linkCodes.StatementsToActivateCode(who, PrivateLinkKind.Own),
+            .. linkCodes.StatementsToActivateCode(registrant, PrivateLinkKind.Own),
             Statement.Of(
-                $"UPDATE registrant SET person = {person.Value}, external = {externalId}, merged = {isMerged} WHERE registration = {who.Registration.Value}"
+                $"UPDATE registrant SET person = {person.Value}, external = {externalId}, merged = {isMerged} WHERE registration = {registrant.Registration.Value}"
             ),
         ];
 

@@ -80,7 +80,7 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
         var (column, digest) = details.Email is null
             ? ("phone_digest", RegistrantDigests.OfPhone(details.Phone))
             : ("email_digest", RegistrantDigests.OfEmail(details.Email));
-        var found = await readModel.Query(
+        var registrants = await readModel.Query(
             new Statement(
                 $"SELECT {RegistrantRows.Columns} FROM registrant WHERE {column} IN (@p0, @p1) AND activity || '' = @p0",
                 [activity.Value, digest]
@@ -94,8 +94,8 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
             ) == ContactComparison.NormalisedEmailOrPhone(details);
         return
         [
-            .. found
-                .Where(it => it.Details is { } there && IsSame(there))
+            .. registrants
+                .Where(it => it.Details is { } existingDetails && IsSame(existingDetails))
                 .OrderBy(it => it.Registration.Value, StringComparer.Ordinal),
         ];
     }
@@ -140,8 +140,8 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
             $"SELECT {RegistrantRows.Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1",
             [activity.Value, LinkCodes.SaltOf(command)]
         );
-        var found = await readModel.Query(query, RegistrantRows.Read, cancellation);
-        return found.FirstOrDefault();
+        var registrants = await readModel.Query(query, RegistrantRows.Read, cancellation);
+        return registrants.FirstOrDefault();
     }
 
     /// <summary>A person's registrations for an activity, whoever made them and however.</summary>
@@ -163,8 +163,8 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
             $"SELECT {RegistrantRows.Columns} FROM registrant WHERE registration IN",
             [registration.Value]
         );
-        var found = await readModel.Query(query, RegistrantRows.Read, cancellation);
-        return found.SingleOrDefault();
+        var registrants = await readModel.Query(query, RegistrantRows.Read, cancellation);
+        return registrants.SingleOrDefault();
     }
 
     /// <summary>The registrants of several registrations.</summary>
@@ -183,8 +183,8 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
             $"SELECT {RegistrantRows.Columns} FROM registrant WHERE registration IN",
             ids
         );
-        var found = await readModel.Query(query, RegistrantRows.Read, cancellation);
-        return found.ToImmutableDictionary(it => it.Registration);
+        var registrants = await readModel.Query(query, RegistrantRows.Read, cancellation);
+        return registrants.ToImmutableDictionary(it => it.Registration);
     }
 
     /// <summary>The organisations of an activity's registrants.</summary>
@@ -203,14 +203,17 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
     /// tells it from the others where an earlier release stored no key.
     /// </summary>
     public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithNamesOfSelfRegistered(
-        ImmutableDictionary<RegistrationId, Registrant> known,
+        ImmutableDictionary<RegistrationId, Registrant> registrantsById,
         CancellationToken cancellation
     )
     {
-        var unnamed = known.Values.Where(it => !it.IsEnteredByName).Select(it => it.Registration.Value).ToArray();
+        var unnamed = registrantsById
+            .Values.Where(it => !it.IsEnteredByName)
+            .Select(it => it.Registration.Value)
+            .ToArray();
         if (unnamed.Length == 0)
         {
-            return known;
+            return registrantsById;
         }
 
         var query = Statements.WithInList(
@@ -223,7 +226,7 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
             unnamed
         );
         var named = await readModel.Query(query, WithName, cancellation);
-        return known.SetItems(named);
+        return registrantsById.SetItems(named);
 
         KeyValuePair<RegistrationId, Registrant> WithName(IRow row)
         {
@@ -235,7 +238,7 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
                 Note: null,
                 ExternalId: null
             );
-            return new(id, known[id] with { Details = details });
+            return new(id, registrantsById[id] with { Details = details });
         }
     }
 

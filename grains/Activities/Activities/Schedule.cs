@@ -321,16 +321,16 @@ internal sealed record Schedule(
     /// </summary>
     private static Outcome<ActivityFacts> WithLastDayEnding(ActivityFacts facts, DateTimeOffset ends)
     {
-        var kept = facts.Programme.RemoveAll(it => it.Starts >= ends);
-        if (kept.IsEmpty)
+        var keptSessions = facts.Programme.RemoveAll(it => it.Starts >= ends);
+        if (keptSessions.IsEmpty)
         {
             return ActivityRefusals.EndsBefore;
         }
 
-        var last = kept.Max(it => it.Ends);
-        var isCut = kept.Length < facts.Programme.Length;
+        var last = keptSessions.Max(it => it.Ends);
+        var isCut = keptSessions.Length < facts.Programme.Length;
         var isExtended = !isCut && ends > facts.Times.Ends && Oslo.DayOf(last) == Oslo.DayOf(ends);
-        var sessions = kept.Select(it =>
+        var sessions = keptSessions.Select(it =>
             it.Ends > ends || (isExtended && it.Ends == last) ? it with { Ends = ends } : it
         );
         return WithValidatedEnd(facts with { Programme = [.. sessions] }, isCut && last < ends ? last : ends);

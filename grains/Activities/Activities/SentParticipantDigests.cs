@@ -50,7 +50,7 @@ internal sealed record SentParticipantDigests(
     }
 
     /// <summary>The same with what was sent before, where the organisation leaves out a field now.</summary>
-    public SentParticipantDigests FillOmittedFrom(SentParticipantDigests? before, NewRegistration sent)
+    public SentParticipantDigests FillOmittedFrom(SentParticipantDigests? before, NewRegistration sentRegistration)
     {
         if (before is null)
         {
@@ -59,14 +59,14 @@ internal sealed record SentParticipantDigests(
 
         return this with
         {
-            Email = sent.Details!.Email is null ? before.Email : Email,
-            Phone = sent.Details.Phone is null ? before.Phone : Phone,
-            Note = sent.Details.Note is null ? before.Note : Note,
-            Organisation = sent.Organisation is null ? before.Organisation : Organisation,
-            Mode = sent.IsModeOmitted ? before.Mode : Mode,
-            Food = sent.Details.Answers?.Food is null ? before.Food : Food,
-            Overnight = sent.Details.Answers?.Overnight is null ? before.Overnight : Overnight,
-            Transport = sent.Details.Answers?.Transport is null ? before.Transport : Transport,
+            Email = sentRegistration.Details!.Email is null ? before.Email : Email,
+            Phone = sentRegistration.Details.Phone is null ? before.Phone : Phone,
+            Note = sentRegistration.Details.Note is null ? before.Note : Note,
+            Organisation = sentRegistration.Organisation is null ? before.Organisation : Organisation,
+            Mode = sentRegistration.IsModeOmitted ? before.Mode : Mode,
+            Food = sentRegistration.Details.Answers?.Food is null ? before.Food : Food,
+            Overnight = sentRegistration.Details.Answers?.Overnight is null ? before.Overnight : Overnight,
+            Transport = sentRegistration.Details.Answers?.Transport is null ? before.Transport : Transport,
         };
     }
 
@@ -135,7 +135,7 @@ internal sealed record SentParticipantDigests(
             return null;
         }
 
-        SentParticipantDigests sent = new(
+        SentParticipantDigests sentDigests = new(
             parts[0],
             parts[1],
             parts[2],
@@ -146,7 +146,14 @@ internal sealed record SentParticipantDigests(
             parts[7]
         );
         var hasAnswers = parts.Length > Fields;
-        return hasAnswers ? sent with { Food = parts[8], Overnight = parts[9], Transport = parts[10] } : sent;
+        return hasAnswers
+            ? sentDigests with
+            {
+                Food = parts[8],
+                Overnight = parts[9],
+                Transport = parts[10],
+            }
+            : sentDigests;
     }
 
     public override string ToString() =>

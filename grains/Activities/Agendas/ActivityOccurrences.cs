@@ -13,9 +13,9 @@ namespace NetworkBackend.Agendas;
 internal sealed class PlacedActivity
 {
     /// <param name="view">The activity.</param>
-    /// <param name="houses">The centres.</param>
+    /// <param name="findCentre">The centres.</param>
     /// <param name="offering">The offering that it names, if that is public.</param>
-    public PlacedActivity(ActivityView view, Func<OrganisationId, CentreWithHours?> houses, OfferingView? offering)
+    public PlacedActivity(ActivityView view, Func<OrganisationId, CentreWithHours?> findCentre, OfferingView? offering)
     {
         View = view;
         OrganisingCentres =
@@ -35,13 +35,13 @@ internal sealed class PlacedActivity
             view.Profile.Place,
             view.Profile.Location,
             hosts,
-            houses
+            findCentre
         );
         PlacesOfHeldDays = (view.History?.Held ?? [])
             .DistinctBy(it => Oslo.DayOf(it.Starts))
             .ToImmutableDictionary(
                 it => Oslo.DayOf(it.Starts),
-                it => ActivityPlace.Of(it.Format, it.Place, it.Location, OrganisingCentres, houses).Displayed
+                it => ActivityPlace.Of(it.Format, it.Place, it.Location, OrganisingCentres, findCentre).Displayed
             );
         (Precision, MeetingDays) = ActivityOccurrences.PrecisionAndDaysOf(view);
         Starts = MeetingDays.Min(it => it.Starts);
@@ -101,10 +101,10 @@ internal sealed class PlacedActivity
     }
 
     /// <summary>True if it is on a centre's premises, and its own line has that centre's address.</summary>
-    public bool HasAddressOf(CentreWithHours? house) =>
-        house is not null
-        && DisplayedPlace.House == house.Id
-        && CentrePremisesMatching.MatchesCentreAddress(house, DisplayedPlace.Venue);
+    public bool HasAddressOf(CentreWithHours? centre) =>
+        centre is not null
+        && DisplayedPlace.House == centre.Id
+        && CentrePremisesMatching.MatchesCentreAddress(centre, DisplayedPlace.Venue);
 
     /// <summary>False if only member organisations organise it.</summary>
     public bool HasOrganisingCentre => OrganisingCentres.Length > 1 || View.Members.All(it => it.Id != View.Owner);
@@ -149,13 +149,13 @@ internal static class ActivityOccurrences
     /// <summary>The days that have left its programme, as cancelled.</summary>
     public static IEnumerable<Occurrence> DroppedDays(PlacedActivity activity, DateTimeOffset now) =>
         from date in activity.View.History?.Dropped ?? []
-        let day = Of(
+        let occurrence = Of(
             activity,
             OccurrenceIdOf(activity, date.Day),
             new ActivityDay(date.Day, date.Starts, date.Ends),
             now
         )
-        select day.AsCancelled(OccurrenceCause.CalledOff, reason: null);
+        select occurrence.AsCancelled(OccurrenceCause.CalledOff, reason: null);
 
     /// <summary>The activity from its first day to its last, as one entry.</summary>
     public static Occurrence AsSingleOccurrence(PlacedActivity activity, DateTimeOffset now) =>
@@ -234,8 +234,8 @@ internal static class ActivityOccurrences
     private static VenueClosing? VenueClosingOn(PlacedActivity activity, ActivityDay day, DateOnly today)
     {
         if (
-            activity.VenueCentre is not { } house
-            || activity.View.Doubts.Overruled.Contains(new OverruledClosing(house.Id, day.Day))
+            activity.VenueCentre is not { } centre
+            || activity.View.Doubts.Overruled.Contains(new OverruledClosing(centre.Id, day.Day))
         )
         {
             return null;

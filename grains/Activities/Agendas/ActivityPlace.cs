@@ -18,41 +18,53 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
     /// <param name="line">The place as staff wrote it.</param>
     /// <param name="location">Whether that is on a centre's premises; null if nobody has said.</param>
     /// <param name="organisers">The organisers, the owner first.</param>
-    /// <param name="houses">Finds a centre.</param>
+    /// <param name="findCentre">Finds a centre.</param>
     public static ActivityPlace Of(
         ActivityFormat format,
         string? line,
         Location? location,
         ImmutableArray<OrganisationId> organisers,
-        Func<OrganisationId, CentreWithHours?> houses
+        Func<OrganisationId, CentreWithHours?> findCentre
     )
     {
-        OccurrencePlace written = new(Town: null, line, Address: null, IsOnline: format != ActivityFormat.Physical);
-        var owner = houses(organisers[0]);
+        OccurrencePlace writtenPlace = new(
+            Town: null,
+            line,
+            Address: null,
+            IsOnline: format != ActivityFormat.Physical
+        );
+        var owner = findCentre(organisers[0]);
         return (format, location, line) switch
         {
-            (ActivityFormat.Digital, _, _) => new(written with { Venue = null }, VenueCentre: null, MapPosition: null),
-            (_, { Centre: { } centre }, _) => AtCentre(written, centre, houses(centre)),
-            (_, null, null) when owner is not null => AtCentre(written, owner.Id, owner),
-            (_, null, not null) => WithGuessedHost(
-                AwayFromCentre(written, owner),
-                owner,
-                organisers.Select(houses).OfType<CentreWithHours>()
+            (ActivityFormat.Digital, _, _) => new(
+                writtenPlace with
+                {
+                    Venue = null,
+                },
+                VenueCentre: null,
+                MapPosition: null
             ),
-            _ => AwayFromCentre(written, owner),
+            (_, { Centre: { } centre }, _) => AtCentre(writtenPlace, centre, findCentre(centre)),
+            (_, null, null) when owner is not null => AtCentre(writtenPlace, owner.Id, owner),
+            (_, null, not null) => WithGuessedHost(
+                AwayFromCentre(writtenPlace, owner),
+                owner,
+                organisers.Select(findCentre).OfType<CentreWithHours>()
+            ),
+            _ => AwayFromCentre(writtenPlace, owner),
         };
     }
 
     /// <summary>What is missing or contradictory in a place. The given centre is that of the location.</summary>
-    public static PlaceDoubt PlaceWarningFor(Location location, string? line, CentreWithHours? house)
+    public static PlaceDoubt PlaceWarningFor(Location location, string? line, CentreWithHours? centre)
     {
-        var town = line is null ? null : CentrePremisesMatching.LocateOnMap(house, town: null, line);
+        var town = line is null ? null : CentrePremisesMatching.LocateOnMap(centre, town: null, line);
         if (location.Kind == LocationKind.House)
         {
             // Only what the centre has stored about its premises can be contradicted.
-            var isOtherTown = town is not null && house?.Location is not null && town != house.Location;
-            var isComparable = isOtherTown || house?.Address is not null;
-            var leadsAway = isComparable && line is not null && CentrePremisesMatching.NamesOtherPlace(house!, line);
+            var isOtherTown = town is not null && centre?.Location is not null && town != centre.Location;
+            var isComparable = isOtherTown || centre?.Address is not null;
+            var leadsAway = isComparable && line is not null && CentrePremisesMatching.NamesOtherPlace(centre!, line);
             return leadsAway ? PlaceDoubt.OutsideHouse : PlaceDoubt.None;
         }
 
@@ -66,31 +78,40 @@ internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours?
             : PlaceDoubt.NoTown;
     }
 
-    private static ActivityPlace AtCentre(OccurrencePlace written, OrganisationId centre, CentreWithHours? house)
+    private static ActivityPlace AtCentre(
+        OccurrencePlace writtenPlace,
+        OrganisationId centre,
+        CentreWithHours? centreWithHours
+    )
     {
-        var hasAddress = house is not null && CentrePremisesMatching.MatchesCentreAddress(house, written.Venue);
-        var shown = written with
+        var hasAddress =
+            centreWithHours is not null
+            && CentrePremisesMatching.MatchesCentreAddress(centreWithHours, writtenPlace.Venue);
+        var shownPlace = writtenPlace with
         {
-            Town = house?.Location?.Name,
-            Address = hasAddress ? null : house?.Address,
+            Town = centreWithHours?.Location?.Name,
+            Address = hasAddress ? null : centreWithHours?.Address,
             IsNamed = hasAddress,
             House = centre,
         };
-        return new(shown, house, house?.Location);
+        return new(shownPlace, centreWithHours, centreWithHours?.Location);
     }
 
     /// <summary>A street without a town is in the owner's town. A place that is not recognised is on no map.</summary>
-    private static ActivityPlace AwayFromCentre(OccurrencePlace written, CentreWithHours? owner)
+    private static ActivityPlace AwayFromCentre(OccurrencePlace writtenPlace, CentreWithHours? owner)
     {
-        var named = written.Venue is null ? null : CentrePremisesMatching.LocateOnMap(owner, null, written.Venue);
-        var hasStreet = written.Venue is not null && CentrePremisesMatching.HasStreetBesidesRooms(written.Venue);
-        var isLocal = hasStreet && !CentrePremisesMatching.EndsWithPossibleTown(written.Venue!);
-        var onMap = isLocal ? named ?? owner?.Location : named;
+        var namedPlace = writtenPlace.Venue is null
+            ? null
+            : CentrePremisesMatching.LocateOnMap(owner, null, writtenPlace.Venue);
+        var hasStreet =
+            writtenPlace.Venue is not null && CentrePremisesMatching.HasStreetBesidesRooms(writtenPlace.Venue);
+        var isLocal = hasStreet && !CentrePremisesMatching.EndsWithPossibleTown(writtenPlace.Venue!);
+        var onMap = isLocal ? namedPlace ?? owner?.Location : namedPlace;
         return new(
-            written with
+            writtenPlace with
             {
                 Town = onMap?.Name,
-                IsNamed = hasStreet || named is not null,
+                IsNamed = hasStreet || namedPlace is not null,
             },
             VenueCentre: null,
             onMap

@@ -85,7 +85,10 @@ internal sealed class ActivitySearchWarnings(
         }
 
         var now = clock.GetUtcNow();
-        ImmutableArray<Occurrence> days = [.. ActivityOccurrences.Of(activity, now).Where(it => it.MattersAt(now))];
-        return days.All(it => it.State == OccurrenceState.On) ? [] : days;
+        ImmutableArray<Occurrence> occurrences =
+        [
+            .. ActivityOccurrences.Of(activity, now).Where(it => it.MattersAt(now)),
+        ];
+        return occurrences.All(it => it.State == OccurrenceState.On) ? [] : occurrences;
     }
 }

@@ -18,12 +18,12 @@ internal static class Agenda
     /// </summary>
     /// <param name="offerings">The offerings whose dates are wanted.</param>
     /// <param name="activities">The activities that are wanted.</param>
-    /// <param name="standIns">The dates of offerings whose place any activity takes, wanted or not.</param>
+    /// <param name="replacedDates">The dates of offerings whose place any activity takes, wanted or not.</param>
     /// <param name="period">The days.</param>
     public static IEnumerable<Occurrence> OccurrencesInPeriod(
         ImmutableArray<PlacedOffering> offerings,
         IEnumerable<PlacedActivity> activities,
-        ReplacedOfferingDates standIns,
+        ReplacedOfferingDates replacedDates,
         Period period,
         DateTimeOffset now
     )
@@ -34,7 +34,7 @@ internal static class Agenda
             .Where(it => it.Starts < ends && it.Ends >= begins)
             .SelectMany(it => ActivityOccurrences.Of(it, now))
             .OrderBy(it => it.Cursor, ByStartThenId);
-        return MergeInOrder(DatesOfOfferings(offerings, standIns, period, Oslo.DayOf(now)), days)
+        return MergeInOrder(DatesOfOfferings(offerings, replacedDates, period, Oslo.DayOf(now)), days)
             .TakeWhile(it => it.Starts < ends)
             .Where(it => it.Ends > begins || it.Starts >= begins);
     }
@@ -44,7 +44,7 @@ internal static class Agenda
     /// </summary>
     private static IEnumerable<Occurrence> DatesOfOfferings(
         ImmutableArray<PlacedOffering> offerings,
-        ReplacedOfferingDates standIns,
+        ReplacedOfferingDates replacedDates,
         Period period,
         DateOnly today
     )
@@ -52,28 +52,32 @@ internal static class Agenda
         var begins = period.Begins;
         for (var day = period.FirstDay.AddDays(-1); day <= period.LastDay; )
         {
-            List<Occurrence> dates = [];
+            List<Occurrence> occurrences = [];
             foreach (var offering in offerings)
             {
                 if (offering.MayBeOn(day))
                 {
-                    dates.AddRange(
-                        standIns.WithoutReplacedDates(offering.OccurrencesStartingOn(day, today), offering.View.Id, day)
+                    occurrences.AddRange(
+                        replacedDates.WithoutReplacedDates(
+                            offering.OccurrencesStartingOn(day, today),
+                            offering.View.Id,
+                            day
+                        )
                     );
                 }
             }
 
             foreach (
-                var date in dates
+                var occurrence in occurrences
                     .Where(it => it.Ends >= begins || it.Starts >= begins)
                     .OrderBy(it => it.Cursor, ByStartThenId)
             )
             {
-                yield return date;
+                yield return occurrence;
             }
 
             var next = day.AddDays(1);
-            var goesOn = dates.Count > 0 || offerings.Any(it => it.FirstPossibleDayFrom(next) == next);
+            var goesOn = occurrences.Count > 0 || offerings.Any(it => it.FirstPossibleDayFrom(next) == next);
             day = goesOn ? next : offerings.Min(it => it.FirstPossibleDayFrom(next)) ?? DateOnly.MaxValue;
         }
     }

@@ -144,9 +144,9 @@ internal sealed class AgendaQueries(
 
     public async Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation)
     {
-        var surroundings = (await copy.CurrentDirectory(cancellation)).Venues;
-        var house = location.Centre is { } centre ? surroundings.FindCentre(centre) : null;
-        return ActivityPlace.PlaceWarningFor(location, place, house);
+        var venues = (await copy.CurrentDirectory(cancellation)).Venues;
+        var centreWithHours = location.Centre is { } centre ? venues.FindCentre(centre) : null;
+        return ActivityPlace.PlaceWarningFor(location, place, centreWithHours);
     }
 
     public async Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation)
@@ -158,17 +158,19 @@ internal sealed class AgendaQueries(
 
         var now = clock.GetUtcNow();
         var sources = await copy.CurrentDirectory(cancellation);
-        var own = (await LoadPlannedActivities(by, centre, cancellation))
+        var ownActivities = (await LoadPlannedActivities(by, centre, cancellation))
             .Where(it => it.Owner == centre)
             .Select(sources.ResolvePlace)
             .ToArray();
 
         // A lost date may be still to come, although the one that the restore brought back has passed.
-        var inDoubt = own.Where(it => it.Ends > now || it.View.Doubts.IsScheduleLost)
+        var inDoubt = ownActivities
+            .Where(it => it.Ends > now || it.View.Doubts.IsScheduleLost)
             .SelectMany(it => ActivityOccurrences.DaysInDoubt(it, now));
         return new(
             [
-                .. own.Where(it => it.Ends > now && it.IsPlaceOrJoiningUnclear)
+                .. ownActivities
+                    .Where(it => it.Ends > now && it.IsPlaceOrJoiningUnclear)
                     .OrderBy(it => it.Starts)
                     .Select(it => it.View),
             ],
@@ -200,13 +202,13 @@ internal sealed class AgendaQueries(
             return [];
         }
 
-        List<AffectedActivity> all = [];
+        List<AffectedActivity> allActivities = [];
         foreach (var id in await watched.FindAffectedActivities(change, cancellation))
         {
-            all.Add(await GrainFactory.Activity(id).PreviewFollow(by, change, cancellation));
+            allActivities.Add(await GrainFactory.Activity(id).PreviewFollow(by, change, cancellation));
         }
 
-        return [.. all.Where(it => !it.Participants.IsEmpty).OrderBy(it => it.Activity?.Dated)];
+        return [.. allActivities.Where(it => !it.Participants.IsEmpty).OrderBy(it => it.Activity?.Dated)];
     }
 
     /// <summary>All activities of a centre that people expect to take place.</summary>
@@ -220,19 +222,19 @@ internal sealed class AgendaQueries(
         {
             States = [ActivityState.Confirmed, ActivityState.Open, ActivityState.Full],
         };
-        List<ActivityView> all = [];
+        List<ActivityView> allActivities = [];
         ImmutableArray<ActivityView> page;
         do
         {
             page = await GrainFactory.ActivityQueries.List(
                 by,
                 filter,
-                all is [.., var last] ? new(last.Dated, last.Id) : null,
+                allActivities is [.., var last] ? new(last.Dated, last.Id) : null,
                 ActivitiesAtOnce,
                 cancellation
             );
-            all.AddRange(page);
+            allActivities.AddRange(page);
         } while (page.Length == ActivitiesAtOnce);
-        return all;
+        return allActivities;
     }
 }

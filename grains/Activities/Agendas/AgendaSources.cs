@@ -11,20 +11,20 @@ namespace NetworkBackend.Agendas;
 /// </summary>
 internal sealed class AgendaSources
 {
-    private readonly Lazy<Dictionary<ActivityId, PlacedActivity>> byId;
+    private readonly Lazy<Dictionary<ActivityId, PlacedActivity>> _byId;
 
-    /// <param name="houses">The centres that are not closed for good.</param>
+    /// <param name="centres">The centres that are not closed for good.</param>
     /// <param name="offerings">The published offerings that everybody may see.</param>
     /// <param name="activities">The activities that are in lists.</param>
     /// <param name="earlier">Earlier sources, whose entries are used again where nothing has changed.</param>
     public AgendaSources(
-        IEnumerable<CentreWithHours> houses,
+        IEnumerable<CentreWithHours> centres,
         IEnumerable<OfferingView> offerings,
         IEnumerable<ActivityView> activities,
         AgendaSources? earlier = null
     )
     {
-        Directory = new(houses, now => WalkIns.RemainingTodayByCentre(this, now));
+        Directory = new(centres, now => WalkIns.RemainingTodayByCentre(this, now));
         var knownOfferings = earlier?.Offerings.ToDictionary(it => it.View.Id);
         var knownActivities = earlier?.Activities.ToDictionary(it => it.View.Id);
         bool IsSame(OrganisationId centre) =>
@@ -32,8 +32,10 @@ internal sealed class AgendaSources
         Offerings =
         [
             .. from view in offerings
-            let known = knownOfferings?.GetValueOrDefault(view.Id)
-            select ReferenceEquals(known?.View, view) && IsSame(VenueCentreOf(view)) ? known : ResolvePlace(view),
+            let knownOffering = knownOfferings?.GetValueOrDefault(view.Id)
+            select ReferenceEquals(knownOffering?.View, view) && IsSame(VenueCentreOf(view))
+                ? knownOffering
+                : ResolvePlace(view),
         ];
         OfferingsByCentre = Offerings.ToLookup(it => it.View.Owner);
         Activities = [.. activities.Select(ReuseOrPlace)];
@@ -41,18 +43,18 @@ internal sealed class AgendaSources
             .SelectMany(it => it.OrganisingCentres, (activity, centre) => (activity, centre))
             .ToLookup(it => it.centre, it => it.activity);
         DatesReplacedByActivities = new(Activities);
-        byId = new(() => Activities.ToDictionary(it => it.View.Id));
+        _byId = new(() => Activities.ToDictionary(it => it.View.Id));
 
         PlacedActivity ReuseOrPlace(ActivityView view)
         {
-            var known = knownActivities?.GetValueOrDefault(view.Id);
-            if (!ReferenceEquals(known?.View, view) || view.Profile.Offering is not null)
+            var knownActivity = knownActivities?.GetValueOrDefault(view.Id);
+            if (!ReferenceEquals(knownActivity?.View, view) || view.Profile.Offering is not null)
             {
                 return ResolvePlace(view);
             }
 
             var house = view.Profile.Location?.Centre ?? view.Owner;
-            return IsSame(house) && known.OrganisingCentres.All(IsSame) ? known : ResolvePlace(view);
+            return IsSame(house) && knownActivity.OrganisingCentres.All(IsSame) ? knownActivity : ResolvePlace(view);
         }
     }
 
@@ -84,7 +86,7 @@ internal sealed class AgendaSources
             .Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == offering.Id);
 
     /// <summary>Null for an activity that is in no list.</summary>
-    public PlacedActivity? FindListedActivity(ActivityId id) => byId.Value.GetValueOrDefault(id);
+    public PlacedActivity? FindListedActivity(ActivityId id) => _byId.Value.GetValueOrDefault(id);
 
     /// <summary>The centre whose premises an offering names, or else its own.</summary>
     public static OrganisationId VenueCentreOf(OfferingView offering) =>

@@ -26,11 +26,11 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     private const int MaxChanges = 500;
 
     /// <summary>Erasures that are repeated after a restore are no public changes, and must still take effect.</summary>
-    private static readonly TimeSpan longest = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan maxAge = TimeSpan.FromMinutes(5);
 
-    private readonly SemaphoreSlim renewing = new(1);
-    private LoadedSources? copy;
-    private volatile VersionCheck? lastCheck;
+    private readonly SemaphoreSlim _renewing = new(1);
+    private LoadedSources? _copy;
+    private volatile VersionCheck? _lastCheck;
 
     public async Task<AgendaSources> CurrentDirectory(CancellationToken cancellation)
     {
@@ -40,19 +40,19 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
             return await GetUpToDateSources(cancellation);
         }
 
-        if (!check.IsCoveredBy(lastCheck))
+        if (!check.IsCoveredBy(_lastCheck))
         {
             await GetUpToDateSources(cancellation);
-            lastCheck = check;
+            _lastCheck = check;
         }
 
-        return Volatile.Read(ref copy)!.Sources;
+        return Volatile.Read(ref _copy)!.Sources;
     }
 
     async Task<CentreDirectory> ICentreDirectorySource.CurrentDirectory(CancellationToken cancellation) =>
         (await CurrentDirectory(cancellation)).Directory;
 
-    public void Dispose() => renewing.Dispose();
+    public void Dispose() => _renewing.Dispose();
 
     private async Task<AgendaSources> GetUpToDateSources(CancellationToken cancellation)
     {
@@ -60,23 +60,23 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
         long? needed = null;
         while (true)
         {
-            var known = Volatile.Read(ref copy);
-            if (known?.ChangeLogPosition >= needed)
+            var knownSources = Volatile.Read(ref _copy);
+            if (knownSources?.ChangeLogPosition >= needed)
             {
-                return known.Sources;
+                return knownSources.Sources;
             }
 
             var changes =
-                known is not null && clock.GetElapsedTime(known.FullLoadTimestamp) < longest
-                    ? await LoadChangesSince(known, cancellation)
+                knownSources is not null && clock.GetElapsedTime(knownSources.FullLoadTimestamp) < maxAge
+                    ? await LoadChangesSince(knownSources, cancellation)
                     : null;
             if (changes is [])
             {
-                return known!.Sources;
+                return knownSources!.Sources;
             }
 
             needed ??= changes?[^1].Position;
-            if (await RenewCopy(known, changes, cancellation) is { } renewed)
+            if (await RenewCopy(knownSources, changes, cancellation) is { } renewed)
             {
                 return renewed.Sources;
             }
@@ -88,37 +88,37 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     /// copy meanwhile.
     /// </summary>
     private async Task<LoadedSources?> RenewCopy(
-        LoadedSources? known,
+        LoadedSources? knownSources,
         IReadOnlyList<ChangeLogEntry>? changes,
         CancellationToken cancellation
     )
     {
-        await renewing.WaitAsync(cancellation);
+        await _renewing.WaitAsync(cancellation);
         try
         {
-            if (!ReferenceEquals(known, copy))
+            if (!ReferenceEquals(knownSources, _copy))
             {
                 return null;
             }
 
             LoadedSources renewed;
-            if (known is null || changes is null)
+            if (knownSources is null || changes is null)
             {
                 renewed = await LoadAll(cancellation);
             }
             else
             {
                 var changedIds = changes.ToLookup(it => it.ResourceType, it => it.ResourceId);
-                var sources = await ApplyChanges(known.Sources, changedIds, cancellation);
-                renewed = new(sources, changes[^1].Position, known.FullLoadTimestamp);
+                var sources = await ApplyChanges(knownSources.Sources, changedIds, cancellation);
+                renewed = new(sources, changes[^1].Position, knownSources.FullLoadTimestamp);
             }
 
-            Volatile.Write(ref copy, renewed);
+            Volatile.Write(ref _copy, renewed);
             return renewed;
         }
         finally
         {
-            renewing.Release();
+            _renewing.Release();
         }
     }
 
@@ -141,12 +141,12 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
 
     /// <summary>Null if too much has changed.</summary>
     private async Task<IReadOnlyList<ChangeLogEntry>?> LoadChangesSince(
-        LoadedSources known,
+        LoadedSources knownSources,
         CancellationToken cancellation
     )
     {
         var changes = await readModel.Query(
-            $"SELECT seq, resource, id FROM change WHERE seq > {known.ChangeLogPosition} ORDER BY seq LIMIT {MaxChanges + 1L}",
+            $"SELECT seq, resource, id FROM change WHERE seq > {knownSources.ChangeLogPosition} ORDER BY seq LIMIT {MaxChanges + 1L}",
             row => new ChangeLogEntry(row.Long("seq"), row.Text("resource"), row.Text("id")),
             cancellation
         );

@@ -20,24 +20,24 @@ internal static partial class CentrePremisesMatching
     /// <summary>
     /// Where something of a centre is. Of several places with its name, it is in the one nearest to the centre.
     /// </summary>
-    public static Place? LocateOnMap(CentreWithHours? house, string? town, string? address)
+    public static Place? LocateOnMap(CentreWithHours? centreWithHours, string? town, string? address)
     {
-        if (house?.Location is not { } centre)
+        if (centreWithHours?.Location is not { } centre)
         {
-            return PlaceLocator.Locate(town, address, house?.Profile.Region);
+            return PlaceLocator.Locate(town, address, centreWithHours?.Profile.Region);
         }
 
-        return address is null && town is not null && IsCentresTownName(house, town)
+        return address is null && town is not null && IsCentresTownName(centreWithHours, town)
             ? centre
             : PlaceLocator.FindCandidates(town, address, null).MinBy(centre.DistanceTo);
     }
 
     /// <summary>An offering is at the centre if it has the centre's address, or none and the centre's town.</summary>
-    public static bool IsAtCentre(CentreWithHours house, OfferingPlace place, Place? onMap) =>
+    public static bool IsAtCentre(CentreWithHours centre, OfferingPlace place, Place? onMap) =>
         place switch
         {
-            { Address: { } address } => MatchesCentreAddress(house, address, onMap),
-            { Town: { } town } => IsInCentresTown(house, town, onMap),
+            { Address: { } address } => MatchesCentreAddress(centre, address, onMap),
+            { Town: { } town } => IsInCentresTown(centre, town, onMap),
             _ => false,
         };
 
@@ -45,8 +45,10 @@ internal static partial class CentrePremisesMatching
     /// An activity has one line for its place. It is at a centre if the line has the centre's address, or no address
     /// and the centre's town.
     /// </summary>
-    public static bool IsAtCentre(CentreWithHours house, string line, Place? onMap) =>
-        ContainsStreetAndNumber(line) ? MatchesCentreAddress(house, line, onMap) : IsInCentresTown(house, line, onMap);
+    public static bool IsAtCentre(CentreWithHours centre, string line, Place? onMap) =>
+        ContainsStreetAndNumber(line)
+            ? MatchesCentreAddress(centre, line, onMap)
+            : IsInCentresTown(centre, line, onMap);
 
     /// <summary>True if a line has a street with a number.</summary>
     public static bool ContainsStreetAndNumber(string line) => NormalisedStreetAddressesIn(line).Any();
@@ -59,17 +61,17 @@ internal static partial class CentrePremisesMatching
     public static bool EndsWithPossibleTown(string line) => NameAfterCommaPattern().IsMatch(line);
 
     /// <summary>True if an activity's line has the street address of a house.</summary>
-    public static bool MatchesCentreAddress(CentreWithHours house, string? line) =>
+    public static bool MatchesCentreAddress(CentreWithHours centre, string? line) =>
         line is not null
         && ContainsStreetAndNumber(line)
-        && MatchesCentreAddress(house, line, LocateOnMap(house, null, line));
+        && MatchesCentreAddress(centre, line, LocateOnMap(centre, null, line));
 
     /// <summary>True if a line names another town or street than that of a centre. "Studio 2" is a room.</summary>
-    public static bool NamesOtherPlace(CentreWithHours house, string line)
+    public static bool NamesOtherPlace(CentreWithHours centre, string line)
     {
-        var onMap = LocateOnMap(house, null, line);
+        var onMap = LocateOnMap(centre, null, line);
         var streets = StreetAndNumberPattern().Matches(line.ToLowerInvariant()).Select(it => it.Groups["street"].Value);
-        return (onMap is not null || streets.Any(StreetSuffixPattern().IsMatch)) && !IsAtCentre(house, line, onMap);
+        return (onMap is not null || streets.Any(StreetSuffixPattern().IsMatch)) && !IsAtCentre(centre, line, onMap);
     }
 
     /// <summary>
@@ -89,18 +91,18 @@ internal static partial class CentrePremisesMatching
         return moved.Length <= ActivityProfileLimits.Place ? moved : oneLine;
     }
 
-    private static bool IsInCentresTown(CentreWithHours house, string town, Place? onMap) =>
-        (onMap, house.Location) is ({ } here, { } there)
-            ? here == there || (IsCentresTownName(house, town) && here.DistanceTo(there) < SameTown)
-            : IsCentresTownName(house, town);
+    private static bool IsInCentresTown(CentreWithHours centre, string town, Place? onMap) =>
+        (onMap, centre.Location) is ({ } here, { } there)
+            ? here == there || (IsCentresTownName(centre, town) && here.DistanceTo(there) < SameTown)
+            : IsCentresTownName(centre, town);
 
-    private static bool IsCentresTownName(CentreWithHours house, string town) =>
-        town.Trim().Equals(house.Profile.Place?.Trim(), StringComparison.OrdinalIgnoreCase);
+    private static bool IsCentresTownName(CentreWithHours centre, string town) =>
+        town.Trim().Equals(centre.Profile.Place?.Trim(), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Many towns have a Storgata 1. Where the centre's two stored addresses differ, either counts.</summary>
-    public static bool MatchesCentreAddress(CentreWithHours house, string address, Place? onMap) =>
-        !(onMap is not null && house.Location?.DistanceTo(onMap) > SameTown)
-        && new[] { house.Address, house.Profile.Contact?.Address }
+    public static bool MatchesCentreAddress(CentreWithHours centre, string address, Place? onMap) =>
+        !(onMap is not null && centre.Location?.DistanceTo(onMap) > SameTown)
+        && new[] { centre.Address, centre.Profile.Contact?.Address }
             .OfType<string>()
             .Any(own =>
                 LowerCaseLettersAndDigits(own) == LowerCaseLettersAndDigits(address)
@@ -112,13 +114,13 @@ internal static partial class CentrePremisesMatching
     /// <c>storg12b</c>.
     /// </summary>
     private static IEnumerable<string> NormalisedStreetAddressesIn(string line) =>
-        from Match found in StreetAndNumberPattern().Matches(line.ToLowerInvariant())
-        let street = LowerCaseLettersAndDigits(found.Groups["street"].Value)
+        from Match match in StreetAndNumberPattern().Matches(line.ToLowerInvariant())
+        let street = LowerCaseLettersAndDigits(match.Groups["street"].Value)
         where
             street
                 is not ("rom" or "sal" or "etasje" or "postboks" or "pb" or "inngang" or "bygg" or "møterom" or "hus")
         select StreetSuffixPattern().Replace(street, it => it.Value[..1])
-            + LowerCaseLettersAndDigits(found.Groups["number"].Value);
+            + LowerCaseLettersAndDigits(match.Groups["number"].Value);
 
     private static string LowerCaseLettersAndDigits(string text) =>
         string.Concat(text.ToLowerInvariant().Where(char.IsLetterOrDigit));

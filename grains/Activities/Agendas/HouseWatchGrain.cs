@@ -60,8 +60,8 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
         // An earlier move must not pass as a part of this correction.
         await Poll(cancellation);
-        var houses = await rows.LoadLastPropagated(WatchedRows.Centre, [planned.Centre.Value], cancellation);
-        var before = houses is [var house] ? ParseFacts(house.FactsJson) : null;
+        var snapshots = await rows.LoadLastPropagated(WatchedRows.Centre, [planned.Centre.Value], cancellation);
+        var before = snapshots is [var snapshot] ? ParseFacts(snapshot.FactsJson) : null;
         var digest = isCorrection ? AddressChangeDigest(before, profile.Place, profile.Contact?.Address) : "";
         await rows.Save([new(WatchedRows.Correction, planned.Centre.Value, FactsJson: digest)], cancellation);
     }
@@ -131,16 +131,16 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             return;
         }
 
-        List<PropagatedSnapshot> all = [];
+        List<PropagatedSnapshot> allSnapshots = [];
         foreach (var resource in resources)
         {
             var current = await rows.LoadCurrentFacts(resource, ids: null, cancellation);
-            all.AddRange(current.Select(it => new PropagatedSnapshot(resource, it.Key, FactsJson: it.Value)));
+            allSnapshots.AddRange(current.Select(it => new PropagatedSnapshot(resource, it.Key, FactsJson: it.Value)));
         }
 
-        if (all.Count > 0)
+        if (allSnapshots.Count > 0)
         {
-            await rows.Save(all, cancellation);
+            await rows.Save(allSnapshots, cancellation);
         }
     }
 
@@ -156,9 +156,13 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             {
                 // An interrupted change is completed first: some have been notified of it, also if it was taken back
                 // since.
-                var row = stored.GetValueOrDefault(id) ?? new(resource, id);
-                row = await PropagateChange(row, row.PendingFactsJson ?? row.FactsJson, cancellation);
-                await PropagateChange(row, current.GetValueOrDefault(id, ""), cancellation);
+                var snapshot = stored.GetValueOrDefault(id) ?? new(resource, id);
+                snapshot = await PropagateChange(
+                    snapshot,
+                    snapshot.PendingFactsJson ?? snapshot.FactsJson,
+                    cancellation
+                );
+                await PropagateChange(snapshot, current.GetValueOrDefault(id, ""), cancellation);
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
@@ -177,12 +181,12 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     private async Task<bool> CompareAndPropagateNames(string resource, string[]? ids, CancellationToken cancellation)
     {
         var isComplete = true;
-        foreach (var (row, isNew) in await rows.LoadChangedNames(resource, ids, cancellation))
+        foreach (var (snapshot, isNew) in await rows.LoadChangedNames(resource, ids, cancellation))
         {
             try
             {
                 WatchedChange change = new(
-                    new OrganisationId(row.ResourceId),
+                    new OrganisationId(snapshot.ResourceId),
                     Offering: null,
                     Before: null,
                     After: null
@@ -191,7 +195,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
                 if (!activities.IsEmpty)
                 {
                     // After an interruption any name is new, also the former one.
-                    await rows.Save([new(row.ResourceType, row.ResourceId)], cancellation);
+                    await rows.Save([new(snapshot.ResourceType, snapshot.ResourceId)], cancellation);
                 }
 
                 foreach (var id in activities)
@@ -199,7 +203,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
                     await GrainFactory.Activity(id).RefreshAnnouncement(cancellation);
                 }
 
-                await rows.Save([row], cancellation);
+                await rows.Save([snapshot], cancellation);
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
@@ -212,20 +216,20 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     }
 
     private async Task<PropagatedSnapshot> PropagateChange(
-        PropagatedSnapshot row,
+        PropagatedSnapshot snapshot,
         string facts,
         CancellationToken cancellation
     )
     {
-        if (facts == row.FactsJson)
+        if (facts == snapshot.FactsJson)
         {
-            return row;
+            return snapshot;
         }
 
-        var before = ParseFacts(row.FactsJson);
+        var before = ParseFacts(snapshot.FactsJson);
         var after = ParseFacts(facts);
-        OfferingId? offering = row.ResourceType == WatchedRows.Offering ? new(row.ResourceId) : null;
-        var corrections = await rows.LoadLastPropagated(WatchedRows.Correction, [row.ResourceId], cancellation);
+        OfferingId? offering = snapshot.ResourceType == WatchedRows.Offering ? new(snapshot.ResourceId) : null;
+        var corrections = await rows.LoadLastPropagated(WatchedRows.Correction, [snapshot.ResourceId], cancellation);
         var isCorrection = corrections.Any(it =>
             it.FactsJson == AddressChangeDigest(before, after?.Town, after?.Address)
         );
@@ -234,11 +238,11 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         var offerings = await rows.FindAffectedOfferings(change, cancellation);
         if (activities.Length + offerings.Length > 0)
         {
-            await rows.Save([row with { PendingFactsJson = facts }], cancellation);
+            await rows.Save([snapshot with { PendingFactsJson = facts }], cancellation);
         }
 
         Command For(string follower) =>
-            new(Caller.System, $"{follower}:follow:{row.ResourceId}@{row.PropagatedChangeCount}", "");
+            new(Caller.System, $"{follower}:follow:{snapshot.ResourceId}@{snapshot.PropagatedChangeCount}", "");
         foreach (var id in offerings)
         {
             await GrainFactory.Offering(id).Follow(For(id.Value), change, cancellation);
@@ -249,9 +253,14 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             await GrainFactory.Activity(id).Follow(For(id.Value), change, cancellation);
         }
 
-        PropagatedSnapshot passedOn = new(row.ResourceType, row.ResourceId, row.PropagatedChangeCount + 1, facts);
-        await rows.Save([passedOn], cancellation);
-        return passedOn;
+        PropagatedSnapshot propagated = new(
+            snapshot.ResourceType,
+            snapshot.ResourceId,
+            snapshot.PropagatedChangeCount + 1,
+            facts
+        );
+        await rows.Save([propagated], cancellation);
+        return propagated;
     }
 
     [LoggerMessage(

@@ -85,23 +85,27 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     }
 
     /// <summary>Opens their tasks. An earlier answer applies until they give another.</summary>
-    public Mentions WithNotified(ImmutableArray<OrganisationId> named, HostChange? change = null)
+    public Mentions WithNotified(ImmutableArray<OrganisationId> namedIds, HostChange? change = null)
     {
-        var told = this with
+        var notifiedMentions = this with
         {
-            Unanswered = [.. Unanswered.Union(named)],
-            FormerHosts = FormerHosts.RemoveRange(named),
+            Unanswered = [.. Unanswered.Union(namedIds)],
+            FormerHosts = FormerHosts.RemoveRange(namedIds),
         };
         return change switch
         {
-            HostChange.Days => told with { LastTold = named[0], Changes = Changes + 1 },
-            HostChange.Left => told with { FormerHosts = told.FormerHosts.AddRange(named), Changes = Changes + 1 },
-            _ => told,
+            HostChange.Days => notifiedMentions with { LastTold = namedIds[0], Changes = Changes + 1 },
+            HostChange.Left => notifiedMentions with
+            {
+                FormerHosts = notifiedMentions.FormerHosts.AddRange(namedIds),
+                Changes = Changes + 1,
+            },
+            _ => notifiedMentions,
         };
     }
 
-    public bool IsNamedOrFormerHost(OrganisationId organisation, IEnumerable<NamedOrganisation> named) =>
-        FormerHosts.Contains(organisation) || named.Any(it => it.Id == organisation);
+    public bool IsNamedOrFormerHost(OrganisationId organisation, IEnumerable<NamedOrganisation> namedOrganisations) =>
+        FormerHosts.Contains(organisation) || namedOrganisations.Any(it => it.Id == organisation);
 
     public bool HasGivenSameAnswer(OrganisationId organisation, bool agrees) =>
         StateOf(organisation) == (agrees ? MentionState.Standing : MentionState.Declined);
@@ -122,13 +126,13 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     public IEnumerable<Statement> ReplaceRowsStatements(
         string item,
         OrganisationId owner,
-        IEnumerable<NamedOrganisation> named
+        IEnumerable<NamedOrganisation> namedOrganisations
     )
     {
         yield return Statement.Of($"DELETE FROM mention WHERE item = {item}");
         var roles = FormerHosts
             .Select(it => (Id: it, Role: FormerHostRole))
-            .Concat(named.Select(it => (it.Id, Role: it.IsHost ? HostRole : "partner")));
+            .Concat(namedOrganisations.Select(it => (it.Id, Role: it.IsHost ? HostRole : "partner")));
         foreach (var (id, role) in roles.DistinctBy(it => it.Id))
         {
             long changes = role == FormerHostRole || (role == HostRole && id == LastTold) ? Changes : 0;

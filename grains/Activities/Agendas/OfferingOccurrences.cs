@@ -16,27 +16,27 @@ internal sealed class PlacedOffering
     private const int DaysKept = 8;
 
     /// <summary>By their distance from yesterday. Concurrent readers may compute a day twice.</summary>
-    private readonly CachedDay?[] kept = new CachedDay?[DaysKept];
+    private readonly CachedDay?[] _keptDays = new CachedDay?[DaysKept];
 
     /// <summary>A bit for each weekday on which it can have a date.</summary>
-    private readonly int weekdays;
+    private readonly int _weekdays;
 
     /// <param name="view">The offering.</param>
-    /// <param name="house">
+    /// <param name="centre">
     /// The centre whose premises it names, or else its own; null if that has been closed for good.
     /// </param>
-    public PlacedOffering(OfferingView view, CentreWithHours? house)
+    public PlacedOffering(OfferingView view, CentreWithHours? centre)
     {
         var place = view.Facts.Place;
         var times = view.Facts.Times;
         View = view;
-        VenueCentre = house;
-        MapPosition = place.Town is null ? null : CentrePremisesMatching.LocateOnMap(house, place.Town, place.Address);
+        VenueCentre = centre;
+        MapPosition = place.Town is null ? null : CentrePremisesMatching.LocateOnMap(centre, place.Town, place.Address);
         IsAtCentre = place.Location is { } location
             ? location.Kind == LocationKind.House
-            : house is not null && CentrePremisesMatching.IsAtCentre(house, place, MapPosition);
+            : centre is not null && CentrePremisesMatching.IsAtCentre(centre, place, MapPosition);
         var isElsewhere =
-            !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
+            !IsAtCentre && (place.Location is not null || (place.Address is not null && centre?.Address is not null));
         DisplayedPlace = new(
             place.Town,
             place.Venue,
@@ -47,7 +47,7 @@ internal sealed class PlacedOffering
         if (view.State == OfferingState.Published)
         {
             var usual = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
-            weekdays = times.Exceptions.IsEmpty ? usual : AllWeekdays;
+            _weekdays = times.Exceptions.IsEmpty ? usual : AllWeekdays;
         }
     }
 
@@ -72,7 +72,7 @@ internal sealed class PlacedOffering
     /// <summary>
     /// False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.
     /// </summary>
-    public bool MayBeOn(DateOnly day) => (weekdays & (1 << (int)day.DayOfWeek)) != 0;
+    public bool MayBeOn(DateOnly day) => (_weekdays & (1 << (int)day.DayOfWeek)) != 0;
 
     /// <summary>
     /// The dates that start on a day. Those of the coming week are kept, because most pages need them.
@@ -85,14 +85,14 @@ internal sealed class PlacedOffering
             return OfferingOccurrences.DatesOn(this, day, today);
         }
 
-        var known = kept[index];
-        if (known is null || known.Day != day)
+        var knownDay = _keptDays[index];
+        if (knownDay is null || knownDay.Day != day)
         {
-            known = new(day, [.. OfferingOccurrences.DatesOn(this, day, today)]);
-            kept[index] = known;
+            knownDay = new(day, [.. OfferingOccurrences.DatesOn(this, day, today)]);
+            _keptDays[index] = knownDay;
         }
 
-        return known.Occurrences;
+        return knownDay.Occurrences;
     }
 
     /// <summary>
@@ -136,7 +136,7 @@ internal static class OfferingOccurrences
         foreach (var (number, time) in (isCalledOff ? week.UsualTimesOn(day) : planned.Times).Index())
         {
             var (starts, ends) = WeeklyDates.StartAndEndInstants(day, time);
-            Occurrence date = new(
+            Occurrence occurrence = new(
                 OccurrenceIdOf(view, day, number),
                 starts,
                 ends,
@@ -152,8 +152,8 @@ internal static class OfferingOccurrences
                     offering.VenueCentre?.LastChanged > view.Changed ? offering.VenueCentre.LastChanged : view.Changed,
             };
             yield return isCalledOff
-                ? date.AsCancelled(OccurrenceCause.CalledOff, date.Reason)
-                : WithOccurrenceState(date, offering, planned.Exception, today);
+                ? occurrence.AsCancelled(OccurrenceCause.CalledOff, occurrence.Reason)
+                : WithOccurrenceState(occurrence, offering, planned.Exception, today);
         }
     }
 
@@ -182,7 +182,7 @@ internal static class OfferingOccurrences
 
     /// <summary>The strongest reason against a date decides.</summary>
     private static Occurrence WithOccurrenceState(
-        Occurrence date,
+        Occurrence occurrence,
         PlacedOffering offering,
         WeeklyException? exception,
         DateOnly today
@@ -191,26 +191,27 @@ internal static class OfferingOccurrences
         var week = offering.View.Facts.Times;
         var closing = exception is { DespiteClosing: true }
             ? null
-            : VenueClosings.FindFor(offering.VenueCentre, date.Day, date.Starts, date.Ends);
+            : VenueClosings.FindFor(offering.VenueCentre, occurrence.Day, occurrence.Starts, occurrence.Ends);
         return closing switch
         {
-            _ when offering is { IsAtCentre: true, VenueCentre: null } => date.AsCancelled(
+            _ when offering is { IsAtCentre: true, VenueCentre: null } => occurrence.AsCancelled(
                 OccurrenceCause.CentreClosed,
                 reason: null
             ),
-            { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.AsCancelled(
+            { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => occurrence.AsCancelled(
                 closing.Cause,
                 closing.Reason
             ),
-            _ when offering.View.IsHouseDeclined => date.AsRingFirst(OccurrenceCause.HostDeclined, date.Reason),
-            { Cause: OccurrenceCause.CentreClosed } => date.AsRingFirst(closing.Cause, closing.Reason),
-            not null when offering.IsAtCentre => date.AsRingFirst(closing.Cause, closing.Reason),
-            _ when offering.IsInDoubt(today) => date.AsRingFirst(OccurrenceCause.Unchecked, date.Reason),
-            _ when !week.OnHolidays && OpeningDays.IsHolidayEveWithUnknownHours(week, date.Day) => date.AsRingFirst(
-                OccurrenceCause.Eve,
-                date.Reason
+            _ when offering.View.IsHouseDeclined => occurrence.AsRingFirst(
+                OccurrenceCause.HostDeclined,
+                occurrence.Reason
             ),
-            _ => date,
+            { Cause: OccurrenceCause.CentreClosed } => occurrence.AsRingFirst(closing.Cause, closing.Reason),
+            not null when offering.IsAtCentre => occurrence.AsRingFirst(closing.Cause, closing.Reason),
+            _ when offering.IsInDoubt(today) => occurrence.AsRingFirst(OccurrenceCause.Unchecked, occurrence.Reason),
+            _ when !week.OnHolidays && OpeningDays.IsHolidayEveWithUnknownHours(week, occurrence.Day) =>
+                occurrence.AsRingFirst(OccurrenceCause.Eve, occurrence.Reason),
+            _ => occurrence,
         };
     }
 }

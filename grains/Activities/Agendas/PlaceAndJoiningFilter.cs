@@ -8,7 +8,7 @@ namespace NetworkBackend.Agendas;
 /// <summary>The parts of a selection that say where and how people take part. Pure.</summary>
 internal sealed class PlaceAndJoiningFilter(Selection selection)
 {
-    private readonly SelectedArea? counties = SelectedArea.FromCounties(selection.Counties);
+    private readonly SelectedArea? _counties = SelectedArea.FromCounties(selection.Counties);
 
     /// <summary>What the selection's place means; null for none, or an unknown one.</summary>
     public SelectedArea? Area { get; } = selection.Place is { } typed ? SelectedArea.FromText(typed) : null;
@@ -34,7 +34,7 @@ internal sealed class PlaceAndJoiningFilter(Selection selection)
     {
         var hasFormat = selection.IsOnline is not { } wantsOnline || (wantsOnline ? isOnline : hasVenue);
         var isInArea = (isOnline && Area is { AroundPlaces.IsEmpty: false }) || IsInSelectedArea(place);
-        return hasFormat && isInArea && (counties is null || counties.Contains(place));
+        return hasFormat && isInArea && (_counties is null || _counties.Contains(place));
     }
 
     /// <summary>

@@ -49,7 +49,7 @@ internal static class PlannedChangePreview
             return offering is null ? null : new(planned.Centre, offering.View.Facts.Times);
         }
 
-        var house = sources.CentresById.GetValueOrDefault(planned.Centre);
-        return house is null ? null : WatchedFactsConversion.FactsOf(house) with { Times = house.Hours?.Week };
+        var centre = sources.CentresById.GetValueOrDefault(planned.Centre);
+        return centre is null ? null : WatchedFactsConversion.FactsOf(centre) with { Times = centre.Hours?.Week };
     }
 }

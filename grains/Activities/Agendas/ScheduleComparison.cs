@@ -33,17 +33,17 @@ internal static class ScheduleComparison
     {
         var changed = earlier.ExceptBy(later.Select(TimeAndState), TimeAndState).ToArray();
         var added = later.ExceptBy(earlier.Select(Time), Time).ToArray();
-        var named = later.Length > earlier.Length ? changed.Concat(added) : changed;
+        var namedOccurrences = later.Length > earlier.Length ? changed.Concat(added) : changed;
         return new(
-            [.. named.Select(it => it.Day).Distinct().Order()],
+            [.. namedOccurrences.Select(it => it.Day).Distinct().Order()],
             [.. added.Select(it => it.Starts)],
             AreAll: changed.Length == earlier.Length
         );
 
-        static (DateTimeOffset, DateTimeOffset) Time(Occurrence day) => (day.Starts, day.Ends);
+        static (DateTimeOffset, DateTimeOffset) Time(Occurrence occurrence) => (occurrence.Starts, occurrence.Ends);
 
-        static (DateTimeOffset, DateTimeOffset, OccurrenceState) TimeAndState(Occurrence day) =>
-            (day.Starts, day.Ends, day.State);
+        static (DateTimeOffset, DateTimeOffset, OccurrenceState) TimeAndState(Occurrence occurrence) =>
+            (occurrence.Starts, occurrence.Ends, occurrence.State);
     }
 
     private static ScheduleAspects FindChangedAspects(
@@ -88,8 +88,8 @@ internal static class ScheduleComparison
     private static Occurrence[] UpcomingOccurrences(PlacedActivity activity, DateTimeOffset now) =>
         [.. ActivityOccurrences.Of(activity, now).Where(it => it.Ends > now)];
 
-    private static IEnumerable<DateOnly> DaysInDoubt(Occurrence[] days) =>
-        days.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day);
+    private static IEnumerable<DateOnly> DaysInDoubt(Occurrence[] occurrences) =>
+        occurrences.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day);
 
     private static ActivityState? CancelledOrPostponedState(PlacedActivity activity) =>
         activity.View.State is ActivityState.Cancelled or ActivityState.Postponed ? activity.View.State : null;

@@ -23,17 +23,17 @@ internal sealed class SelectedAgenda(
         SelectionRules.NameOf(ForWhom.Relatives)
     );
 
-    private readonly ImmutableArray<LabelCriterion> criteria =
+    private readonly ImmutableArray<LabelCriterion> _criteria =
     [
         .. LabelCriterion.DirectCriteriaOf(selection.Selection),
         .. Selector.RegionCriteria(selection.Selection, sources.CentresById.Values, inFormerRegions ?? []),
     ];
 
-    private readonly PlaceAndJoiningFilter access = new(
+    private readonly PlaceAndJoiningFilter _access = new(
         selection.Venue is { } venue ? selection.Selection with { Place = venue } : selection.Selection
     );
 
-    private readonly DateOnly today = Oslo.DayOf(now);
+    private readonly DateOnly _today = Oslo.DayOf(now);
 
     /// <summary>The offerings with dropped dates, also paused and ended ones.</summary>
     public ImmutableArray<PlacedOffering> OfferingsWithDroppedDates { get; init; } = [];
@@ -48,32 +48,32 @@ internal sealed class SelectedAgenda(
             return GlimpsePage(offerings, activities, maxDays, limit);
         }
 
-        var found = selection.IsFirstOfEach
+        var occurrences = selection.IsFirstOfEach
             ? FirstOccurrenceOfEach(offerings, activities)
             : OccurrencesInPeriod(offerings, activities, after).Concat(ActivitiesAfterPeriod(activities));
         if (selection.WithDropped)
         {
-            found = found
+            occurrences = occurrences
                 .UnionBy(DroppedOccurrences(activities), it => it.Id)
                 .OrderBy(it => it.Cursor, Agenda.ByStartThenId);
         }
 
-        if (selection.MostOfADay is { } most)
+        if (selection.MostOfADay is { } maxPerDay)
         {
-            found = LimitPerDay(found, most);
+            occurrences = LimitPerDay(occurrences, maxPerDay);
         }
 
         var remote = activities
-            .Where(it => !access.IsInSelectedArea(it.MapPosition))
+            .Where(it => !_access.IsInSelectedArea(it.MapPosition))
             .Select(it => it.View.Id)
             .ToHashSet();
         var page = ToPage(
-            found.Where(it => after is null || Agenda.ByStartThenId.Compare(it.Cursor, after) > 0),
+            occurrences.Where(it => after is null || Agenda.ByStartThenId.Compare(it.Cursor, after) > 0),
             limit
         );
         return page with
         {
-            Items = access.Area is null
+            Items = _access.Area is null
                 ? page.Items
                 : [.. page.Items.Select(it => it with { IsRemote = IsRemote(it) })],
             AnyTime = selection.WithAnyTime ? OfferingsWithoutTimes(offerings) : [],
@@ -162,13 +162,13 @@ internal sealed class SelectedAgenda(
             .FirstOrDefault(IsOccurrenceSelected);
     }
 
-    private AgendaPage ToPage(IEnumerable<Occurrence> found, int limit)
+    private AgendaPage ToPage(IEnumerable<Occurrence> occurrences, int limit)
     {
-        ImmutableArray<Occurrence> fetched = [.. found.Take(limit + 1)];
+        ImmutableArray<Occurrence> fetched = [.. occurrences.Take(limit + 1)];
         return new(
             fetched[..Math.Min(limit, fetched.Length)],
             fetched.Length > limit ? fetched[limit - 1].Cursor : null,
-            access.Area is { } area
+            _access.Area is { } area
                 ? new(
                     area.CommaSeparatedNames,
                     area.OnlyPlace?.OtherCandidates ?? [],
@@ -186,10 +186,10 @@ internal sealed class SelectedAgenda(
                 selection.Centres.IsEmpty || selection.Centres.Contains(it.View.Owner)
             )
         );
-        var days = activities.SelectMany(it => ActivityOccurrences.DroppedDays(it, now));
+        var occurrences = activities.SelectMany(it => ActivityOccurrences.DroppedDays(it, now));
         return offerings
             .SelectMany(OfferingOccurrences.DroppedOccurrences)
-            .Concat(days)
+            .Concat(occurrences)
             .Where(it => it.Ends > now && IsOccurrenceSelected(it));
     }
 
@@ -213,11 +213,13 @@ internal sealed class SelectedAgenda(
         return
         [
             .. offerings
-                .Where(access.Matches)
-                .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
+                .Where(_access.Matches)
+                .Where(it =>
+                    selection.Offering is { } namedOffering ? it.View.Id == namedOffering : !it.IsInDoubt(_today)
+                )
                 .Where(it => MatchesSoughtKind(it.View))
                 .Where(offering =>
-                    criteria.All(it => it.IsMetBy(offering.View)) && MatchesSearchWords(offering.View.Id.Value)
+                    _criteria.All(it => it.IsMetBy(offering.View)) && MatchesSearchWords(offering.View.Id.Value)
                 ),
         ];
     }
@@ -231,9 +233,9 @@ internal sealed class SelectedAgenda(
         [
             .. ofCentres
                 .Where(it => selection.Part != AgendaPart.Offerings || it.ReplacesOfferingDates)
-                .Where(access.Matches)
-                .Where(activity => activity.HasOrganisingCentre || criteria.Any(it => it.AdmitsMemberOnlyItems))
-                .Where(activity => criteria.All(it => MeetsCriterion(activity, it)))
+                .Where(_access.Matches)
+                .Where(activity => activity.HasOrganisingCentre || _criteria.Any(it => it.AdmitsMemberOnlyItems))
+                .Where(activity => _criteria.All(it => MeetsCriterion(activity, it)))
                 .Where(MatchesSearchWords)
                 .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
                 .Where(MatchesSoughtKind),
@@ -324,7 +326,7 @@ internal sealed class SelectedAgenda(
     {
         var standIns = activities.Where(it => it.LinkedOffering is not null).ToLookup(it => it.LinkedOffering!.Id);
         Period period = new(selection.From, selection.Until);
-        var dates = offerings.Select(it =>
+        var occurrences = offerings.Select(it =>
             Agenda
                 .OccurrencesInPeriod([it], standIns[it.View.Id], sources.DatesReplacedByActivities, period, now)
                 .FirstOrDefault(IsOccurrenceSelected)
@@ -333,7 +335,7 @@ internal sealed class SelectedAgenda(
             .OccurrencesInPeriod([], activities, sources.DatesReplacedByActivities, period, now)
             .Where(IsOccurrenceSelected)
             .DistinctBy(it => it.Activity!.Id);
-        return dates
+        return occurrences
             .OfType<Occurrence>()
             .Concat(days)
             .DistinctBy(it => it.Id)
@@ -343,9 +345,10 @@ internal sealed class SelectedAgenda(
     /// <summary>
     /// What has gone on for days comes after what starts today, or a few long courses would fill the day's limit.
     /// </summary>
-    private IEnumerable<Occurrence> LimitPerDay(IEnumerable<Occurrence> all, int mostOfADay) =>
-        all.GroupBy(it => it.Day < selection.From ? selection.From : it.Day)
-            .SelectMany(day => day.OrderBy(it => it.Day < selection.From).Take(mostOfADay))
+    private IEnumerable<Occurrence> LimitPerDay(IEnumerable<Occurrence> allOccurrences, int maxPerDay) =>
+        allOccurrences
+            .GroupBy(it => it.Day < selection.From ? selection.From : it.Day)
+            .SelectMany(day => day.OrderBy(it => it.Day < selection.From).Take(maxPerDay))
             .OrderBy(it => it.Cursor, Agenda.ByStartThenId);
 
     private ImmutableArray<OfferingView> OfferingsWithoutTimes(ImmutableArray<PlacedOffering> offerings) =>
@@ -353,7 +356,7 @@ internal sealed class SelectedAgenda(
             .. offerings
                 .Where(it => it.View.Facts.Times.Times.IsEmpty)
                 .OrderBy(it => it.MapPosition is null)
-                .ThenBy(it => access.Area?.AroundPlaces.Min(place => it.MapPosition?.DistanceTo(place.Place)))
+                .ThenBy(it => _access.Area?.AroundPlaces.Min(place => it.MapPosition?.DistanceTo(place.Place)))
                 .ThenBy(it => it.View.Id.Value, StringComparer.Ordinal)
                 .Select(it => it.View),
         ];

@@ -20,14 +20,14 @@ internal static class VenueClosings
     /// changes nothing.
     /// </summary>
     public static VenueClosing? FindFor(
-        CentreWithHours? house,
+        CentreWithHours? centre,
         DateOnly day,
         DateTimeOffset starts,
         DateTimeOffset ends
     )
     {
         if (
-            house?.Hours?.Week is not { Exceptions.IsEmpty: false } week
+            centre?.Hours?.Week is not { Exceptions.IsEmpty: false } week
             || week.ScheduleOn(day) is not { Exception: { AsUsual: false } exception } hours
         )
         {
@@ -45,15 +45,15 @@ internal static class VenueClosings
     }
 
     /// <summary>The first closed day of a period; null if there is none.</summary>
-    public static VenueClosing? FirstClosingDuring(CentreWithHours? house, Period period) =>
+    public static VenueClosing? FirstClosingDuring(CentreWithHours? centre, Period period) =>
         (
-            from exception in house?.Hours?.Week.Exceptions ?? []
+            from exception in centre?.Hours?.Week.Exceptions ?? []
             where exception.IsClosing && exception.Date <= period.LastDay && exception.Last >= period.FirstDay
             from day in new Period(exception.Date, exception.Last).Days
             where
                 day >= period.FirstDay
                 && day <= period.LastDay
-                && house!.Hours!.Week.ScheduleOn(day).Exception!.IsClosing
+                && centre!.Hours!.Week.ScheduleOn(day).Exception!.IsClosing
             select new VenueClosing(OccurrenceCause.CentreClosed, exception.Reason)
         ).FirstOrDefault();
 

@@ -36,15 +36,18 @@ internal sealed record VenueLookup(
     /// </summary>
     public ActivityProfile ReconcilePlaceAndVenue(ActivityProfile before, ActivityProfile after)
     {
-        if (after is not { Location.Centre: { } centre, Place: { } place } || FindCentre(centre) is not { } house)
+        if (
+            after is not { Location.Centre: { } centre, Place: { } place }
+            || FindCentre(centre) is not { } centreWithHours
+        )
         {
             return after;
         }
 
         var hasLostAddress =
-            CentrePremisesMatching.MatchesCentreAddress(house, before.Place)
-            && !CentrePremisesMatching.MatchesCentreAddress(house, place);
-        var leadsAway = CentrePremisesMatching.NamesOtherPlace(house, place);
+            CentrePremisesMatching.MatchesCentreAddress(centreWithHours, before.Place)
+            && !CentrePremisesMatching.MatchesCentreAddress(centreWithHours, place);
+        var leadsAway = CentrePremisesMatching.NamesOtherPlace(centreWithHours, place);
         return (IsSameHouse: before.Location == after.Location, IsSamePlace: before.Place == place) switch
         {
             (true, false) when leadsAway || hasLostAddress => after with { Location = null },

@@ -12,36 +12,36 @@ internal static class WalkIns
     {
         var today = Oslo.DayOf(now);
         var inHouses = sources.Offerings.RemoveAll(it => !it.IsAtCentre || it.View.Way != WayToJoin.WalkIn);
-        var found =
-            from date in Agenda.OccurrencesInPeriod(
+        var occurrences =
+            from occurrence in Agenda.OccurrencesInPeriod(
                 inHouses,
                 sources.Activities,
                 sources.DatesReplacedByActivities,
                 new Period(today, today),
                 now
             )
-            where date is { State: OccurrenceState.On, Way: WayToJoin.WalkIn, Precision: TimePrecision.Exact }
-            where date.Ends > now && VenueCentreOf(date) is not null
-            select date;
-        return found.ToLookup(it => VenueCentreOf(it)!.Value, ToWalkInItem);
+            where occurrence is { State: OccurrenceState.On, Way: WayToJoin.WalkIn, Precision: TimePrecision.Exact }
+            where occurrence.Ends > now && VenueCentreOf(occurrence) is not null
+            select occurrence;
+        return occurrences.ToLookup(it => VenueCentreOf(it)!.Value, ToWalkInItem);
     }
 
-    private static OrganisationId? VenueCentreOf(Occurrence date) =>
-        date.Activity is null ? AgendaSources.VenueCentreOf(date.Offering!) : date.Place.House;
+    private static OrganisationId? VenueCentreOf(Occurrence occurrence) =>
+        occurrence.Activity is null ? AgendaSources.VenueCentreOf(occurrence.Offering!) : occurrence.Place.House;
 
-    private static WalkInItem ToWalkInItem(Occurrence date)
+    private static WalkInItem ToWalkInItem(Occurrence occurrence)
     {
-        ImmutableArray<UpdateText> titles = date.Activity is { Profile: var profile }
+        ImmutableArray<UpdateText> titles = occurrence.Activity is { Profile: var profile }
             ? [new(profile.Language, profile.Title, "")]
-            : [.. date.Offering!.Facts.Texts.Select(it => new UpdateText(it.Language, it.Title, ""))];
+            : [.. occurrence.Offering!.Facts.Texts.Select(it => new UpdateText(it.Language, it.Title, ""))];
         return new(
-            date.Starts,
-            date.Ends,
+            occurrence.Starts,
+            occurrence.Ends,
             titles,
-            date.ForWhom(),
-            date.Centres[0],
-            date.Offering?.Id,
-            date.Activity?.Id
+            occurrence.ForWhom(),
+            occurrence.Centres[0],
+            occurrence.Offering?.Id,
+            occurrence.Activity?.Id
         );
     }
 }

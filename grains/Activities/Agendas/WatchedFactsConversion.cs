@@ -8,13 +8,13 @@ namespace NetworkBackend.Agendas;
 /// <summary>Reduces centres and offerings to what the dates of others depend on, and back. Pure.</summary>
 internal static class WatchedFactsConversion
 {
-    public static WatchedFacts FactsOf(CentreWithHours house) =>
+    public static WatchedFacts FactsOf(CentreWithHours centre) =>
         new(
-            house.Id,
-            TimesIfExceptionsExist(house.Hours?.Week),
-            house.Profile.Place,
-            house.Profile.Region,
-            house.Address
+            centre.Id,
+            TimesIfExceptionsExist(centre.Hours?.Week),
+            centre.Profile.Place,
+            centre.Profile.Region,
+            centre.Address
         );
 
     public static WatchedFacts? FactsOf(OfferingView offering) =>

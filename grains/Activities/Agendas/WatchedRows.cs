@@ -159,10 +159,10 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return (new(Name, row.Text("id"), row.Long("version"), digest), digest != row.TextOrNull("facts"));
     }
 
-    private static Statement UpsertStatement(PropagatedSnapshot row) =>
+    private static Statement UpsertStatement(PropagatedSnapshot snapshot) =>
         Statement.Of(
             $"""
-            INSERT INTO watched (resource, id, version, facts, pending) VALUES ({row.ResourceType}, {row.ResourceId}, {row.PropagatedChangeCount}, {row.FactsJson}, {row.PendingFactsJson})
+            INSERT INTO watched (resource, id, version, facts, pending) VALUES ({snapshot.ResourceType}, {snapshot.ResourceId}, {snapshot.PropagatedChangeCount}, {snapshot.FactsJson}, {snapshot.PendingFactsJson})
             ON CONFLICT (resource, id) DO UPDATE SET version = excluded.version, facts = excluded.facts, pending = excluded.pending
             """
         );

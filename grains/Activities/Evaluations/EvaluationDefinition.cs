@@ -53,16 +53,16 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         [new EvaluationRedacted(erased.ErasedTextHashes, erased.Reason.Body)];
 
     /// <summary>Empty, because the caller's organisation always finds its own changes.</summary>
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Evaluation, EvaluationEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Evaluation, EvaluationEvent> applied) => [];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Evaluation, EvaluationEvent> happened) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Evaluation, EvaluationEvent> applied) =>
         [
-            .. happened.Change is EvaluationClosed closed ? ResultStatements(happened, closed.Dated) : [],
-            .. PublicChangeStatements(happened),
+            .. applied.Change is EvaluationClosed closed ? ResultStatements(applied, closed.Dated) : [],
+            .. PublicChangeStatements(applied),
             .. Deadlines.RowsForChange(
-                $"evaluation/a:{happened.Id}",
-                happened.Before.ClosingDueAt,
-                happened.After.ClosingDueAt
+                $"evaluation/a:{applied.Id}",
+                applied.Before.ClosingDueAt,
+                applied.After.ClosingDueAt
             ),
         ];
 

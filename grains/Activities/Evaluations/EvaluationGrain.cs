@@ -73,7 +73,7 @@ internal sealed class EvaluationGrain(
                 string.IsNullOrWhiteSpace(it.Text) ? null : StoredTextFactory.ToSalted(it.Text.Trim())
             ),
         ];
-        ImmutableArray<GivenAnswer> given =
+        ImmutableArray<GivenAnswer> givenAnswers =
         [
             .. answers.Select((it, i) => new GivenAnswer(it.Key, it.Value, texts[i]?.Hash)),
         ];
@@ -101,7 +101,7 @@ internal sealed class EvaluationGrain(
         };
         var outcome = await Record(
             tickets.AnonymiseCommand(command),
-            it => it.RecordAnswers(standing, context, given, Clock.Now()),
+            it => it.RecordAnswers(standing, context, givenAnswers, Clock.Now()),
             extras,
             cancellation
         );
@@ -126,9 +126,9 @@ internal sealed class EvaluationGrain(
             return standing.Refusal;
         }
 
-        if (evaluation.CheckResultsVisible(standing.Value) is { } hidden)
+        if (evaluation.CheckResultsVisible(standing.Value) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         return await Results(evaluation, standing.Value.IsOrganiser, cancellation);

@@ -13,14 +13,14 @@ internal static class DuplicateOfferings
     /// </summary>
     public static ImmutableArray<OfferingMatch> Find(
         ImmutableArray<OfferingFacts> list,
-        IEnumerable<OfferingFacts> stored,
+        IEnumerable<OfferingFacts> storedFacts,
         DateOnly today
     )
     {
         ComparableOffering[] rows = [.. list.Select(it => new ComparableOffering(it))];
         ComparableOffering[] current =
         [
-            .. stored.Where(it => !(it.Times.Until < today)).Select(it => new ComparableOffering(it)),
+            .. storedFacts.Where(it => !(it.Times.Until < today)).Select(it => new ComparableOffering(it)),
         ];
 
         // In one list, another address is another offering. But staff may have corrected that of a stored one,
@@ -64,21 +64,21 @@ internal static class DuplicateOfferings
     /// <summary>An offering in the form that is compared.</summary>
     private sealed class ComparableOffering(OfferingFacts facts)
     {
-        private readonly HashSet<string> names = [.. facts.Texts.Select(it => NormaliseTitle(it.Title))];
-        private readonly string schedule = ScheduleKey(facts.Times);
-        private readonly WeeklyTimes times = facts.Times;
-        private readonly OfferingPlace place = facts.Place;
+        private readonly HashSet<string> _names = [.. facts.Texts.Select(it => NormaliseTitle(it.Title))];
+        private readonly string _schedule = ScheduleKey(facts.Times);
+        private readonly WeeklyTimes _times = facts.Times;
+        private readonly OfferingPlace _place = facts.Place;
 
-        public bool SharesNameWith(ComparableOffering other) => names.Overlaps(other.names);
+        public bool SharesNameWith(ComparableOffering other) => _names.Overlaps(other._names);
 
         public bool IsSameAs(ComparableOffering other) =>
-            place.Address == other.place.Address && IsSameExceptAddress(other);
+            _place.Address == other._place.Address && IsSameExceptAddress(other);
 
         public bool IsSameExceptAddress(ComparableOffering other) =>
-            schedule == other.schedule
+            _schedule == other._schedule
             && SharesNameWith(other)
-            && string.Equals(place.Town, other.place.Town, StringComparison.OrdinalIgnoreCase)
-            && !(times.Until < other.times.From)
-            && !(other.times.Until < times.From);
+            && string.Equals(_place.Town, other._place.Town, StringComparison.OrdinalIgnoreCase)
+            && !(_times.Until < other._times.From)
+            && !(other._times.Until < _times.From);
     }
 }

@@ -84,8 +84,8 @@ internal sealed partial record Offering
         };
 
     /// <summary>The first rule of <see cref="ChangeSingleDate"/>. It also refuses a repeated command.</summary>
-    public static Refusal? CheckDateCanBeCancelled(WeeklyTimes times, WeeklyException date) =>
-        date.IsClosing && !times.CanCancelDate(date.Date) ? OfferingRefusals.NotOnThen : null;
+    public static Refusal? CheckDateCanBeCancelled(WeeklyTimes times, WeeklyException exception) =>
+        exception.IsClosing && !times.CanCancelDate(exception.Date) ? OfferingRefusals.NotOnThen : null;
 
     /// <summary>
     /// Checks the networks and the place, and fills in what was omitted. It follows <see cref="OfferingRules"/>.
@@ -102,21 +102,21 @@ internal sealed partial record Offering
             return OfferingRefusals.NotAMember;
         }
 
-        var stored = context.StoredFacts;
-        var sentPlace = facts.Place with { Location = facts.Place.Location ?? stored?.Place.Location };
-        var place = OfferingPlaces.ResolvePlaceToStore(sentPlace, stored?.Place, context.VenueCentre);
+        var storedFacts = context.StoredFacts;
+        var sentPlace = facts.Place with { Location = facts.Place.Location ?? storedFacts?.Place.Location };
+        var place = OfferingPlaces.ResolvePlaceToStore(sentPlace, storedFacts?.Place, context.VenueCentre);
         if (!place.Succeeded)
         {
             return place.Refusal;
         }
 
-        var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
+        var shownIn = facts.ShownIn ?? storedFacts?.ShownIn ?? [];
         var placed = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn, Place = place.Value };
-        var complete = OfferingFactsFields.All.KeepOmitted(placed, stored) with
+        var complete = OfferingFactsFields.All.KeepOmitted(placed, storedFacts) with
         {
             Times = facts.Times.WithoutExpiredExceptions(today),
         };
-        return new PreparedOffering(complete, OfferingTexts.ReplaceWithHashes(complete), stored);
+        return new PreparedOffering(complete, OfferingTexts.ReplaceWithHashes(complete), storedFacts);
     }
 
     /// <summary>

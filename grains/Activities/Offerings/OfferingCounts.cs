@@ -4,7 +4,7 @@ namespace NetworkBackend.Offerings;
 internal static class OfferingCounts
 {
     /// <summary>A smaller number may reveal who came.</summary>
-    private const int FewestShown = 5;
+    private const int MinShownCount = 5;
 
     /// <summary>
     /// The sums of years that are over. That of the current year would reveal, from one week to the next, how many
@@ -15,7 +15,7 @@ internal static class OfferingCounts
             .. from count in counts
             where count.Day.Year < today.Year
             group count by count.Day.Year into year
-            where year.Sum(it => it.People) >= FewestShown
+            where year.Sum(it => it.People) >= MinShownCount
             select new OfferingYear(year.Key, year.Sum(it => it.People), year.Count()),
         ];
 

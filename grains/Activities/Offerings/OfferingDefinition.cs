@@ -95,10 +95,10 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         ];
     }
 
-    private static IEnumerable<Statement> HostStatements(AppliedEvent<Offering, OfferingEvent> happened)
+    private static IEnumerable<Statement> HostStatements(AppliedEvent<Offering, OfferingEvent> applied)
     {
-        var before = happened.Before;
-        var after = happened.After;
+        var before = applied.Before;
+        var after = applied.After;
         if (
             before.Mentions == after.Mentions
             && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations)
@@ -109,8 +109,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
         var declined = after.DeclinedHost?.Value;
         return after
-            .Mentions.ReplaceRowsStatements(happened.Id, after.Owner, after.MentionedOrganisations)
-            .Append(Statement.Of($"UPDATE offering_row SET declined_house = {declined} WHERE id = {happened.Id}"));
+            .Mentions.ReplaceRowsStatements(applied.Id, after.Owner, after.MentionedOrganisations)
+            .Append(Statement.Of($"UPDATE offering_row SET declined_house = {declined} WHERE id = {applied.Id}"));
     }
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>

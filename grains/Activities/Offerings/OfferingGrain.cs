@@ -94,12 +94,12 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } stored)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } storedFacts)
         {
             return OfferingRefusals.NotFound;
         }
 
-        var times = facts.Times with { Exceptions = stored.Times.Exceptions };
+        var times = facts.Times with { Exceptions = storedFacts.Times.Exceptions };
         return await Change(command, facts with { Times = times }, cancellation);
     }
 
@@ -109,7 +109,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await LoadVisibleFacts(command.By, cancellation) is not { } stored)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } storedFacts)
         {
             return OfferingRefusals.NotFound;
         }
@@ -121,7 +121,7 @@ internal sealed partial class OfferingGrain(
             return refusal;
         }
 
-        var changed = facts with { Times = facts.Times with { Exceptions = stored.Times.Exceptions } };
+        var changed = facts with { Times = facts.Times with { Exceptions = storedFacts.Times.Exceptions } };
         return await ValidateAndStore(
             command,
             owner,
@@ -350,9 +350,9 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (facts.CheckValid(Today) is { } wrong)
+        if (facts.CheckValid(Today) is { } refusal)
         {
-            return wrong;
+            return refusal;
         }
 
         var context = await LoadContext(command.By, owner, facts, cancellation);
@@ -377,18 +377,18 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var stored = await LoadVisibleFacts(by, cancellation);
-        var addedNetworks = (facts.ShownIn ?? stored?.ShownIn ?? [])
-            .RemoveRange(stored?.ShownIn ?? [])
-            .AddRange((facts.MembersOf ?? []).Except(stored?.MembersOf ?? []));
+        var storedFacts = await LoadVisibleFacts(by, cancellation);
+        var addedNetworks = (facts.ShownIn ?? storedFacts?.ShownIn ?? [])
+            .RemoveRange(storedFacts?.ShownIn ?? [])
+            .AddRange((facts.MembersOf ?? []).Except(storedFacts?.MembersOf ?? []));
         if (!await GrainFactory.MayAddNetworks(by, owner, addedNetworks, cancellation))
         {
-            return new(stored, MayNameNetworks: false, VenueCentre: null);
+            return new(storedFacts, MayNameNetworks: false, VenueCentre: null);
         }
 
-        var location = facts.Place.Location ?? stored?.Place.Location;
-        var houses = location?.Centre is { } centre ? await agenda.LoadCentres([centre.Value], cancellation) : [];
-        return new(stored, MayNameNetworks: true, houses.FirstOrDefault());
+        var location = facts.Place.Location ?? storedFacts?.Place.Location;
+        var centres = location?.Centre is { } centre ? await agenda.LoadCentres([centre.Value], cancellation) : [];
+        return new(storedFacts, MayNameNetworks: true, centres.FirstOrDefault());
     }
 
     /// <summary>The owner of an existing offering, which is always a centre.</summary>

@@ -44,8 +44,8 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     )
     {
         // Others are refused by each offering, and learn nothing about duplicates.
-        var stored = by.MayEditFor(CentreId) ? await LoadStoredOfferings(by, CancellationToken.None) : [];
-        var matches = FindDuplicates([.. list.Select(it => it.Facts)], stored);
+        var storedOfferings = by.MayEditFor(CentreId) ? await LoadStoredOfferings(by, CancellationToken.None) : [];
+        var matches = FindDuplicates([.. list.Select(it => it.Facts)], storedOfferings);
         List<Outcome<OfferingView>> results = [];
         foreach (var batch in list.Zip(matches).Chunk(AtOnce))
         {
@@ -57,7 +57,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         async Task<Outcome<OfferingView>> Create(ListedOffering listed, OfferingMatch match)
         {
             var (id, facts) = listed;
-            var isRepeatedCommand = stored.Exists(it => it.Id == id);
+            var isRepeatedCommand = storedOfferings.Exists(it => it.Id == id);
             return match == OfferingMatch.Duplicate && !isRepeatedCommand
                 ? OfferingRefusals.Duplicate
                 : await GrainFactory
@@ -66,28 +66,31 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         }
     }
 
-    private ImmutableArray<OfferingMatch> FindDuplicates(ImmutableArray<OfferingFacts> list, List<OfferingView> stored)
+    private ImmutableArray<OfferingMatch> FindDuplicates(
+        ImmutableArray<OfferingFacts> list,
+        List<OfferingView> storedOfferings
+    )
     {
-        var current = stored.Where(it => it.State != OfferingState.Ended).Select(it => it.Facts);
+        var current = storedOfferings.Where(it => it.State != OfferingState.Ended).Select(it => it.Facts);
         return DuplicateOfferings.Find(list, current, Oslo.DayOf(clock.GetUtcNow()));
     }
 
     private async Task<List<OfferingView>> LoadStoredOfferings(Caller by, CancellationToken cancellation)
     {
-        List<OfferingView> all = [];
+        List<OfferingView> allOfferings = [];
         ImmutableArray<OfferingView> page;
         do
         {
             page = await GrainFactory.OfferingQueries.List(
                 by,
                 CentreId,
-                all.LastOrDefault()?.Id.Value,
+                allOfferings.LastOrDefault()?.Id.Value,
                 PageSize,
                 cancellation
             );
-            all.AddRange(page);
+            allOfferings.AddRange(page);
         } while (page.Length == PageSize);
 
-        return all;
+        return allOfferings;
     }
 }

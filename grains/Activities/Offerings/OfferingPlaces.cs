@@ -13,33 +13,34 @@ internal static class OfferingPlaces
     /// The place to store. Another address alone takes it away from its centre's premises, as programs of earlier
     /// releases expect.
     /// </summary>
-    /// <param name="sent">The place in the request, with the stored location if it has none.</param>
-    /// <param name="stored">The stored place; null for a new offering.</param>
-    /// <param name="house">The centre whose premises it names; null if there is no such centre.</param>
+    /// <param name="sentPlace">The place in the request, with the stored location if it has none.</param>
+    /// <param name="storedPlace">The stored place; null for a new offering.</param>
+    /// <param name="centre">The centre whose premises it names; null if there is no such centre.</param>
     public static Outcome<OfferingPlace> ResolvePlaceToStore(
-        OfferingPlace sent,
-        OfferingPlace? stored,
-        CentreWithHours? house
+        OfferingPlace sentPlace,
+        OfferingPlace? storedPlace,
+        CentreWithHours? centre
     )
     {
-        var isSameLocation = sent.Location == stored?.Location;
-        var isSameAddress = stored is not null && (sent.Town, sent.Address) == (stored.Town, stored.Address);
-        if (sent.Location is not { Kind: LocationKind.House })
+        var isSameLocation = sentPlace.Location == storedPlace?.Location;
+        var isSameAddress =
+            storedPlace is not null && (sentPlace.Town, sentPlace.Address) == (storedPlace.Town, storedPlace.Address);
+        if (sentPlace.Location is not { Kind: LocationKind.House })
         {
-            return sent.Town is null ? sent with { Location = null } : sent;
+            return sentPlace.Town is null ? sentPlace with { Location = null } : sentPlace;
         }
 
-        if ((isSameLocation && isSameAddress) || (house is not null && IsAtCentre(house, sent)))
+        if ((isSameLocation && isSameAddress) || (centre is not null && IsAtCentre(centre, sentPlace)))
         {
-            return sent;
+            return sentPlace;
         }
 
         if (isSameLocation)
         {
-            return sent with { Location = null };
+            return sentPlace with { Location = null };
         }
 
-        var moved = house is not null && isSameAddress ? WithCentreAddress(house, sent) : null;
+        var moved = centre is not null && isSameAddress ? WithCentreAddress(centre, sentPlace) : null;
         return moved?.Town is null ? OfferingRefusals.NotInHouse : moved;
     }
 
@@ -55,25 +56,25 @@ internal static class OfferingPlaces
     }
 
     /// <summary>A centre that has not said where it is contradicts no address.</summary>
-    private static bool IsAtCentre(CentreWithHours house, OfferingPlace place) =>
+    private static bool IsAtCentre(CentreWithHours centre, OfferingPlace place) =>
         place.Town is not null
         && (
-            (place.Location is not null && house.Address is null)
+            (place.Location is not null && centre.Address is null)
             || CentrePremisesMatching.IsAtCentre(
-                house,
+                centre,
                 place,
-                CentrePremisesMatching.LocateOnMap(house, place.Town, place.Address)
+                CentrePremisesMatching.LocateOnMap(centre, place.Town, place.Address)
             )
         );
 
     /// <summary>An address that people get on contact stays hidden.</summary>
-    private static OfferingPlace WithCentreAddress(CentreWithHours house, OfferingPlace place) =>
+    private static OfferingPlace WithCentreAddress(CentreWithHours centre, OfferingPlace place) =>
         place with
         {
-            Town = new[] { house.Location?.Name, place.Town }.FirstOrDefault(it =>
+            Town = new[] { centre.Location?.Name, place.Town }.FirstOrDefault(it =>
                 it is not null && !PlaceNames.FindByNameOrPostcode(it).IsEmpty
             ),
-            Address = place.Address is null ? null : house.Address ?? place.Address,
-            Location = Location.At(house.Id),
+            Address = place.Address is null ? null : centre.Address ?? place.Address,
+            Location = Location.At(centre.Id),
         };
 }

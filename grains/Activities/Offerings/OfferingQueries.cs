@@ -59,15 +59,15 @@ internal sealed class OfferingQueries(
     )
     {
         var criteria = await selector.CriteriaFor(selection, cancellation);
-        OrganisationId? centre = selection.Centres is [var only] ? only : null;
-        List<OfferingView> found = [];
+        OrganisationId? centre = selection.Centres is [var onlyOrganisation] ? onlyOrganisation : null;
+        List<OfferingView> offerings = [];
         for (var size = limit; ; size = AtOnce)
         {
             var page = await List(by, centre, after, size, cancellation);
-            found.AddRange(page.Where(offering => criteria.All(it => it.IsMetBy(offering))));
-            if (found.Count >= limit || page.Length < size)
+            offerings.AddRange(page.Where(offering => criteria.All(it => it.IsMetBy(offering))));
+            if (offerings.Count >= limit || page.Length < size)
             {
-                return [.. found.Take(limit)];
+                return [.. offerings.Take(limit)];
             }
 
             after = page[^1].Id.Value;
@@ -94,7 +94,7 @@ internal sealed class OfferingQueries(
         var sources = await copy.CurrentDirectory(cancellation);
         var first = Oslo.DayOf(from);
         var now = clock.GetUtcNow();
-        var dates = offerings.SelectMany(offering =>
+        var occurrences = offerings.SelectMany(offering =>
             Agenda
                 .OccurrencesInPeriod(
                     [sources.ResolvePlace(offering)],
@@ -103,10 +103,10 @@ internal sealed class OfferingQueries(
                     new Period(first, first.AddDays(days)),
                     now
                 )
-                .Where(date => date.Ends > from)
+                .Where(occurrence => occurrence.Ends > from)
                 .Take(limit)
         );
-        return new([.. dates.OrderBy(it => it.Starts)], [.. offerings]);
+        return new([.. occurrences.OrderBy(it => it.Starts)], [.. offerings]);
     }
 
     private static (OfferingView View, ImmutableArray<OfferingCount> Counts) ReadRow(IRow row) =>

@@ -13,10 +13,10 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
     private const string MembersOnly = "members-only";
     private const string NetworkRemoved = "network-removed";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Offering, OfferingEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Offering, OfferingEvent> transition)
     {
-        var before = change.Before;
-        var after = change.After;
+        var before = transition.Before;
+        var after = transition.After;
         return
         [
             .. RemovedNetworks.NewRemovals(before.RemovedFrom, after.RemovedFrom),
@@ -24,7 +24,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             .. Removal.ForFlagChange(Ended, before.State == OfferingState.Ended, after.State == OfferingState.Ended),
             .. Removal.ForFlagChange(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
             .. Removal.RemovalsAndReversalsBetween(MembersOnlyRemovals(before), MembersOnlyRemovals(after)),
-            .. ClosedDayRemovals.RemovalsBetween(before.Facts!.Times, after.Facts!.Times, change.Today),
+            .. ClosedDayRemovals.RemovalsBetween(before.Facts!.Times, after.Facts!.Times, transition.Today),
             .. Removal.ForListChange(NetworkRemoved, before.Facts.ShownIn ?? [], after.Facts.ShownIn ?? []),
         ];
     }

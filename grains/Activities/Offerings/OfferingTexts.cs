@@ -36,8 +36,8 @@ internal static class OfferingTexts
         return lines.Map(facts with { Texts = [.. texts] }, it => StoredTextFactory.Hash("", it));
     }
 
-    public static WeeklyException ReplaceWithHashes(WeeklyException date) =>
-        date.Reason is { } reason ? date with { Reason = StoredTextFactory.Hash("", reason) } : date;
+    public static WeeklyException ReplaceWithHashes(WeeklyException exception) =>
+        exception.Reason is { } reason ? exception with { Reason = StoredTextFactory.Hash("", reason) } : exception;
 
     /// <summary>The hashes in facts from an event.</summary>
     public static IEnumerable<string> HashesIn(OfferingFacts hashed) =>
@@ -48,12 +48,12 @@ internal static class OfferingTexts
     {
         var texts =
             from hashedText in hashed.Texts
-            let stored = text(hashedText.Title)
-            where stored is not null
+            let storedText = text(hashedText.Title)
+            where storedText is not null
             select hashedText with
             {
-                Title = stored.Title,
-                Body = stored.Body,
+                Title = storedText.Title,
+                Body = storedText.Body,
             };
         return lines.Map(hashed with { Texts = [.. texts] }, it => text(it)?.Body);
     }

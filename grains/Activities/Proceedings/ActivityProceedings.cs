@@ -89,14 +89,14 @@ internal sealed record ActivityProceedings
         DateTimeOffset now
     )
     {
-        var (part, stored, refusal) = ProceedingsPart.NormaliseAndCreate(id, text, now);
+        var (part, storedText, refusal) = ProceedingsPart.NormaliseAndCreate(id, text, now);
         var invalid = refusal ?? PartTextFields.All.Check(text);
         if (invalid is not null)
         {
             return standing.NotArranging ?? invalid;
         }
 
-        return (part!, stored!);
+        return (part!, storedText!);
     }
 
     /// <summary>
@@ -105,19 +105,19 @@ internal sealed record ActivityProceedings
     /// </summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="basedOn">The version that the edit is based on; 0 for a new text.</param>
-    /// <param name="written">The new text.</param>
-    public Decision<ProceedingsEvent> WritePart(ActivityStanding standing, int basedOn, ProceedingsPart written)
+    /// <param name="writtenPart">The new text.</param>
+    public Decision<ProceedingsEvent> WritePart(ActivityStanding standing, int basedOn, ProceedingsPart writtenPart)
     {
-        var before = FindPart(written.Id);
+        var before = FindPart(writtenPart.Id);
         return standing switch
         {
             { NotArranging: { } refusal } => refusal,
             _ when (before?.Version ?? 0) != basedOn => ProceedingsRefusals.StaleVersion(before?.Version ?? 0),
-            _ when written.Id is { Table: not null, Question: { } question }
+            _ when writtenPart.Id is { Table: not null, Question: { } question }
                     && FindPart(PartId.OfQuestion(question)) is null => ProceedingsRefusals.NoQuestion,
-            _ when before?.Hash == written.Hash => Decision.AlreadySo,
-            _ when Redactions.Any(it => it.Hashes.Contains(written.Stored)) => ProceedingsRefusals.TextRedacted,
-            _ => new PartWritten(written with { Version = basedOn + 1 }, standing.IsReported, standing.IsUnlisted),
+            _ when before?.Hash == writtenPart.Hash => Decision.AlreadySo,
+            _ when Redactions.Any(it => it.Hashes.Contains(writtenPart.Stored)) => ProceedingsRefusals.TextRedacted,
+            _ => new PartWritten(writtenPart with { Version = basedOn + 1 }, standing.IsReported, standing.IsUnlisted),
         };
     }
 
@@ -173,9 +173,9 @@ internal sealed record ActivityProceedings
     public Decision<ProceedingsEvent> AgreeToMinutes(Caller by, ActivityStanding standing, string hash) =>
         (FindVisible(PartId.Minutes, standing), standing) switch
         {
-            ({ Refusal: { } hidden }, _) => hidden,
+            ({ Refusal: { } refusal }, _) => refusal,
             _ when by.Person is null => ActivityRefusals.NeedsAPerson,
-            (_, { Seat: null }) => ProceedingsRefusals.NotThere,
+            (_, { Seat: null }) => ProceedingsRefusals.NotAParticipant,
             (_, { WasHeld: false }) => ProceedingsRefusals.NotHeld,
             _ when !Minutes!.Hash.Equals(hash, StringComparison.OrdinalIgnoreCase) => ProceedingsRefusals.Changed,
             _ when Agreements.GetValueOrDefault(standing.Seat!.Value) == Minutes.Version => Decision.AlreadySo,

@@ -52,11 +52,11 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
             """,
             row =>
             {
-                var stored = JournalJson.Read<ProceedingsPart>(row.Text("data"));
+                var storedPart = JournalJson.Read<ProceedingsPart>(row.Text("data"));
                 return new PartVersion(
-                    stored.Version,
-                    stored.Hash,
-                    stored.At,
+                    storedPart.Version,
+                    storedPart.Hash,
+                    storedPart.At,
                     row.IdOrNull<PersonId>("person"),
                     row.IdOrNull<OrganisationId>("organisation")
                 );

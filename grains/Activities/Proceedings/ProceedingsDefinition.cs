@@ -72,25 +72,25 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
 
     /// <summary>Empty, because the author's organisation always finds its own changes.</summary>
     public IEnumerable<OrganisationId> AffectedOrganisations(
-        AppliedEvent<ActivityProceedings, ProceedingsEvent> happened
+        AppliedEvent<ActivityProceedings, ProceedingsEvent> applied
     ) => [];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened)
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<ActivityProceedings, ProceedingsEvent> applied)
     {
         List<Statement> rows = [];
-        if (happened.Change is PartWritten { Part: var part })
+        if (applied.Change is PartWritten { Part: var part })
         {
             var data = JournalJson.Write(part);
             var insert = Statement.Of(
                 $"""
                 INSERT INTO proceedings_part (activity, part, version, data, seq)
-                VALUES ({happened.Id}, {part.Id.Value}, {(long)part.Version}, {data}, {EventPosition.OfThisEvent})
+                VALUES ({applied.Id}, {part.Id.Value}, {(long)part.Version}, {data}, {EventPosition.OfThisEvent})
                 """
             );
             rows.Add(insert);
         }
 
-        var isListed = happened.Change switch
+        var isListed = applied.Change switch
         {
             PartWritten written => written.IsPublic && !written.IsUnlisted,
             PartRedacted redacted => redacted.IsPublic && !redacted.IsUnlisted,
@@ -102,9 +102,9 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
                 PublicChanges.InsertPublicChangeStatement(
                     "proceedings.changed",
                     "proceedings",
-                    happened.Id,
-                    happened.Version,
-                    happened.At
+                    applied.Id,
+                    applied.Version,
+                    applied.At
                 )
             );
         }

@@ -37,26 +37,26 @@ internal sealed class ProceedingsGrain(
             return prepared.Refusal;
         }
 
-        var (written, stored) = prepared.Value;
+        var (writtenPart, storedText) = prepared.Value;
         var erasesEarlier = text.ErasesEarlier && basedOn > 0;
         PartRedaction earlierVersions = new(part, Version: null, ErasedTexts.AfterCorrection);
         var outcome = erasesEarlier
             ? await RecordRedactionAndEraseTexts(
                 command,
                 Decide,
-                [stored],
+                [storedText],
                 standing.Value,
                 earlierVersions,
                 cancellation
             )
-            : await Record(command, Decide, AppendExtras.None with { Texts = [stored] }, cancellation);
+            : await Record(command, Decide, AppendExtras.None with { Texts = [storedText] }, cancellation);
         return outcome.Select(it => new PartView(
-            it.State.FindPart(part)!.WithTitleIfMissing(stored.Title).Summary,
-            stored.Body
+            it.State.FindPart(part)!.WithTitleIfMissing(storedText.Title).Summary,
+            storedText.Body
         ));
 
         Decision<ProceedingsEvent> Decide(ActivityProceedings proceedings) =>
-            proceedings.WritePart(standing.Value, basedOn, written);
+            proceedings.WritePart(standing.Value, basedOn, writtenPart);
     }
 
     public async Task<Outcome<PartView>> Redact(
@@ -94,13 +94,13 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var (found, refusal) = Committed.FindVisible(part, standing.Value);
+        var (foundPart, refusal) = Committed.FindVisible(part, standing.Value);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var view = await LoadView(found!, version, standing.Value, cancellation);
+        var view = await LoadView(foundPart!, version, standing.Value, cancellation);
         return view.Select(it => it with { IsForOrganisersOnly = Committed.IsForOrganisersOnly(part, standing.Value) });
     }
 
@@ -196,13 +196,13 @@ internal sealed class ProceedingsGrain(
             return standing.Refusal;
         }
 
-        var (found, refusal) = Committed.FindQuotable(part, standing.Value);
+        var (foundPart, refusal) = Committed.FindQuotable(part, standing.Value);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var quoted = await LoadView(found!, version, standing.Value, cancellation);
+        var quoted = await LoadView(foundPart!, version, standing.Value, cancellation);
         return quoted.Select(view => new QuotedPart(
             new Provenance(Id, part, view.Part.Version, view.Part.Hash),
             view.Part.Title,

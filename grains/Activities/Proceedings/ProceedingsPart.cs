@@ -25,7 +25,7 @@ internal sealed record ProceedingsPart(
     DateTimeOffset At
 )
 {
-    public const int MostBytes = 200_000;
+    public const int MaxBytes = 200_000;
 
     /// <summary>
     /// The sort key: questions in their order, each followed by its tables' answers; the minutes last.
@@ -47,27 +47,27 @@ internal sealed record ProceedingsPart(
     /// <summary>Normalises a written text, and returns it with the text to store, or a refusal.</summary>
     public static (ProceedingsPart? Part, StoredText? Text, Refusal? Refusal) NormaliseAndCreate(
         PartId id,
-        PartText written,
+        PartText writtenText,
         DateTimeOffset at
     )
     {
-        var (text, refusal) = NormalisedText.Normalise(written.Text);
-        if (Characters.IndexOfFirstInvalid(written.Title) is { } place)
+        var (text, refusal) = NormalisedText.Normalise(writtenText.Text);
+        if (Characters.IndexOfFirstInvalid(writtenText.Title) is { } place)
         {
             return (null, null, TextRefusals.InvalidCharacterAt(place));
         }
 
-        if (text is null || !OneLine.IsValid(written.Title))
+        if (text is null || !OneLine.IsValid(writtenText.Title))
         {
             return (null, null, refusal ?? ProceedingsRefusals.NotOneLine);
         }
 
-        var title = written.Title.NormalizeLeniently().Trim();
-        var stored = StoredTextFactory.ToStored(title, text.Text);
+        var title = writtenText.Title.NormalizeLeniently().Trim();
+        var storedText = StoredTextFactory.ToStored(title, text.Text);
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
-        return bytes > MostBytes
+        return bytes > MaxBytes
             ? (null, null, ProceedingsRefusals.TooLong)
-            : (new(id, "", 0, HashOf(title, text.Text), stored.Hash, bytes, at), stored, null);
+            : (new(id, "", 0, HashOf(title, text.Text), storedText.Hash, bytes, at), storedText, null);
     }
 
     private static string HashOf(string title, string text) => Digest.Of($"{title}\n\n{text}");

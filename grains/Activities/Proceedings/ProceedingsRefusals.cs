@@ -15,7 +15,7 @@ internal static class ProceedingsRefusals
     public static Refusal NotOneLine { get; } = new(
         RefusalKind.Invalid, "proceedings.not_one_line", "Questions, and the titles of tables and minutes, must be a single line, and not empty.");
     public static Refusal TooLong { get; } = new(RefusalKind.Invalid, "proceedings.too_long", "A text has at most 200,000 bytes in UTF-8. Shorten it.");
-    public static Refusal NotThere { get; } = new(
+    public static Refusal NotAParticipant { get; } = new(
         RefusalKind.Forbidden, "minutes.not_participant", "Only participants can approve the minutes. Use the key of a person with a seat.");
     public static Refusal NotHeld { get; } = new(RefusalKind.Conflict, "minutes.not_held", "You can approve the minutes after the activity has taken place.");
     public static Refusal Changed { get; } = new(

@@ -15,7 +15,7 @@ namespace NetworkBackend.Monitoring;
 internal sealed class StatusQueries(
     ClusterCensus census,
     IDatabaseProbe database,
-    IMailSender post,
+    IMailSender mailSender,
     StatusProbes probes,
     ClockWatch clockWatch,
     TimeProvider clock,
@@ -79,7 +79,7 @@ internal sealed class StatusQueries(
 
     private async Task<(MailState, MailServerTrouble?)> ProbeMailState(CancellationToken cancellation)
     {
-        if (!post.IsConfigured)
+        if (!mailSender.IsConfigured)
         {
             return (MailState.Off, null);
         }

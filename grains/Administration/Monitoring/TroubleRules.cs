@@ -8,7 +8,7 @@ internal static class TroubleRules
     private static readonly TimeSpan timeForFirstBackup = TimeSpan.FromDays(2);
 
     /// <summary>A nightly copy may fail once.</summary>
-    private static readonly TimeSpan longestWithoutCopy = TimeSpan.FromDays(2);
+    private static readonly TimeSpan maxTimeWithoutCopy = TimeSpan.FromDays(2);
 
     public static ImmutableArray<TroubleKind> FindTroubles(InstallationStatus status, DateTimeOffset now)
     {
@@ -27,7 +27,7 @@ internal static class TroubleRules
             (TroubleKind.ClockDoubted, status.Clock is { IsDoubted: true }),
             (TroubleKind.BackupMissing, hasNoBackup && !isNew),
             (TroubleKind.BackupOld, database?.Backups == BackupState.Old),
-            (TroubleKind.BackupCopyOld, copyAge?.Duration() > longestWithoutCopy),
+            (TroubleKind.BackupCopyOld, copyAge?.Duration() > maxTimeWithoutCopy),
             (TroubleKind.BackupsLackRoom, database?.BackupShortfall > 0),
             (TroubleKind.ErasureOverdue, database?.Erasures is { IsOverdue: true }),
             (TroubleKind.MailFailing, status.Mail == MailState.Failing),

@@ -39,8 +39,8 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
         ).ToList();
         if (found.Any(it => it.Finding.Kind is FindingKind.TelephoneNumber or FindingKind.EmailAddress))
         {
-            var known = await ReadKnownContacts(texts.Publisher, cancellation);
-            found.RemoveAll(it => known.NeedsNoReview(it.What));
+            var knownContacts = await ReadKnownContacts(texts.Publisher, cancellation);
+            found.RemoveAll(it => knownContacts.NeedsNoReview(it.What));
         }
 
         return [.. found.Take(MaxFindings).Select(it => it.Finding)];

@@ -9,11 +9,11 @@ namespace NetworkBackend.Requests;
 /// <summary>What somebody is looked for by: parts of a name, an e-mail address or a telephone number.</summary>
 internal sealed partial record PersonSearchTerm
 {
-    private const int ShortestNumber = 5;
-    private readonly string[] parts = [];
-    private readonly string? email;
-    private readonly string? number;
-    private readonly bool matchesWholeWords;
+    private const int MinNumberLength = 5;
+    private readonly string[] _parts = [];
+    private readonly string? _email;
+    private readonly string? _number;
+    private readonly bool _matchesWholeWords;
 
     /// <param name="words">What was typed.</param>
     /// <param name="needsFullName">
@@ -22,42 +22,42 @@ internal sealed partial record PersonSearchTerm
     /// </param>
     public PersonSearchTerm(string words, bool needsFullName = false)
     {
-        matchesWholeWords = needsFullName;
+        _matchesWholeWords = needsFullName;
         var typed = words.Trim();
         if (typed.Contains('@', StringComparison.Ordinal))
         {
-            email = typed;
+            _email = typed;
         }
         else if (!typed.Any(char.IsLetter) && PhoneNumbersIn(typed) is [var one])
         {
-            number = one;
+            _number = one;
         }
         else
         {
             // "Anne-Lise" is one name, although it also matches "Anne Lise".
             var isFullName = typed.Split(' ', ',', '.').Count(it => SplitIntoWords(it).Length > 0) > 1;
-            parts = needsFullName && !isFullName ? [] : SplitIntoWords(typed);
+            _parts = needsFullName && !isFullName ? [] : SplitIntoWords(typed);
         }
     }
 
     /// <summary>True if there is nothing to look for.</summary>
-    public bool IsEmpty => !IsEmailOrPhone && parts.Length == 0;
+    public bool IsEmpty => !IsEmailOrPhone && _parts.Length == 0;
 
-    private bool IsEmailOrPhone => email is not null || number is not null;
+    private bool IsEmailOrPhone => _email is not null || _number is not null;
 
     public bool Matches(string? name, string? address, string? phone)
     {
-        if (email is not null)
+        if (_email is not null)
         {
-            return EqualsIgnoringCase(address, email);
+            return EqualsIgnoringCase(address, _email);
         }
 
-        if (number is not null)
+        if (_number is not null)
         {
-            return phone is not null && PhoneNumbersIn(phone).Contains(number);
+            return phone is not null && PhoneNumbersIn(phone).Contains(_number);
         }
 
-        return parts.Length > 0 && name is not null && MatchesName(name);
+        return _parts.Length > 0 && name is not null && MatchesName(name);
     }
 
     /// <summary>The same text for the same name, whatever its letter case, accents and spaces.</summary>
@@ -87,20 +87,20 @@ internal sealed partial record PersonSearchTerm
             .. PhoneNumberPattern()
                 .Matches(text)
                 .Select(it => ContactComparison.NormalisePhone(it.Value))
-                .Where(it => it.Length >= ShortestNumber),
+                .Where(it => it.Length >= MinNumberLength),
         ];
 
     private bool MatchesName(string name)
     {
-        if (!matchesWholeWords)
+        if (!_matchesWholeWords)
         {
             var folded = NormaliseName(name);
-            return parts.All(it => folded.Contains(it, StringComparison.Ordinal));
+            return _parts.All(it => folded.Contains(it, StringComparison.Ordinal));
         }
 
         // Each word of the name matches once, so that "Kari Kari" does not find every Kari.
         List<string> unmatched = [.. SplitIntoWords(name)];
-        return parts.All(unmatched.Remove);
+        return _parts.All(unmatched.Remove);
     }
 
     private static string[] SplitIntoWords(string name) =>

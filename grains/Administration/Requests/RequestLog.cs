@@ -30,10 +30,10 @@ internal sealed record RequestLog
 {
     public static RequestLog Empty { get; } = new();
 
-    /// <param name="asked">The organisation that got the request; null for the installation.</param>
-    public static Refusal? CheckIsLeaderOrOperator(Caller by, OrganisationId? asked)
+    /// <param name="askedOrganisation">The organisation that got the request; null for the installation.</param>
+    public static Refusal? CheckIsLeaderOrOperator(Caller by, OrganisationId? askedOrganisation)
     {
-        var isAllowed = asked is { } organisation ? by.MayLead(organisation) : by.IsOperator;
+        var isAllowed = askedOrganisation is { } organisation ? by.MayLead(organisation) : by.IsOperator;
         return isAllowed ? null : RequestRefusals.NotALeader;
     }
 

@@ -16,7 +16,7 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
 
     public RequestLog With(RequestLog state, RequestEvent change) => state;
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<RequestLog, RequestEvent> happened) => [];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<RequestLog, RequestEvent> applied) => [];
 
     public string AuditSentence(string id, RequestEvent change) =>
         change switch
@@ -36,6 +36,6 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
             _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
         };
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<RequestLog, RequestEvent> happened) =>
-        OrganisationId.TryFrom(happened.Id, out var organisation) ? [organisation] : [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<RequestLog, RequestEvent> applied) =>
+        OrganisationId.TryFrom(applied.Id, out var organisation) ? [organisation] : [];
 }

@@ -28,26 +28,26 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             : (await people.FindParticipants(AskedOrganisation, search, cancellation)).Concat(
                 await people.FindColleagues(AskedOrganisation, search, cancellation)
             );
-        List<FoundPerson> found = [];
+        List<FoundPerson> persons = [];
         foreach (
             var group in entries.GroupBy(SamePersonKeyOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture)
         )
         {
             // One more than fits, to know that there are more.
             if (
-                found.Count <= MaxResults
+                persons.Count <= MaxResults
                 && await FilterVisibleEntries(command.By, search, [.. group], cancellation) is { } person
             )
             {
-                found.Add(person);
+                persons.Add(person);
             }
         }
 
         var texts = AskedOrganisation is { } organisation
             ? await finder.Find(command.By, organisation, words, cancellation)
             : null;
-        FoundPeople result = new([.. found.Take(MaxResults)], found.Count > MaxResults) { Texts = texts };
-        var outcome = await Record(command, _ => new PeopleSearched(found.Count), cancellation);
+        FoundPeople result = new([.. persons.Take(MaxResults)], persons.Count > MaxResults) { Texts = texts };
+        var outcome = await Record(command, _ => new PeopleSearched(persons.Count), cancellation);
         return outcome.Select(_ => result);
     }
 
@@ -66,9 +66,12 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             await RegistrationsToShow(subject, cancellation),
             cancellation
         );
-        if (person is not null && AskedOrganisation is { } own)
+        if (person is not null && AskedOrganisation is { } ownOrganisation)
         {
-            person = person with { Authorities = [.. person.Authorities.Where(it => it.Organisation == own)] };
+            person = person with
+            {
+                Authorities = [.. person.Authorities.Where(it => it.Organisation == ownOrganisation)],
+            };
         }
 
         StoredData data = new(
@@ -162,7 +165,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         CancellationToken cancellation
     )
     {
-        List<StoredRegistration> found = [];
+        List<StoredRegistration> registrations = [];
         foreach (var place in places)
         {
             var activity = await GrainFactory.Activity(place.Activity).Get(by, cancellation);
@@ -171,11 +174,11 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             // Somebody who takes part may see a registration too, but without the details.
             if (activity.Succeeded && registration is { Succeeded: true, Value.Details: not null })
             {
-                found.Add(new StoredRegistration(activity.Value, registration.Value));
+                registrations.Add(new StoredRegistration(activity.Value, registration.Value));
             }
         }
 
-        return [.. found.OrderByDescending(it => it.Activity.Starts)];
+        return [.. registrations.OrderByDescending(it => it.Activity.Starts)];
     }
 
     /// <summary>The part of a person's entries that the caller may see; null if there is none.</summary>
@@ -196,8 +199,8 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         var person = entries.FirstOrDefault(it => it.Registration is null)?.Person is { } id
             ? (await GrainFactory.Person(id).Get(by, cancellation)).Value
             : null;
-        var known = registrations.FirstOrDefault()?.Registration.Details;
-        var name = person?.Details?.Name ?? known?.Name;
+        var knownDetails = registrations.FirstOrDefault()?.Registration.Details;
+        var name = person?.Details?.Name ?? knownDetails?.Name;
         if (name is null)
         {
             return null;
@@ -206,8 +209,8 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         var matches = registrations.Select(it => new RegistrationPlace(it.Activity.Id, it.Registration.Id));
         return new(
             name,
-            person?.Details?.Email ?? known?.Email,
-            known?.Phone,
+            person?.Details?.Email ?? knownDetails?.Email,
+            knownDetails?.Phone,
             new DataSubject(person?.Id, [.. matches])
         );
     }

@@ -33,7 +33,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         CancellationToken cancellation
     )
     {
-        List<PersonEntry> found = [];
+        List<PersonEntry> entries = [];
         (string Activity, string Registration) last = ("", "");
         while (true)
         {
@@ -69,10 +69,10 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
                 ),
                 cancellation
             );
-            found.AddRange(page.Where(it => search.Matches(it.Name, it.Email, it.Phone)));
+            entries.AddRange(page.Where(it => search.Matches(it.Name, it.Email, it.Phone)));
             if (page.Length < PageSize)
             {
-                return found;
+                return entries;
             }
 
             last = (page[^1].Registration!.Activity.Value, page[^1].Registration!.Id.Value);

@@ -32,7 +32,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
 
     public async Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation)
     {
-        if (!by.IsOperator && !(by.Organisation is { } own && by.MayEditFor(own)))
+        if (!by.IsOperator && !(by.Organisation is { } ownOrganisation && by.MayEditFor(ownOrganisation)))
         {
             return null;
         }

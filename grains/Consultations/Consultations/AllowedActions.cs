@@ -4,17 +4,17 @@ namespace NetworkBackend.Consultations;
 /// What a caller can do with a joint text now. It asks the decisions, or their checks of caller and state, so that
 /// no page needs a copy of a rule. A request can still be refused for its content.
 /// </summary>
-internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffset now)
+internal sealed class AllowedActions(Consultation jointText, Caller by, DateTimeOffset now)
 {
     private const string AnyReason = "reason";
 
     public bool IsCallerLead => Response.CheckIsLead(by) is null;
 
-    private JointResponse Response => text.Response;
+    private JointResponse Response => jointText.Response;
 
-    private FeedbackDecisions Feedback => new(text, by, now);
+    private FeedbackDecisions Feedback => new(jointText, by, now);
 
-    private ResponseWorkContext CallerWorkContext => field ??= text.WorkContextFor(by, now);
+    private ResponseWorkContext CallerWorkContext => field ??= jointText.WorkContextFor(by, now);
 
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
     public ImmutableArray<ConsultationAction> ForConsultation(bool coordinates) =>
@@ -35,14 +35,14 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     private bool Allows(ConsultationAction action, bool coordinates) =>
         action switch
         {
-            ConsultationAction.ChangeDetails => text.AcceptsChangesFrom(by, coordinates),
+            ConsultationAction.ChangeDetails => jointText.AcceptsChangesFrom(by, coordinates),
             ConsultationAction.ChangePlan => CanChangePlan(),
             ConsultationAction.BeginResponse => CanBeginResponse(coordinates),
-            ConsultationAction.Close => HasEffect(text.Close(by)),
+            ConsultationAction.Close => HasEffect(jointText.Close(by)),
 
             // An operator has no organisation, and can act for any.
-            ConsultationAction.Decline => HasEffect(text.DeclineToRespond(by, by.Organisation ?? default)),
-            ConsultationAction.Reconsider => text.Declined.Any(it => HasEffect(text.WithdrawDecline(by, it))),
+            ConsultationAction.Decline => HasEffect(jointText.DeclineToRespond(by, by.Organisation ?? default)),
+            ConsultationAction.Reconsider => jointText.Declined.Any(it => HasEffect(jointText.WithdrawDecline(by, it))),
             _ => false,
         };
 
@@ -70,12 +70,12 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
             // These two would reveal whether hidden verdicts reach the quorum.
             ResponseAction.EndSigning => Response.ShowsVerdictsToAllParties
                 && HasEffect(Response.EndSigning(CallerWorkContext)),
-            ResponseAction.Submit => Response.ShowsVerdictsToAllParties && text.CheckCanSubmit(by, now) is null,
+            ResponseAction.Submit => Response.ShowsVerdictsToAllParties && jointText.CheckCanSubmit(by, now) is null,
 
             ResponseAction.ConfirmSending => Response.FinalFile is { Facts.IsUnsent: true }
-                && text.ConfirmFileWasSent(by, sentFile: null, now).Refusal is null,
+                && jointText.ConfirmFileWasSent(by, sentFile: null, now).Refusal is null,
             ResponseAction.Reopen when Response.FixedFile is not null => HasEffect(Response.DiscardFile(by, now)),
-            ResponseAction.Reopen => HasEffect(text.Reopen(by, AnyReason, AnyReason, now)),
+            ResponseAction.Reopen => HasEffect(jointText.Reopen(by, AnyReason, AnyReason, now)),
             ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
             ResponseAction.ChangeSubmission => Response.CheckCanChangeSubmission(by) is null,
             ResponseAction.AddParty => Response.AddParty(CallerWorkContext, Response.Lead).Refusal is null,
@@ -104,8 +104,8 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 
     private bool CanBeginResponse(bool coordinates)
     {
-        var opening = text.Open(by, now, ConsultationContext.None with { IsNationalCoordinator = coordinates });
-        var refusal = opening.Refusal ?? Response.CheckCanBegin(by, text.With(opening.Events), coordinates, now);
+        var opening = jointText.Open(by, now, ConsultationContext.None with { IsNationalCoordinator = coordinates });
+        var refusal = opening.Refusal ?? Response.CheckCanBegin(by, jointText.With(opening.Events), coordinates, now);
         return refusal is null;
     }
 
@@ -118,9 +118,9 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
             return false;
         }
 
-        var anotherRule = text.Rule == PlanRule.Usual ? Planning.RuleWithoutAutomaticSteps : PlanRule.Usual;
+        var anotherRule = jointText.Rule == PlanRule.Usual ? Planning.RuleWithoutAutomaticSteps : PlanRule.Usual;
         var change = ConsultationChange.None with { Rule = anotherRule };
-        return HasEffect(text.ChangeAndResumeSignOff(by, basedOn: null, change, now, ConsultationContext.None));
+        return HasEffect(jointText.ChangeAndResumeSignOff(by, basedOn: null, change, now, ConsultationContext.None));
     }
 
     private static bool HasEffect(Decision<ConsultationEvent> decision) => !decision.Events.IsEmpty;

@@ -95,30 +95,30 @@ internal sealed partial record Consultation
             return timeRefusal;
         }
 
-        var wanted = DetailsAfter(change, now);
+        var wantedDetails = DetailsAfter(change, now);
 
         // A text must be ready by its deadline, or by its oral hearing if that is later.
-        var movesDate = wanted.ReadyBy != ResponseReadyBy;
-        return CheckDetails(wanted) switch
+        var movesDate = wantedDetails.ReadyBy != ResponseReadyBy;
+        return CheckDetails(wantedDetails) switch
         {
             { } invalid => invalid,
-            _ when movesDate && CheckDeadlineNotPast(by, wanted.ReadyBy, now) is { } inThePast => inThePast,
+            _ when movesDate && CheckDeadlineNotPast(by, wantedDetails.ReadyBy, now) is { } inThePast => inThePast,
             _ when basedOn is not null && basedOn != Revision => ConsultationRefusals.StaleRevision(Revision),
-            _ when wanted == Details => Decision.AlreadySo,
-            _ => ChangeDetailsIfStateAllows(by, wanted, now),
+            _ when wantedDetails == Details => Decision.AlreadySo,
+            _ => ChangeDetailsIfStateAllows(by, wantedDetails, now),
         };
     }
 
     private Decision<ConsultationEvent> ChangeDetailsIfStateAllows(
         Caller by,
-        ConsultationDetails wanted,
+        ConsultationDetails wantedDetails,
         DateTimeOffset now
     )
     {
         var isSubmitted = Response.State == ResponseState.Submitted;
-        if (isSubmitted && wanted.EqualsExceptNetwork(Details))
+        if (isSubmitted && wantedDetails.EqualsExceptNetwork(Details))
         {
-            return ProfileChangedEvent(wanted.Profile);
+            return ProfileChangedEvent(wantedDetails.Profile);
         }
 
         if (IsManuallyClosedFor(by))
@@ -127,13 +127,13 @@ internal sealed partial record Consultation
         }
 
         // A committee can move its hearing after the notes are finished.
-        var movesOnlyHearing = IsOralHearing && wanted.EqualsExceptDatesAndNetwork(Details);
+        var movesOnlyHearing = IsOralHearing && wantedDetails.EqualsExceptDatesAndNetwork(Details);
         if (isSubmitted && !movesOnlyHearing)
         {
             return ConsultationRefusals.IsSubmitted;
         }
 
-        var changesHeadline = TitleIssuerAndReferenceOf(wanted.Profile) != TitleIssuerAndReferenceOf(Profile);
+        var changesHeadline = TitleIssuerAndReferenceOf(wantedDetails.Profile) != TitleIssuerAndReferenceOf(Profile);
         if (changesHeadline && Response.FixedFile is not null)
         {
             return ConsultationRefusals.FileIsFixed;
@@ -144,8 +144,11 @@ internal sealed partial record Consultation
             return ConsultationRefusals.BeingSigned;
         }
 
-        ConsultationChanged changed = new(wanted.Profile, wanted.Deadline, wanted.Rule) { By = by.Organisation };
-        var hasTimeLeft = wanted.ReadyBy > now;
+        ConsultationChanged changed = new(wantedDetails.Profile, wantedDetails.Deadline, wantedDetails.Rule)
+        {
+            By = by.Organisation,
+        };
+        var hasTimeLeft = wantedDetails.ReadyBy > now;
         if (IsOver && hasTimeLeft)
         {
             return WithVerdictsLapsedIfHeadlineChanged(changed).Add(new ConsultationOpened());
@@ -156,7 +159,7 @@ internal sealed partial record Consultation
             return tooLate;
         }
 
-        var isImport = !hasTimeLeft && (LeftToOperator || wanted.ReadyBy != ResponseReadyBy);
+        var isImport = !hasTimeLeft && (LeftToOperator || wantedDetails.ReadyBy != ResponseReadyBy);
         return WithVerdictsLapsedIfHeadlineChanged(changed with { LeftToOperator = isImport });
     }
 

@@ -36,8 +36,8 @@ internal sealed partial record Consultation
             return Decision.AlreadySo;
         }
 
-        var sent = file with { At = now, FixedAt = file.At, Facts = file.Facts with { IsUnsent = false } };
-        return SubmissionEvents(sent).ToImmutableArray();
+        var sentSubmission = file with { At = now, FixedAt = file.At, Facts = file.Facts with { IsUnsent = false } };
+        return SubmissionEvents(sentSubmission).ToImmutableArray();
     }
 
     /// <summary>

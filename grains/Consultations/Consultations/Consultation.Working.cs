@@ -15,19 +15,19 @@ internal sealed partial record Consultation
     /// must accept the statement's characters; the consultation must exist and not be hidden
     /// (<see cref="IsHiddenFrom"/>); and <see cref="CheckVerdictRequest"/> must pass.
     /// </remarks>
-    /// <param name="given">The request as it will be stored.</param>
+    /// <param name="verdict">The request as it will be stored.</param>
     /// <param name="statement">The request's normalised text; null if it has none.</param>
     public Decision<ConsultationEvent> GiveVerdictAndConfirmFindings(
         ResponseWorkContext work,
         GivenVerdict request,
-        CentreVerdict given,
+        CentreVerdict verdict,
         string? statement
     ) =>
         Response
-            .GiveVerdict(work, given, statement)
+            .GiveVerdict(work, verdict, statement)
             .Then(events => With(events).Response.ConfirmFindings(work.By, request.Confirmed))
             .WithFallbackRefusal(GivenVerdictFields.All.Check(request) ?? CheckHeadlineUnchanged(request))
-            .RefuseIfCentreClosed(work.ClosedCentres, _ => IsSignatureGivenNow(request) ? [given.Centre] : []);
+            .RefuseIfCentreClosed(work.ClosedCentres, _ => IsSignatureGivenNow(request) ? [verdict.Centre] : []);
 
     public Refusal? CheckVerdictRequest(Caller by, GivenVerdict request, DateTimeOffset now) =>
         Response.CheckCanRead(by) ?? CheckBackdating(by, request.At, now);
@@ -50,17 +50,17 @@ internal sealed partial record Consultation
     public static bool IsSignatureGivenNow(GivenVerdict request) =>
         request is { Verdict: Verdict.Sign or Verdict.SignExcept, At: null };
 
-    /// <param name="written">The request as it will be stored.</param>
+    /// <param name="writtenSection">The request as it will be stored.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
     public Decision<ConsultationEvent> WriteSection(
         ResponseWorkContext work,
         int basedOn,
         SectionText request,
-        Section written,
+        Section writtenSection,
         OrganisationId? replaced
     ) =>
         Response
-            .WriteSection(work, basedOn, written, replaced, request.Confirmed)
+            .WriteSection(work, basedOn, writtenSection, replaced, request.Confirmed)
             .WithFallbackRefusal(SectionTextFields.All.Check(request));
 
     /// <remarks>
@@ -98,8 +98,10 @@ internal sealed partial record Consultation
         ImmutableArray<AmendmentView> earlier
     )
     {
-        var own = earlier.Where(it => it.Organisation == work.By.Organisation && it.State != AmendmentState.Rejected);
-        var added = parts.RemoveAll(part => own.Any(part.IsRepeatOf));
+        var ownAmendments = earlier.Where(it =>
+            it.Organisation == work.By.Organisation && it.State != AmendmentState.Rejected
+        );
+        var added = parts.RemoveAll(part => ownAmendments.Any(part.IsRepeatOf));
 
         // The same form can arrive twice at once, so an amendment that came after the list was read may be a repeat.
         var unread = Response.OpenAmendments.ExceptBy(earlier.Select(it => it.Id), it => it.Id).ToArray();
@@ -111,16 +113,16 @@ internal sealed partial record Consultation
         );
     }
 
-    /// <param name="stored">The normalised text.</param>
+    /// <param name="storedText">The normalised text.</param>
     public Decision<ConsultationEvent> AddComment(
         ResponseWorkContext work,
         int section,
         int? thread,
         string text,
-        StoredText stored
+        StoredText storedText
     ) =>
         Response
-            .Comment(work, section, thread, stored.Body, stored.Hash)
+            .Comment(work, section, thread, storedText.Body, storedText.Hash)
             .WithFallbackRefusal(CommandTextFields.Comment.Check(text));
 
     /// <summary>Adds a last comment to a thread, and resolves it.</summary>
@@ -129,9 +131,9 @@ internal sealed partial record Consultation
         int section,
         int thread,
         string text,
-        StoredText stored
+        StoredText storedText
     ) =>
-        AddComment(work, section, thread, text, stored)
+        AddComment(work, section, thread, text, storedText)
             .Then(events => With(events).Response.ResolveThread(work, thread));
 
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>

@@ -157,20 +157,22 @@ internal sealed partial record Consultation
 
     /// <remarks><see cref="CheckBackdating"/> comes first, and also refuses a repeated command.</remarks>
     /// <param name="madeOf">The state from which the file was rendered. It must be the current one.</param>
-    /// <param name="made">The submission with the rendered file; null if a refusal prevented the rendering.</param>
+    /// <param name="newSubmission">
+    /// The submission with the rendered file; null if a refusal prevented the rendering.
+    /// </param>
     public Decision<ConsultationEvent> Submit(
         Caller by,
         NewSubmission submission,
         Consultation madeOf,
-        Submission? made,
+        Submission? newSubmission,
         DateTimeOffset now
     ) =>
         CheckCanSubmit(by, submission, now) switch
         {
             { } refusal => refusal,
-            _ when made is null || !ReferenceEquals(this, madeOf) => ConsultationRefusals.ChangedMeanwhile,
-            _ when submission.OnlyFixesFile => new ResponseFileFixed(made),
-            _ => SubmissionEvents(made).ToImmutableArray(),
+            _ when newSubmission is null || !ReferenceEquals(this, madeOf) => ConsultationRefusals.ChangedMeanwhile,
+            _ when submission.OnlyFixesFile => new ResponseFileFixed(newSubmission),
+            _ => SubmissionEvents(newSubmission).ToImmutableArray(),
         };
 
     /// <summary>

@@ -145,15 +145,15 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         }
     }
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Consultation, ConsultationEvent> happened)
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var after = happened.After;
-        return happened.Change switch
+        var after = applied.After;
+        return applied.Change switch
         {
             ConsultationDeclined declined => [declined.Centre],
             ConsultationReconsidered reconsidered => [reconsidered.Centre],
             ConsultationRemovalSeen => [after.ResponsibleCentre],
-            PartyLeft => happened.Before.Response.Centres,
+            PartyLeft => applied.Before.Response.Centres,
             var change when ChangesConsultationRow(change) => after.IsOpEd
                 ? after.OrganisationsListingIt
                 : [after.Owner],
@@ -205,33 +205,33 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             _ => change,
         };
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Consultation, ConsultationEvent> happened) =>
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Consultation, ConsultationEvent> applied) =>
         [
-            .. ConsultationRowStatements(happened),
-            .. PartyStatements(happened),
-            .. ConsultationLabels.StatementsFor(happened),
-            .. DeclinedCentreStatements(happened),
-            .. happened.After.RemovedFrom.OwnerTaskRows(
-                $"consultation/h:{happened.Id}",
-                happened.Id,
-                happened.Before.ResponsibleCentre,
-                happened.After.ResponsibleCentre
+            .. ConsultationRowStatements(applied),
+            .. PartyStatements(applied),
+            .. ConsultationLabels.StatementsFor(applied),
+            .. DeclinedCentreStatements(applied),
+            .. applied.After.RemovedFrom.OwnerTaskRows(
+                $"consultation/h:{applied.Id}",
+                applied.Id,
+                applied.Before.ResponsibleCentre,
+                applied.After.ResponsibleCentre
             ),
-            .. DiscussionRows.StatementsFor(happened),
-            .. ResponseNotices.StatementsFor(happened),
-            .. FixedFileStatements(happened),
-            .. SubmissionStatements(happened),
-            .. PublicChangeStatements(happened),
+            .. DiscussionRows.StatementsFor(applied),
+            .. ResponseNotices.StatementsFor(applied),
+            .. FixedFileStatements(applied),
+            .. SubmissionStatements(applied),
+            .. PublicChangeStatements(applied),
             .. SearchDocument.IndexStatementsForChange(
-                $"consultation/h:{happened.Id}",
-                happened.Id,
-                SearchDocumentOf(happened.Before),
-                SearchDocumentOf(happened.After)
+                $"consultation/h:{applied.Id}",
+                applied.Id,
+                SearchDocumentOf(applied.Before),
+                SearchDocumentOf(applied.After)
             ),
             .. Deadlines.RowsForChange(
-                $"consultation/h:{happened.Id}",
-                happened.Before.NextDueAt,
-                happened.After.NextDueAt
+                $"consultation/h:{applied.Id}",
+                applied.Before.NextDueAt,
+                applied.After.NextDueAt
             ),
         ];
 
@@ -349,51 +349,51 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     /// <summary>The centres that are not asked any more.</summary>
     private static ImmutableArray<Statement> DeclinedCentreStatements(
-        AppliedEvent<Consultation, ConsultationEvent> happened
+        AppliedEvent<Consultation, ConsultationEvent> applied
     ) =>
-        happened.Change switch
+        applied.Change switch
         {
             ConsultationDeclined declined =>
             [
                 Statement.Of(
-                    $"INSERT INTO consultation_declined (consultation, centre) VALUES ({happened.Id}, {declined.Centre.Value})"
+                    $"INSERT INTO consultation_declined (consultation, centre) VALUES ({applied.Id}, {declined.Centre.Value})"
                 ),
             ],
             ConsultationReconsidered reconsidered =>
             [
                 Statement.Of(
-                    $"DELETE FROM consultation_declined WHERE consultation = {happened.Id} AND centre = {reconsidered.Centre.Value}"
+                    $"DELETE FROM consultation_declined WHERE consultation = {applied.Id} AND centre = {reconsidered.Centre.Value}"
                 ),
             ],
             _ => [],
         };
 
     /// <summary>The lead's task to send the file is found by this, however old the consultation is.</summary>
-    private static IEnumerable<Statement> FixedFileStatements(AppliedEvent<Consultation, ConsultationEvent> happened)
+    private static IEnumerable<Statement> FixedFileStatements(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var response = happened.After.Response;
-        if (response.FixedFile != happened.Before.Response.FixedFile)
+        var response = applied.After.Response;
+        if (response.FixedFile != applied.Before.Response.FixedFile)
         {
             var lead = response.FixedFile is null ? null : response.Lead.Value;
-            yield return Statement.Of($"UPDATE consultation_row SET unsent_by = {lead} WHERE id = {happened.Id}");
+            yield return Statement.Of($"UPDATE consultation_row SET unsent_by = {lead} WHERE id = {applied.Id}");
         }
     }
 
     /// <summary>The row by which a submission is listed, and found by the hash of its file.</summary>
-    private static IEnumerable<Statement> SubmissionStatements(AppliedEvent<Consultation, ConsultationEvent> happened)
+    private static IEnumerable<Statement> SubmissionStatements(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        if (happened.Change is ResponseSubmitted { Submission: var submission })
+        if (applied.Change is ResponseSubmitted { Submission: var submission })
         {
             var signed = JournalJson.Write(
-                happened.After.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre)
+                applied.After.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre)
             );
-            var reserving = happened
+            var reserving = applied
                 .After.Response.Named.Where(it => it.Verdict == Verdict.SignExcept)
                 .Select(it => it.Centre);
             yield return Statement.Of(
                 $"""
                 INSERT INTO response_submission (hash, consultation, seq, at, signed, with_reservation)
-                VALUES ({submission.Hash.Value}, {happened.Id}, {EventPosition.OfThisEvent}, {submission.At}, {signed},
+                VALUES ({submission.Hash.Value}, {applied.Id}, {EventPosition.OfThisEvent}, {submission.At}, {signed},
                   {JournalJson.Write(reserving)})
                 """
             );

@@ -15,7 +15,7 @@ internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTime
         moments.OfType<Moment>().Select(it => Oslo.InstantOrRefusalOf(it).Refusal).OfType<Refusal>().FirstOrDefault();
 
     public static DateTimeOffset? InstantOf(Moment? moment) =>
-        moment is { } given ? Oslo.InstantOrRefusalOf(given).Instant : null;
+        moment is { } givenTime ? Oslo.InstantOrRefusalOf(givenTime).Instant : null;
 
     public bool EqualsExceptNetwork(ConsultationDetails other) =>
         other == this with { Profile = Profile with { Network = other.Profile.Network } };

@@ -19,7 +19,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var (stored, wrong) = await discussion.ValidateAmendment(Id, section, amendment, cancellation);
+        var (storedText, wrong) = await discussion.ValidateAmendment(Id, section, amendment, cancellation);
         if (wrong is not null)
         {
             return wrong;
@@ -38,10 +38,10 @@ internal sealed partial class ConsultationGrain
                     WorkContextFor(it, command),
                     section,
                     amendment,
-                    stored!.Hash,
+                    storedText!.Hash,
                     explanation.FirstOrDefault()?.Hash
                 ),
-            ExtrasWithTexts([stored!, .. explanation]),
+            ExtrasWithTexts([storedText!, .. explanation]),
             cancellation
         );
         return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
@@ -144,8 +144,8 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        var written = carried is { MergedSection: { } section, MergedText: { } made }
-            ? await findings.ScanForSaving(Id, section, made.Body)
+        var writtenSection = carried is { MergedSection: { } section, MergedText: { } newText }
+            ? await findings.ScanForSaving(Id, section, newText.Body)
             : null;
         return await Record(
             command,
@@ -157,7 +157,7 @@ internal sealed partial class ConsultationGrain
                     },
                     id,
                     carried?.MergedSectionVersion ?? 0,
-                    written,
+                    writtenSection,
                     acceptance.Confirmed,
                     isReworded: carried is { IsReworded: true }
                 ),
@@ -173,9 +173,9 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(command.By) is { } hidden)
+        if (CheckCanReadResponse(command.By) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         if (await discussion.FindAmendment(Id, id, cancellation) is not { } old)
@@ -189,14 +189,14 @@ internal sealed partial class ConsultationGrain
         }
 
         var renewal = await discussion.RenewedReplacement(Id, Committed.Response, old, version, cancellation);
-        var stored = StoredTextFactory.ToSalted(renewal?.Text ?? "");
+        var storedText = StoredTextFactory.ToSalted(renewal?.Text ?? "");
         OpenAmendment? renewed = renewal is { } range
-            ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash)
+            ? new(0, old.Section, basedOn, range.From, range.To, storedText.Hash)
             : null;
         var outcome = await Record(
             command,
             consultation => consultation.Response.RenewAmendment(WorkContextFor(consultation, command), old, renewed),
-            ExtrasWithTexts([stored]),
+            ExtrasWithTexts([storedText]),
             cancellation
         );
         return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
@@ -209,7 +209,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.NormaliseTextForStorage(reason);
+        var (_, storedTexts, refusal) = ResponseTexts.NormaliseTextForStorage(reason);
         if (refusal is not null)
         {
             return refusal;
@@ -226,9 +226,9 @@ internal sealed partial class ConsultationGrain
                     },
                     id,
                     reason,
-                    stored[0].Hash
+                    storedTexts[0].Hash
                 ),
-            ExtrasWithTexts(stored),
+            ExtrasWithTexts(storedTexts),
             cancellation
         );
         return await AmendmentViewOf(outcome, _ => id, cancellation);
@@ -236,9 +236,9 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<AmendmentShown>> Amendment(Caller by, int id, CancellationToken cancellation)
     {
-        if (CheckCanReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var amendment = await discussion.LoadAmendmentWithDifferences(Id, Committed.Response, id, cancellation);
@@ -252,14 +252,14 @@ internal sealed partial class ConsultationGrain
         int limit,
         CancellationToken cancellation
     ) =>
-        CheckCanReadResponse(by) is { } hidden
-            ? hidden
+        CheckCanReadResponse(by) is { } refusal
+            ? refusal
             : await discussion.ListAmendments(Id, state, after, limit, cancellation);
 
     public async Task<Outcome<ImmutableArray<ReviewedAmendment>>> ReviewAmendments(
         Caller by,
         CancellationToken cancellation
-    ) => CheckCanReadResponse(by) is { } hidden ? hidden : await reviews.ReadFor(Id, by, cancellation);
+    ) => CheckCanReadResponse(by) is { } refusal ? refusal : await reviews.ReadFor(Id, by, cancellation);
 
     public Task<Outcome<CommentView>> Comment(
         Command command,
@@ -271,7 +271,7 @@ internal sealed partial class ConsultationGrain
         RecordComment(
             command,
             text,
-            (state, stored) => state.AddComment(WorkContextFor(state, command), section, thread, text, stored),
+            (state, storedText) => state.AddComment(WorkContextFor(state, command), section, thread, text, storedText),
             cancellation
         );
 
@@ -287,7 +287,7 @@ internal sealed partial class ConsultationGrain
         return await RecordComment(
             command,
             text,
-            (state, stored) =>
+            (state, storedText) =>
                 state.CommentAndResolveThread(
                     WorkContextFor(state, command) with
                     {
@@ -296,7 +296,7 @@ internal sealed partial class ConsultationGrain
                     section,
                     thread,
                     text,
-                    stored
+                    storedText
                 ),
             cancellation
         );
@@ -344,9 +344,9 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var commit = Journal.LastCommit;
@@ -354,8 +354,11 @@ internal sealed partial class ConsultationGrain
         var contributions = await Contributions.Read(readModel, Id, consultation.Response, cancellation);
         var unanswered = contributions.WaitingFor(organisation);
         ImmutableArray<int> sections = [.. unanswered.Select(it => it.Section).Distinct().Order()];
-        PartyDiscussion own = new(unanswered, HasReplied: contributions.ReplyOf(organisation) != FeedbackReply.Pending);
-        var steps = ResponseTasks.ForParty(consultation, organisation, own, Clock.Now());
+        PartyDiscussion ownDiscussion = new(
+            unanswered,
+            HasReplied: contributions.ReplyOf(organisation) != FeedbackReply.Pending
+        );
+        var steps = ResponseTasks.ForParty(consultation, organisation, ownDiscussion, Clock.Now());
         if (organisation == consultation.Response.Lead && !steps.IsEmpty)
         {
             var since = await EventsSinceLeadActed.Read(
@@ -387,13 +390,18 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.NormaliseTextForStorage(text);
+        var (_, storedTexts, refusal) = ResponseTexts.NormaliseTextForStorage(text);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var outcome = await Record(command, it => decide(it, stored[0]), ExtrasWithTexts(stored), cancellation);
+        var outcome = await Record(
+            command,
+            it => decide(it, storedTexts[0]),
+            ExtrasWithTexts(storedTexts),
+            cancellation
+        );
         return await CommentViewOf(outcome, it => it.Response.Comments, cancellation);
     }
 

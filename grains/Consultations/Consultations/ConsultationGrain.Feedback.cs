@@ -9,7 +9,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (_, stored, invalid) = ResponseTexts.NormaliseTextForStorage(explanation.Text);
+        var (_, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(explanation.Text);
         if (invalid is not null)
         {
             return invalid;
@@ -18,8 +18,8 @@ internal sealed partial class ConsultationGrain
         var amendment = await discussion.FindAmendment(Id, explanation.Amendment, cancellation);
         var outcome = await Record(
             command,
-            it => FeedbackFor(it, command).ExplainAmendment(amendment, explanation, stored[0]),
-            ExtrasWithTexts(stored),
+            it => FeedbackFor(it, command).ExplainAmendment(amendment, explanation, storedTexts[0]),
+            ExtrasWithTexts(storedTexts),
             cancellation
         );
         return await AmendmentViewOf(outcome, _ => explanation.Amendment, cancellation);

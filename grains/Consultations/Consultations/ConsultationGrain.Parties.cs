@@ -51,7 +51,8 @@ internal sealed partial class ConsultationGrain
         }
 
         var isOfCentre =
-            by.Organisation is { } own && (await GrainFactory.CentreQueries.Missing([own], cancellation)).IsEmpty;
+            by.Organisation is { } ownOrganisation
+            && (await GrainFactory.CentreQueries.Missing([ownOrganisation], cancellation)).IsEmpty;
         return Committed.Response.LeadShownTo(by, isOfCentre);
     }
 
@@ -122,9 +123,9 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(command.By) is { } hidden)
+        if (CheckCanReadResponse(command.By) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var missing = await GrainFactory.MemberQueries.Missing(parties, cancellation);

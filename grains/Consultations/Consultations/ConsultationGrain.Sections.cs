@@ -13,7 +13,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (section, stored, invalid) = await PrepareSection(number, text, command.By, cancellation);
+        var (section, storedText, invalid) = await PrepareSection(number, text, command.By, cancellation);
         var refusal = invalid ?? CheckCanReadResponse(command.By);
         if (refusal is not null)
         {
@@ -26,11 +26,11 @@ internal sealed partial class ConsultationGrain
                 await SectionHistory.ListVersions(readModel, Id, number, basedOn - 1, 1, [], cancellation)
             ).FirstOrDefault()
             : null;
-        var written = await findings.ScanForSaving(Id, section!, stored!.Body);
+        var writtenSection = await findings.ScanForSaving(Id, section!, storedText!.Body);
         var outcome = await Record(
             command,
-            it => it.WriteSection(WorkContextFor(it, command), basedOn, text, written, replaced?.Organisation),
-            ExtrasWithTexts([stored!]),
+            it => it.WriteSection(WorkContextFor(it, command), basedOn, text, writtenSection, replaced?.Organisation),
+            ExtrasWithTexts([storedText!]),
             cancellation
         );
         if (outcome.Refusal is { Kind: RefusalKind.Stale } stale && basedOn > 0)
@@ -39,7 +39,7 @@ internal sealed partial class ConsultationGrain
                 stale,
                 number,
                 basedOn,
-                $"{section!.Title}\n\n{stored.Body}",
+                $"{section!.Title}\n\n{storedText.Body}",
                 cancellation
             );
         }
@@ -50,7 +50,7 @@ internal sealed partial class ConsultationGrain
         }
 
         var response = outcome.Value.State.Response;
-        SectionView view = new(response.Sections[number - 1].Summary, stored.Body)
+        SectionView view = new(response.Sections[number - 1].Summary, storedText.Body)
         {
             PartyChanges = response.PartyChanges,
         };
@@ -158,23 +158,23 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var response = Committed.Response;
-        if (response.VerdictShownTo(by, centre) is not { } given)
+        if (response.VerdictShownTo(by, centre) is not { } verdict)
         {
             return ConsultationRefusals.NoVerdictGiven;
         }
 
         var differences = ImmutableArray.CreateBuilder<SectionDifference>();
-        foreach (var number in response.LapsedSectionsOf(given with { IsForEarlierHeadline = false }))
+        foreach (var number in response.LapsedSectionsOf(verdict with { IsForEarlierHeadline = false }))
         {
             var current = response.Sections[number - 1];
-            var read = given.Read.FirstOrDefault(it => it.Number == number) is { } was
-                ? await SectionHistory.ReadVersion(readModel, Id, number, was.Version, cancellation)
+            var read = verdict.Read.FirstOrDefault(it => it.Number == number) is { } previousSection
+                ? await SectionHistory.ReadVersion(readModel, Id, number, previousSection.Version, cancellation)
                 : null;
             var before = read is null ? "" : await ReadTextCoveredBySignature(read, cancellation);
             var after = response.IsCurrentSection(number)

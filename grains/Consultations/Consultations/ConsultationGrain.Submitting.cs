@@ -14,9 +14,9 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CheckCanReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var response = Committed.Response;
@@ -41,15 +41,15 @@ internal sealed partial class ConsultationGrain
         var accessRefusal = state.Response.IsBegun
             ? CheckCanReadResponse(by)
             : CheckCanRead(by) ?? state.CheckOwner(by, coordinates);
-        var (section, stored, invalid) = ResponseTexts.PrepareSection(number, text);
+        var (section, storedText, invalid) = ResponseTexts.PrepareSection(number, text);
         var refusal = accessRefusal ?? invalid;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var found = await findings.ScanUnsavedText(Id, section!, stored!.Body);
-        return UnconfirmedFindingViews(by, found, section, party: null);
+        var foundFindings = await findings.ScanUnsavedText(Id, section!, storedText!.Body);
+        return UnconfirmedFindingViews(by, foundFindings, section, party: null);
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
@@ -84,21 +84,21 @@ internal sealed partial class ConsultationGrain
         return await outcome.Then(async current =>
         {
             var confirmed = current.State.Response.PersonalDataFindings.Where(it => it.Finding.Id == finding);
-            var shown = await BuildFindingViews(
+            var shownFindings = await BuildFindingViews(
                 current.State,
                 command.By,
                 [.. confirmed.Select(it => (0, it))],
                 cancellation
             );
-            return shown[0];
+            return shownFindings[0];
         });
     }
 
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
         var consultation = Committed;
-        return consultation.Response.Submission is null && CheckCanReadResponse(by) is { } hidden
-            ? hidden
+        return consultation.Response.Submission is null && CheckCanReadResponse(by) is { } refusal
+            ? refusal
             : await files.RenderCurrent(consultation, format, cancellation);
     }
 
@@ -136,13 +136,13 @@ internal sealed partial class ConsultationGrain
         {
             var before = Committed;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
-            var sent = before.CheckCanSubmit(command.By, submission, Clock.Now()) is null
+            var sentSubmission = before.CheckCanSubmit(command.By, submission, Clock.Now()) is null
                 ? await RenderSubmission(before, submission, at, cancellation)
                 : null;
             var recorded = await Record(
                 command,
-                it => it.Submit(command.By, submission, before, sent?.Submission, Clock.Now()),
-                sent is null ? AppendExtras.None : ExtrasWithTexts(sent.StoredTexts),
+                it => it.Submit(command.By, submission, before, sentSubmission?.Submission, Clock.Now()),
+                sentSubmission is null ? AppendExtras.None : ExtrasWithTexts(sentSubmission.StoredTexts),
                 cancellation
             );
             return recorded.ToAttemptOutdatedOnConflict(ConsultationRefusals.ChangedMeanwhile);
@@ -213,13 +213,13 @@ internal sealed partial class ConsultationGrain
             var sending = change.SentAt is null
                 ? Decision.AlreadySo
                 : state.ConfirmFileWasSent(command.By, change.SentFile, Clock.Now());
-            var sent = state.With(sending.Events).Response;
+            var sentResponse = state.With(sending.Events).Response;
             return sending
-                .Then(_ => sent.ChangeSubmission(command.By, basedOn, state.Revision, change, facts))
+                .Then(_ => sentResponse.ChangeSubmission(command.By, basedOn, state.Revision, change, facts))
                 .Then(_ =>
                     change.Outcome is null
                         ? Decision.AlreadySo
-                        : sent.RecordOutcome(command.By, basedOn, state.Revision, points)
+                        : sentResponse.RecordOutcome(command.By, basedOn, state.Revision, points)
                 );
         }
 
@@ -265,7 +265,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var (file, names, sender) = await files.RenderFinal(consultation, submission, at, cancellation);
-        var stored = ResponseFiles.EncodeForStorage(file);
+        var storedText = ResponseFiles.EncodeForStorage(file);
         var (facts, lines) = ResponseTexts.PrepareSubmissionDetails(
             new SubmissionChange(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
             isSalted: submission.OnlyFixesFile
@@ -280,8 +280,16 @@ internal sealed partial class ConsultationGrain
         {
             IsUnsent = submission.IsUnsent || submission.OnlyFixesFile,
         };
-        Submission rendered = new(submission.Format, file.Hash, file.Content.Length, stored.Hash, at, names, sending);
-        return new(rendered, [stored, sender, .. lines]);
+        Submission rendered = new(
+            submission.Format,
+            file.Hash,
+            file.Content.Length,
+            storedText.Hash,
+            at,
+            names,
+            sending
+        );
+        return new(rendered, [storedText, sender, .. lines]);
     }
 
     private Task<Outcome<SubmissionView>> SubmissionViewOf(
@@ -298,20 +306,20 @@ internal sealed partial class ConsultationGrain
 
     /// <summary>The findings with the passages found. Each text is scanned once.</summary>
     private async Task<ImmutableArray<FindingView>> BuildFindingViews(
-        Consultation text,
+        Consultation jointText,
         Caller by,
         ImmutableArray<(int Number, PlacedFinding Placed)> page,
         CancellationToken cancellation
     )
     {
-        AllowedActions allowed = new(text, by, Clock.Now());
+        AllowedActions allowed = new(jointText, by, Clock.Now());
         var found = ImmutableArray.CreateBuilder<FindingView>();
         foreach (
             var (place, some) in page.GroupBy(one => (one.Placed.SectionNumber, one.Placed.VerdictCentre))
                 .Select(it => (it.Key, it))
         )
         {
-            var parts = await Parts(text.Response, place.SectionNumber, place.VerdictCentre, cancellation);
+            var parts = await Parts(jointText.Response, place.SectionNumber, place.VerdictCentre, cancellation);
             found.AddRange(
                 some.Select(one => new FindingView(
                     one.Number,
@@ -320,7 +328,7 @@ internal sealed partial class ConsultationGrain
                     place.SectionNumber,
                     place.VerdictCentre,
                     parts.GetValueOrDefault(one.Placed.Finding.Id),
-                    text.Response.Confirmed.Contains(one.Placed.Finding.Id)
+                    jointText.Response.Confirmed.Contains(one.Placed.Finding.Id)
                 )
                 {
                     CanBeConfirmed = allowed.CanConfirmFinding(one.Placed),
@@ -354,12 +362,12 @@ internal sealed partial class ConsultationGrain
 
     private ImmutableArray<FindingView> UnconfirmedFindingViews(
         Caller caller,
-        ImmutableArray<Finding> found,
+        ImmutableArray<Finding> findings,
         Section? section,
         OrganisationId? party
     ) =>
         [
-            .. from finding in found.Take(ResponseFindings.MaxPerText)
+            .. from finding in findings.Take(ResponseFindings.MaxPerText)
             let id = ResponseFindings.IdOf(finding)
             where !Committed.Response.Confirmed.Contains(id)
             let part = ResponseFindings.PositionOf(finding, section?.Title)

@@ -80,7 +80,7 @@ internal sealed partial class ConsultationGrain(
 
     public async Task<Outcome<ConsultationView>> Open(Command command, CancellationToken cancellation)
     {
-        OrganisationId[] opener = command.By.Organisation is { } own ? [own] : [];
+        OrganisationId[] opener = command.By.Organisation is { } ownOrganisation ? [ownOrganisation] : [];
         var context = ConsultationContext.None with
         {
             IsNationalCoordinator = await IsNationalCoordinator(command.By, cancellation),
@@ -150,8 +150,8 @@ internal sealed partial class ConsultationGrain(
     }
 
     public async Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation) =>
-        CheckCanReadResponse(by) is { } hidden
-            ? hidden
+        CheckCanReadResponse(by) is { } refusal
+            ? refusal
             : await views.BuildView(Id, Journal.LastCommit, by, cancellation);
 
     public Task<Outcome<ResponseView>> Freeze(Command command, CancellationToken cancellation) =>
@@ -224,7 +224,7 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var (words, stored, invalid) = ResponseTexts.NormaliseTextForStorage(verdict.Text);
+        var (words, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(verdict.Text);
         var refusal = invalid
             ?? CheckCanRead(command.By)
             ?? Committed.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
@@ -237,18 +237,18 @@ internal sealed partial class ConsultationGrain(
         var before = Committed.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
         if (words is not null && before is not null && await texts.ReadText(before, cancellation) == words)
         {
-            stored = [];
+            storedTexts = [];
         }
 
         var read = verdict
             .Hashes.OrderBy(it => it.Number)
             .Select(it => new SignedSection(it.Number, Version: 0, it.Hash))
             .ToImmutableArray();
-        CentreVerdict given = new(
+        CentreVerdict givenVerdict = new(
             centre,
             verdict.Verdict,
             [.. verdict.Except.Distinct().Order()],
-            words is null ? null : stored.FirstOrDefault()?.Hash ?? before,
+            words is null ? null : storedTexts.FirstOrDefault()?.Hash ?? before,
             read,
             verdict.At?.ToUniversalTime() ?? Clock.Now()
         )
@@ -270,10 +270,10 @@ internal sealed partial class ConsultationGrain(
                         ClosedCentres = closed,
                     },
                     verdict,
-                    given,
+                    givenVerdict,
                     words
                 ),
-            ExtrasWithTexts(stored),
+            ExtrasWithTexts(storedTexts),
             cancellation
         );
     }
@@ -313,7 +313,7 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.NormaliseTextForStorage(words);
+        var (_, storedTexts, refusal) = ResponseTexts.NormaliseTextForStorage(words);
         if (refusal is not null)
         {
             return Task.FromResult<Outcome<ResponseView>>(refusal);
@@ -321,8 +321,8 @@ internal sealed partial class ConsultationGrain(
 
         return RecordAndViewResponse(
             command,
-            it => decide(it, stored.FirstOrDefault()?.Hash),
-            ExtrasWithTexts(stored),
+            it => decide(it, storedTexts.FirstOrDefault()?.Hash),
+            ExtrasWithTexts(storedTexts),
             cancellation
         );
     }
@@ -357,10 +357,10 @@ internal sealed partial class ConsultationGrain(
     private ResponseWorkContext WorkContextFor(Consultation state, Command command) =>
         state.WorkContextFor(command.By, Clock.Now());
 
-    private static AppendExtras ExtrasWithTexts(ImmutableArray<StoredText> stored) =>
+    private static AppendExtras ExtrasWithTexts(ImmutableArray<StoredText> storedTexts) =>
         AppendExtras.None with
         {
-            Texts = stored,
+            Texts = storedTexts,
         };
 
     /// <summary>
@@ -375,13 +375,13 @@ internal sealed partial class ConsultationGrain(
     /// <summary>True for a new network in which the caller cannot publish.</summary>
     private async Task<bool> IsForbiddenNetwork(NetworkId? network, Caller by, CancellationToken cancellation)
     {
-        if (network is not { } named || named == Committed.Profile.Network)
+        if (network is not { } namedNetwork || namedNetwork == Committed.Profile.Network)
         {
             return false;
         }
 
         var poster = by.Organisation ?? Committed.Owner;
-        return !await GrainFactory.MayAddNetworks(by, poster, [named], cancellation);
+        return !await GrainFactory.MayAddNetworks(by, poster, [namedNetwork], cancellation);
     }
 
     /// <summary>Only a centre can lead. Centres and member organisations can take part.</summary>

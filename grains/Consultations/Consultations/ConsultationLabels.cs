@@ -5,23 +5,23 @@ namespace NetworkBackend.Consultations;
 /// <summary>The kind, network and topics of consultations, by which all their lists select.</summary>
 internal static class ConsultationLabels
 {
-    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Consultation, ConsultationEvent> happened)
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        if (happened.Change is not (ConsultationDiscovered or ConsultationChanged or ConsultationNetworkRemoved))
+        if (applied.Change is not (ConsultationDiscovered or ConsultationChanged or ConsultationNetworkRemoved))
         {
             yield break;
         }
 
-        var profile = happened.After.Profile;
-        yield return Statement.Of($"DELETE FROM consultation_label WHERE consultation = {happened.Id}");
+        var profile = applied.After.Profile;
+        yield return Statement.Of($"DELETE FROM consultation_label WHERE consultation = {applied.Id}");
         foreach (var topic in profile.Topics.Distinct())
         {
-            yield return InsertLabel(happened.Id, LabelCriterion.Topic, topic);
+            yield return InsertLabel(applied.Id, LabelCriterion.Topic, topic);
         }
 
         if (profile.Network is { } network)
         {
-            yield return InsertLabel(happened.Id, LabelCriterion.Network, network.Value);
+            yield return InsertLabel(applied.Id, LabelCriterion.Network, network.Value);
         }
     }
 

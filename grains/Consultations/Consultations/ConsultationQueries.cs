@@ -13,7 +13,7 @@ internal sealed class ConsultationQueries(
 ) : Grain, IConsultationQueries
 {
     /// <summary>Many more than are open at any time.</summary>
-    private const long MostCurrent = 1000;
+    private const long MaxCurrent = 1000;
 
     internal const string Columns =
         "c.id AS id, c.revision AS revision, c.state AS state, c.owner AS owner, c.profile AS profile, c.deadline AS deadline, c.rule AS rule, c.response AS response";
@@ -86,7 +86,7 @@ internal sealed class ConsultationQueries(
             SELECT c.id AS id, c.revision AS revision, c.state AS state, c.owner AS owner, c.profile AS profile, c.deadline AS deadline, c.rule AS rule,
               c.response AS response
             FROM consultation_row c WHERE c.deadline > {clock.GetUtcNow()} AND (c.state <> 'closed' OR c.response = 'submitted')
-            ORDER BY c.deadline DESC, c.id DESC LIMIT {MostCurrent}
+            ORDER BY c.deadline DESC, c.id DESC LIMIT {MaxCurrent}
             """,
             ReadConsultation,
             cancellation
@@ -118,22 +118,22 @@ internal sealed class ConsultationQueries(
 
     public async Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation)
     {
-        var found = await readModel.Query(
+        var consultations = await readModel.Query(
             $"SELECT consultation FROM response_submission WHERE hash = {hash.Value} ORDER BY consultation LIMIT 1",
             row => new ConsultationId(row.Text("consultation")),
             cancellation
         );
-        return found is [var first, ..] ? first : ConsultationRefusals.UnknownFile;
+        return consultations is [var first, ..] ? first : ConsultationRefusals.UnknownFile;
     }
 
     /// <summary>The condition for those that are not <see cref="Consultation.IsHiddenFrom"/> the caller.</summary>
     private static string VisibilityCondition(Caller by, Conditions where)
     {
         var visible = $"c.kind <> {where.AddParameter(JointTextKind.OpEd.LowerCaseName())} OR c.response = 'submitted'";
-        if (by.Organisation is { } own && by.MayReadFor(own))
+        if (by.Organisation is { } ownOrganisation && by.MayReadFor(ownOrganisation))
         {
             visible +=
-                $" OR EXISTS (SELECT 1 FROM consultation_party o WHERE o.consultation = c.id AND o.centre = {where.AddParameter(own.Value)})";
+                $" OR EXISTS (SELECT 1 FROM consultation_party o WHERE o.consultation = c.id AND o.centre = {where.AddParameter(ownOrganisation.Value)})";
         }
 
         return $"({visible})";

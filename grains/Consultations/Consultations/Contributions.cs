@@ -78,8 +78,11 @@ internal sealed class Contributions
             where first.Author != party && _response.IsResponsibleForSection(party, open.Section)
             select new WaitingContribution(open.Section, first.Author, open.FirstOfEdit is null ? null : first.Version);
         var threads = _rows.Where(it => it.Thread is not null).GroupBy(it => it.Thread);
-        var all = edits.Concat(threads.SelectMany(it => FindUnansweredComments([.. it], party)));
-        return [.. all.Where(it => _response.IsCurrentSection(it.Section)).Distinct().OrderBy(it => it.Number)];
+        var allContributions = edits.Concat(threads.SelectMany(it => FindUnansweredComments([.. it], party)));
+        return
+        [
+            .. allContributions.Where(it => _response.IsCurrentSection(it.Section)).Distinct().OrderBy(it => it.Number),
+        ];
     }
 
     /// <summary>

@@ -14,7 +14,7 @@ internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex se
         CancellationToken cancellation
     )
     {
-        var found = await readModel.Query(
+        var consultations = await readModel.Query(
             BuildQuery(selection, after),
             row => new CurrentConsultation(
                 ConsultationQueries.ReadConsultation(row),
@@ -25,12 +25,15 @@ internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex se
         );
         if (selection.Words is not { } words)
         {
-            return found;
+            return consultations;
         }
 
         WordFilter filter = new(search, ThingKind.Consultation, words);
-        var withWords = await filter.MatchingIdsAmong(found.Select(it => it.Consultation.Id.Value), cancellation);
-        return [.. found.Where(it => withWords.Contains(it.Consultation.Id.Value))];
+        var withWords = await filter.MatchingIdsAmong(
+            consultations.Select(it => it.Consultation.Id.Value),
+            cancellation
+        );
+        return [.. consultations.Where(it => withWords.Contains(it.Consultation.Id.Value))];
     }
 
     private Statement BuildQuery(Selection selection, ConsultationCursor? after)

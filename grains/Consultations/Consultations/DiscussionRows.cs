@@ -9,39 +9,39 @@ internal static class DiscussionRows
     /// <summary>The refusal code if a thread does not exist or is already resolved.</summary>
     public const string NoThread = "comment.no_open_thread";
 
-    public static ImmutableArray<Statement> StatementsFor(AppliedEvent<Consultation, ConsultationEvent> happened) =>
-        happened.Change switch
+    public static ImmutableArray<Statement> StatementsFor(AppliedEvent<Consultation, ConsultationEvent> applied) =>
+        applied.Change switch
         {
-            SectionWritten written => [InsertStatement(happened.Id, written)],
+            SectionWritten written => [InsertStatement(applied.Id, written)],
             AmendmentProposed { Amendment: var amendment } =>
             [
-                InsertStatement(happened.Id, amendment),
+                InsertStatement(applied.Id, amendment),
                 .. amendment.Renews is { } old
-                    ? [RejectIfOpenStatement(happened.Id, old)]
+                    ? [RejectIfOpenStatement(applied.Id, old)]
                     : ImmutableArray<Statement>.Empty,
             ],
             AmendmentAccepted accepted =>
             [
                 Statement.Of(
-                    $"UPDATE response_amendment SET state = {"accepted"} WHERE consultation = {happened.Id} AND id = {accepted.Id}"
+                    $"UPDATE response_amendment SET state = {"accepted"} WHERE consultation = {applied.Id} AND id = {accepted.Id}"
                 ),
             ],
             AmendmentRejected rejected =>
             [
                 Statement.Of(
-                    $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {rejected.ReasonHash} WHERE consultation = {happened.Id} AND id = {rejected.Id}"
+                    $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {rejected.ReasonHash} WHERE consultation = {applied.Id} AND id = {rejected.Id}"
                 ),
             ],
-            AmendmentWithdrawn withdrawn => [RejectIfOpenStatement(happened.Id, withdrawn.Id)],
+            AmendmentWithdrawn withdrawn => [RejectIfOpenStatement(applied.Id, withdrawn.Id)],
             ResponseRedacted { Part: ResponsePart.Amendment } redacted =>
             [
-                RejectIfOpenStatement(happened.Id, redacted.Number),
+                RejectIfOpenStatement(applied.Id, redacted.Number),
             ],
             Commented { Thread: null } commented =>
             [
                 Statement.Of(
                     $"""
-                    INSERT INTO response_comment (consultation, section, id, stored, seq) VALUES ({happened.Id}, {commented.Section}, {commented.Id}, {commented.Stored}, {EventPosition.OfThisEvent})
+                    INSERT INTO response_comment (consultation, section, id, stored, seq) VALUES ({applied.Id}, {commented.Section}, {commented.Id}, {commented.Stored}, {EventPosition.OfThisEvent})
                     """
                 ),
             ],
@@ -51,21 +51,21 @@ internal static class DiscussionRows
                 // is resolved.
                 Statement.Of(
                     $"""
-                    UPDATE response_comment SET resolved = NULL WHERE consultation = {happened.Id} AND section = {commented.Section} AND id = {commented.Thread} AND thread IS NULL AND resolved IS NULL
+                    UPDATE response_comment SET resolved = NULL WHERE consultation = {applied.Id} AND section = {commented.Section} AND id = {commented.Thread} AND thread IS NULL AND resolved IS NULL
                     """,
                     NoThread
                 ),
                 Statement.Of(
                     $"""
                     INSERT INTO response_comment (consultation, section, id, thread, stored, seq)
-                    VALUES ({happened.Id}, {commented.Section}, {commented.Id}, {commented.Thread}, {commented.Stored}, {EventPosition.OfThisEvent})
+                    VALUES ({applied.Id}, {commented.Section}, {commented.Id}, {commented.Thread}, {commented.Stored}, {EventPosition.OfThisEvent})
                     """
                 ),
             ],
             ThreadResolved resolved =>
             [
                 Statement.Of(
-                    $"UPDATE response_comment SET resolved = {happened.At} WHERE consultation = {happened.Id} AND id = {resolved.Id} AND thread IS NULL AND resolved IS NULL",
+                    $"UPDATE response_comment SET resolved = {applied.At} WHERE consultation = {applied.Id} AND id = {resolved.Id} AND thread IS NULL AND resolved IS NULL",
                     NoThread
                 ),
             ],
@@ -75,7 +75,7 @@ internal static class DiscussionRows
     private static Statement InsertStatement(string consultation, SectionWritten written)
     {
         var json = JournalJson.Write(written.Section with { Title = "" });
-        var madeBy = written.MadeBy is { } made ? JournalJson.Write(made) : null;
+        var madeBy = written.MadeBy is { } applied ? JournalJson.Write(applied) : null;
         return Statement.Of(
             $"""
             INSERT INTO response_section (consultation, number, version, section, made_by, seq)

@@ -4,11 +4,11 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Consultations;
 
 /// <summary>Decides the reply date, a party's reply to a draft, and what an author does with an amendment.</summary>
-internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOffset now)
+internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateTimeOffset now)
 {
     private const int MaxYearsAhead = 100;
 
-    private JointResponse Response => text.Response;
+    private JointResponse Response => jointText.Response;
 
     /// <summary>Follows the step that asks the parties, so they have been told no other date.</summary>
     public Decision<ConsultationEvent> SetFirstReplyDate(DateOnly? day)
@@ -32,7 +32,7 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
     {
         if (events.Any(it => it is SigningBegun))
         {
-            return new FeedbackDecisions(text.With(events), by, now).SetFirstReplyDate(day);
+            return new FeedbackDecisions(jointText.With(events), by, now).SetFirstReplyDate(day);
         }
 
         return day is not null && Response.AcceptsVerdicts ? ChangeReplyDate(day) : Decision.AlreadySo;
@@ -56,11 +56,11 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
         }
 
         ReplyDateSet set = new(day, now, IsEarlier: false);
-        return set with { IsEarlier = text.With(set).AnswersDueAt < text.AnswersDueAt };
+        return set with { IsEarlier = jointText.With(set).AnswersDueAt < jointText.AnswersDueAt };
     }
 
     public Refusal? CheckCanSetReplyDate() =>
-        (Response.CheckIsLead(by) ?? text.CheckOpenForWork(by, now)) switch
+        (Response.CheckIsLead(by) ?? jointText.CheckOpenForWork(by, now)) switch
         {
             { } refusal => refusal,
             _ when !Response.IsUnderWay => ConsultationRefusals.NotUnderWay,
@@ -68,7 +68,7 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
         };
 
     public Decision<ConsultationEvent> ReplyNothingToAdd(OrganisationId party) =>
-        Response.CheckCanDiscuss(text.WorkContextFor(by, now)) switch
+        Response.CheckCanDiscuss(jointText.WorkContextFor(by, now)) switch
         {
             { } refusal => refusal,
             _ when !by.MayEditFor(party) => ConsultationRefusals.NotYourReply,
@@ -79,17 +79,17 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
         };
 
     /// <param name="amendment">Null if there is none with the requested number.</param>
-    /// <param name="stored">The normalised explanation.</param>
+    /// <param name="storedText">The normalised explanation.</param>
     public Decision<ConsultationEvent> ExplainAmendment(
         AmendmentView? amendment,
         AmendmentExplanation request,
-        StoredText stored
+        StoredText storedText
     ) =>
         (CheckAuthorCanChange(amendment) ?? AmendmentExplanationFields.All.Check(request)) switch
         {
             { } refusal => refusal,
-            _ when stored.Body.Trim() == (amendment!.Explanation ?? "") => Decision.AlreadySo,
-            _ => new AmendmentExplained(request.Amendment, stored.Hash),
+            _ when storedText.Body.Trim() == (amendment!.Explanation ?? "") => Decision.AlreadySo,
+            _ => new AmendmentExplained(request.Amendment, storedText.Hash),
         };
 
     /// <param name="amendment">Null if there is none with the requested number.</param>
@@ -109,7 +109,7 @@ internal sealed class FeedbackDecisions(Consultation text, Caller by, DateTimeOf
         {
             { } refusal => refusal,
             _ when Response.OpenAmendments.All(it => it.Id != amendment!.Id) => ConsultationRefusals.AmendmentDecided,
-            _ => Response.CheckCanDiscuss(text.WorkContextFor(by, now).WithoutTimeLimits()),
+            _ => Response.CheckCanDiscuss(jointText.WorkContextFor(by, now).WithoutTimeLimits()),
         };
 
     private Refusal? CheckIsAuthor(AmendmentView? amendment) =>

@@ -7,9 +7,9 @@ namespace NetworkBackend.Consultations;
 /// </summary>
 internal static partial class HearingMatcher
 {
-    public static bool IsSameHearing(ConsultationProfile known, string? url, string? reference) =>
-        (NormalisePageUrl(url) is { } page && known.Documents.Any(it => NormalisePageUrl(it.Url) == page))
-        || (CaseNumberOf(reference) is { Length: > 0 } number && CaseNumberOf(known.Reference) == number);
+    public static bool IsSameHearing(ConsultationProfile knownProfile, string? url, string? reference) =>
+        (NormalisePageUrl(url) is { } page && knownProfile.Documents.Any(it => NormalisePageUrl(it.Url) == page))
+        || (CaseNumberOf(reference) is { Length: > 0 } number && CaseNumberOf(knownProfile.Reference) == number);
 
     /// <summary>
     /// The page without what differs between copies of its URL: the scheme, "www.", a final slash, the fragment and

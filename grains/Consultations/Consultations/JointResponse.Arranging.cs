@@ -63,22 +63,22 @@ internal sealed partial record JointResponse
     /// read them.
     /// </summary>
     /// <remarks>A headline stands over all sections, and a new one asks also those again who did not sign.</remarks>
-    public ImmutableArray<int> LapsedSectionsOf(CentreVerdict given) =>
-        given switch
+    public ImmutableArray<int> LapsedSectionsOf(CentreVerdict verdict) =>
+        verdict switch
         {
             { IsForEarlierHeadline: true } =>
             [
                 .. CurrentSections
                     .Select(it => it.Number)
-                    .Union(LapsedSectionsOf(given with { IsForEarlierHeadline = false })),
+                    .Union(LapsedSectionsOf(verdict with { IsForEarlierHeadline = false })),
             ],
             { IsSignature: false } when !Rules.CorrectionLapsesEveryAnswer => [],
             _ =>
             [
-                .. given.LapsedSections(CurrentSections),
-                .. given
+                .. verdict.LapsedSections(CurrentSections),
+                .. verdict
                     .Read.Select(it => it.Number)
-                    .Union(given.Except)
+                    .Union(verdict.Except)
                     .Where(it => !IsCurrentSection(it) && Sections[it - 1].Bytes > 0),
             ],
         };

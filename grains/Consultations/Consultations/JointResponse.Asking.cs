@@ -95,7 +95,7 @@ internal sealed partial record JointResponse
     private Decision<ConsultationEvent> ValidateCorrectionAndConfirmFindings(
         Caller by,
         ImmutableArray<ConsultationEvent> events,
-        Section written,
+        Section writtenSection,
         IEnumerable<FindingId> confirmed
     )
     {
@@ -109,7 +109,7 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.NothingWritten;
         }
 
-        if (written.Findings.Select(it => it.Id).Except(Confirmed).Except(confirmed).Any())
+        if (writtenSection.Findings.Select(it => it.Id).Except(Confirmed).Except(confirmed).Any())
         {
             return ConsultationRefusals.FindingsInCorrection;
         }
@@ -122,13 +122,13 @@ internal sealed partial record JointResponse
     /// A program need not name the sections that it declined to sign. That verdict still has to lapse with a
     /// correction.
     /// </summary>
-    private ImmutableArray<SignedSection> SectionsCoveredBy(CentreVerdict given)
+    private ImmutableArray<SignedSection> SectionsCoveredBy(CentreVerdict verdict)
     {
-        if (Rules.CorrectionLapsesEveryAnswer && !given.IsSignature)
+        if (Rules.CorrectionLapsesEveryAnswer && !verdict.IsSignature)
         {
             return [.. CurrentSections.Select(it => new SignedSection(it.Number, it.Version, it.Hash))];
         }
 
-        return [.. given.Read.Select(it => it with { Version = Sections[it.Number - 1].Version })];
+        return [.. verdict.Read.Select(it => it with { Version = Sections[it.Number - 1].Version })];
     }
 }

@@ -84,14 +84,14 @@ internal sealed partial record JointResponse
     /// <remarks>If the caller can decide, <see cref="RebasedAmendment.CheckCanAccept"/> comes first.</remarks>
     /// <param name="id">The amendment's number.</param>
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
-    /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
+    /// <param name="writtenSection">The resulting section; null if the text already contains the amendment.</param>
     /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
     /// <param name="isReworded">True if the section has the caller's words instead of the amendment's.</param>
     public Decision<ConsultationEvent> AcceptAmendment(
         ResponseWorkContext work,
         int id,
         int carriedTo,
-        Section? written,
+        Section? writtenSection,
         IEnumerable<FindingId>? confirmed = null,
         bool isReworded = false
     )
@@ -112,16 +112,16 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.WrittenMeanwhile;
         }
 
-        if (written is null)
+        if (writtenSection is null)
         {
             return accepted;
         }
 
-        return CheckInput(written, Centres)
+        return CheckInput(writtenSection, Centres)
             ?? ValidateCorrectionAndConfirmFindings(
                 work.By,
-                [new SectionWritten(Next(written)), accepted],
-                written,
+                [new SectionWritten(Next(writtenSection)), accepted],
+                writtenSection,
                 confirmed ?? []
             );
 
@@ -227,8 +227,8 @@ internal sealed partial record JointResponse
         }
 
         var number = DecisionNotices + 1;
-        var told = notice.To.Select(it => new UnseenChange(it, new(kind, notice.From), number));
-        return this with { DecisionNotices = number, Unseen = Unseen.AddRange(told) };
+        var notifiedChanges = notice.To.Select(it => new UnseenChange(it, new(kind, notice.From), number));
+        return this with { DecisionNotices = number, Unseen = Unseen.AddRange(notifiedChanges) };
     }
 
     private JointResponse With(AmendmentProposed proposed) =>

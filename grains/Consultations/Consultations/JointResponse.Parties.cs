@@ -13,7 +13,7 @@ namespace NetworkBackend.Consultations;
 /// </remarks>
 internal sealed partial record JointResponse
 {
-    private const int MostBesideLead = 200;
+    private const int MaxPartiesBesidesLead = 200;
 
     /// <summary>How many changes the parties have been notified of.</summary>
     public int PartyChanges { get; init; }
@@ -59,7 +59,7 @@ internal sealed partial record JointResponse
         {
             { } refusal => refusal,
             _ when Centres.Contains(party) => Decision.AlreadySo,
-            _ when Centres.Length > MostBesideLead => ConsultationRefusals.TooManyParties,
+            _ when Centres.Length > MaxPartiesBesidesLead => ConsultationRefusals.TooManyParties,
             _ => AppendReadinessChange([added]),
         };
     }

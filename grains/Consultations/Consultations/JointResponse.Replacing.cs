@@ -22,15 +22,19 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>The events of a new version of a section.</summary>
-    /// <param name="written">The new version.</param>
+    /// <param name="writtenSection">The new version.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
-    private ImmutableArray<ConsultationEvent> NewVersionEvents(Caller by, Section written, OrganisationId? replaced)
+    private ImmutableArray<ConsultationEvent> NewVersionEvents(
+        Caller by,
+        Section writtenSection,
+        OrganisationId? replaced
+    )
     {
         ImmutableArray<ConsultationEvent> events =
         [
-            new SectionWritten(written),
+            new SectionWritten(writtenSection),
             .. Replaced
-                .Where(it => it.Section == written.Number && it.Of == by.Organisation)
+                .Where(it => it.Section == writtenSection.Number && it.Of == by.Organisation)
                 .Select(it => new ReplacementSeen(it.Section, it.Of)),
         ];
         if (replaced is not { } author || author == by.Organisation || !Centres.Contains(author))
@@ -38,11 +42,11 @@ internal sealed partial record JointResponse
             return events;
         }
 
-        if (Replaced.Any(it => (it.Section, it.Of) == (written.Number, author)))
+        if (Replaced.Any(it => (it.Section, it.Of) == (writtenSection.Number, author)))
         {
             return events;
         }
 
-        return events.Add(new TextReplaced(written.Number, written.Version - 1, author, by.Organisation));
+        return events.Add(new TextReplaced(writtenSection.Number, writtenSection.Version - 1, author, by.Organisation));
     }
 }

@@ -38,25 +38,25 @@ internal sealed partial record JointResponse
     /// after a dissent.
     /// </summary>
     /// <remarks>The first step of <see cref="Consultation.GiveVerdictAndConfirmFindings"/>.</remarks>
-    public Decision<ConsultationEvent> GiveVerdict(ResponseWorkContext work, CentreVerdict given, string? text)
+    public Decision<ConsultationEvent> GiveVerdict(ResponseWorkContext work, CentreVerdict verdict, string? text)
     {
-        if (CheckCanGiveVerdict(work, given.Centre) is { } refusal)
+        if (CheckCanGiveVerdict(work, verdict.Centre) is { } refusal)
         {
             return refusal;
         }
 
-        var invalid = CheckVerdictContent(given, text) ?? CheckReadHashes(given);
+        var invalid = CheckVerdictContent(verdict, text) ?? CheckReadHashes(verdict);
         if (invalid is not null)
         {
             return invalid;
         }
 
-        if (given.Findings.Length > ResponseFindings.MaxPerText)
+        if (verdict.Findings.Length > ResponseFindings.MaxPerText)
         {
             return ConsultationRefusals.TooManyFindings;
         }
 
-        return RecordVerdict(given with { Read = SectionsCoveredBy(given) });
+        return RecordVerdict(verdict with { Read = SectionsCoveredBy(verdict) });
     }
 
     /// <summary>Why the caller cannot give the party's verdict now; null if they can.</summary>
@@ -171,12 +171,12 @@ internal sealed partial record JointResponse
         };
     }
 
-    private Decision<ConsultationEvent> RecordVerdict(CentreVerdict given)
+    private Decision<ConsultationEvent> RecordVerdict(CentreVerdict verdict)
     {
-        var earlier = Verdicts.FirstOrDefault(it => it.Centre == given.Centre);
-        var isRepeated = earlier is not null && earlier.EqualsExceptTime(given);
-        var correctsDate = given.IsBackdated && given.At != earlier?.At;
-        VerdictGiven recorded = new(given) { TellsLead = ShouldNotifyLeadOfVerdict(given) };
+        var earlier = Verdicts.FirstOrDefault(it => it.Centre == verdict.Centre);
+        var isRepeated = earlier is not null && earlier.EqualsExceptTime(verdict);
+        var correctsDate = verdict.IsBackdated && verdict.At != earlier?.At;
+        VerdictGiven recorded = new(verdict) { TellsLead = ShouldNotifyLeadOfVerdict(verdict) };
         return isRepeated && !correctsDate ? Decision.AlreadySo : AppendReadinessChange([recorded]);
     }
 
@@ -220,16 +220,16 @@ internal sealed partial record JointResponse
     private bool HasCompletedSigning =>
         SignOff is SignOffOutcome.Met or SignOffOutcome.SignersOnly || (HasQuorum && !PartiesWithPendingVerdict.Any());
 
-    private Refusal? CheckVerdictContent(CentreVerdict given, string? text) =>
-        given.Verdict switch
+    private Refusal? CheckVerdictContent(CentreVerdict verdict, string? text) =>
+        verdict.Verdict switch
         {
             Verdict.None => ConsultationRefusals.NoVerdict,
-            Verdict.SignExcept when given.Except.IsEmpty && string.IsNullOrWhiteSpace(text) =>
+            Verdict.SignExcept when verdict.Except.IsEmpty && string.IsNullOrWhiteSpace(text) =>
                 ConsultationRefusals.NoException,
-            Verdict.SignExcept when given.Except.Any(it => !IsCurrentSection(it)) => ConsultationRefusals.NoSection,
-            Verdict.SignExcept when given.Except.Distinct().Count() == CurrentSections.Length =>
+            Verdict.SignExcept when verdict.Except.Any(it => !IsCurrentSection(it)) => ConsultationRefusals.NoSection,
+            Verdict.SignExcept when verdict.Except.Distinct().Count() == CurrentSections.Length =>
                 ConsultationRefusals.AllExcepted,
-            not Verdict.SignExcept when !given.Except.IsEmpty => ConsultationRefusals.ExceptionsOfNothing,
+            not Verdict.SignExcept when !verdict.Except.IsEmpty => ConsultationRefusals.ExceptionsOfNothing,
             Verdict.Dissent when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoDissentText,
             Verdict.Sign or Verdict.Abstain or Verdict.NoComment when text is not null =>
                 ConsultationRefusals.WordsOfNothing,
@@ -240,12 +240,12 @@ internal sealed partial record JointResponse
     /// A signature must name the current hash of each section that it covers. Hashes given with other verdicts must be
     /// current too.
     /// </summary>
-    private Refusal? CheckReadHashes(CentreVerdict given)
+    private Refusal? CheckReadHashes(CentreVerdict verdict)
     {
-        if (given.IsSignature)
+        if (verdict.IsSignature)
         {
-            var covered = CurrentSections.Select(it => it.Number).Except(given.Except);
-            int[] unread = [.. covered.Except(given.Read.Select(it => it.Number))];
+            var covered = CurrentSections.Select(it => it.Number).Except(verdict.Except);
+            int[] unread = [.. covered.Except(verdict.Read.Select(it => it.Number))];
             if (unread.Length > 0)
             {
                 return ConsultationRefusals.SectionHashesMissing(string.Join(", ", unread));
@@ -254,7 +254,7 @@ internal sealed partial record JointResponse
 
         int[] changed =
         [
-            .. given
+            .. verdict
                 .Read.Where(read => CurrentSections.All(it => it.Number != read.Number || it.Hash != read.Hash))
                 .Select(read => read.Number),
         ];

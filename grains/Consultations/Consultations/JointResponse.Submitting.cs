@@ -143,13 +143,13 @@ internal sealed partial record JointResponse
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
     /// <param name="revision">The consultation's current revision.</param>
     /// <param name="change">The requested change.</param>
-    /// <param name="stored">The same change, with hashes in place of its texts.</param>
+    /// <param name="storedChange">The same change, with hashes in place of its texts.</param>
     public Decision<ConsultationEvent> ChangeSubmission(
         Caller by,
         long? basedOn,
         int revision,
         SubmissionChange change,
-        SubmissionChange stored
+        SubmissionChange storedChange
     )
     {
         var refusal = CheckCanChangeSubmission(by) ?? CheckInput(change);
@@ -163,7 +163,7 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.StaleRevision(revision);
         }
 
-        var changed = Submission!.Facts.With(stored);
+        var changed = Submission!.Facts.With(storedChange);
         return changed == Submission.Facts ? Decision.AlreadySo : new SubmissionChanged(changed);
     }
 
@@ -210,9 +210,9 @@ internal sealed partial record JointResponse
     {
         get
         {
-            var named = Verdicts.Any(it => !it.Findings.IsEmpty) ? Named.Select(it => it.Centre).ToHashSet() : [];
+            var namedIds = Verdicts.Any(it => !it.Findings.IsEmpty) ? Named.Select(it => it.Centre).ToHashSet() : [];
             return PersonalDataFindings.Where(it =>
-                (it.VerdictCentre is null || named.Contains(it.VerdictCentre.Value))
+                (it.VerdictCentre is null || namedIds.Contains(it.VerdictCentre.Value))
                 && !Confirmed.Contains(it.Finding.Id)
             );
         }

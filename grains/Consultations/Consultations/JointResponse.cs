@@ -11,8 +11,8 @@ namespace NetworkBackend.Consultations;
 /// </summary>
 internal sealed partial record JointResponse
 {
-    public const int MostSections = 200;
-    public const int MostBytes = 200_000;
+    public const int MaxSections = 200;
+    public const int MaxBytes = 200_000;
 
     public static JointResponse None { get; } = new();
 
@@ -160,18 +160,18 @@ internal sealed partial record JointResponse
     public Decision<ConsultationEvent> WriteSection(
         ResponseWorkContext work,
         int basedOn,
-        Section written,
+        Section writtenSection,
         OrganisationId? replaced = null,
         IEnumerable<FindingId>? confirmed = null
     )
     {
-        var current = Sections.FirstOrDefault(it => it.Number == written.Number);
+        var current = Sections.FirstOrDefault(it => it.Number == writtenSection.Number);
         if (CheckCanWrite(work, current) is { } refusal)
         {
             return refusal;
         }
 
-        var next = AsNextSectionVersion(current, written);
+        var next = AsNextSectionVersion(current, writtenSection);
         var changesContributors = current is not null && !next.Contributors.SequenceEqual(current.Contributors);
         if (changesContributors && !work.By.MayEditFor(Lead))
         {
@@ -426,7 +426,7 @@ internal sealed partial record JointResponse
             {
                 _ when begun.IsLeadsDraft && index == 0 => [begun.Lead],
                 [] => begun.Centres,
-                var chosen => chosen,
+                var chosenIds => chosenIds,
             };
             yield return new SectionWritten(
                 section with
@@ -439,12 +439,14 @@ internal sealed partial record JointResponse
         }
     }
 
-    private Section AsNextSectionVersion(Section? current, Section written) =>
-        written with
+    private Section AsNextSectionVersion(Section? current, Section writtenSection) =>
+        writtenSection with
         {
-            Contributors = written.Contributors.IsEmpty ? current?.Contributors ?? Centres : written.Contributors,
+            Contributors = writtenSection.Contributors.IsEmpty
+                ? current?.Contributors ?? Centres
+                : writtenSection.Contributors,
             Version = (current?.Version ?? 0) + 1,
-            Source = written.Source ?? current?.Source,
+            Source = writtenSection.Source ?? current?.Source,
         };
 
     /// <summary>The same text is a change if it brings back an erased or deleted section.</summary>
@@ -459,7 +461,7 @@ internal sealed partial record JointResponse
         {
             > 0 => ConsultationRefusals.NoSection,
             _ when number != Sections.Length + 1 => ConsultationRefusals.NotTheNextSection(Sections.Length + 1),
-            _ when Sections.Length == MostSections => ConsultationRefusals.TooManySections,
+            _ when Sections.Length == MaxSections => ConsultationRefusals.TooManySections,
             _ => null,
         };
 
@@ -474,14 +476,14 @@ internal sealed partial record JointResponse
     private static Refusal? CheckInput(ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres)
     {
         var invalid = sections.Select(it => CheckInput(it, centres)).OfType<Refusal>().FirstOrDefault();
-        return invalid ?? (sections.Length > MostSections ? ConsultationRefusals.TooManySections : null);
+        return invalid ?? (sections.Length > MaxSections ? ConsultationRefusals.TooManySections : null);
     }
 
     private static Refusal? CheckInput(Section section, ImmutableArray<OrganisationId> centres) =>
         section switch
         {
             _ when !OneLine.IsValid(section.Title) => ConsultationRefusals.NoSectionTitle,
-            { Bytes: > MostBytes } => ConsultationRefusals.SectionTooLong,
+            { Bytes: > MaxBytes } => ConsultationRefusals.SectionTooLong,
             { Findings.Length: > ResponseFindings.MaxPerText } => ConsultationRefusals.TooManyFindings,
             _ when !section.Contributors.All(centres.Contains) => ConsultationRefusals.ContributorNotThere,
             _ => null,

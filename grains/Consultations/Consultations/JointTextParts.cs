@@ -12,16 +12,16 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
 
     public async Task<TextInventory> ReadTextInventory(CancellationToken cancellation)
     {
-        List<RecordedText> found = [];
+        List<RecordedText> texts = [];
         var response = JointResponse.None;
         await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
             var change = EventJson<ConsultationEvent>.Read(recorded.Type, recorded.Payload);
-            found.AddRange(RecordedText.AllReferencedBy(change, EventTexts.TextsHashOf(recorded.Payload)));
+            texts.AddRange(RecordedText.AllReferencedBy(change, EventTexts.TextsHashOf(recorded.Payload)));
             response = after.Response;
         }
 
-        return new(response, [.. found]);
+        return new(response, [.. texts]);
     }
 
     /// <inheritdoc cref="IConsultationGrain.Mentions"/>
@@ -39,8 +39,8 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     )
     {
         var parts = await ReadParts(by, needsAllTexts: words.Length > 0, cancellation);
-        var found = parts.Where(it => ContainsAllWords(it.Texts, words)).Select(it => it.Part);
-        return [.. found.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
+        var foundParts = parts.Where(it => ContainsAllWords(it.Texts, words)).Select(it => it.Part);
+        return [.. foundParts.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
     }
 
     private static bool ContainsAllWords(ImmutableArray<string> searched, string words) =>
@@ -84,12 +84,12 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
 
     /// <summary>Reads past the grain's cache, which can still have a receipt that a correction has erased.</summary>
     private async Task<ImmutableDictionary<string, StoredText>> ReadBodies(
-        IEnumerable<RecordedText> all,
+        IEnumerable<RecordedText> allTexts,
         CancellationToken cancellation
     )
     {
         var bodies = ImmutableDictionary<string, StoredText>.Empty;
-        var hashes = all.Where(it => it.SectionTitle is null).Select(it => it.Hash).Distinct();
+        var hashes = allTexts.Where(it => it.SectionTitle is null).Select(it => it.Hash).Distinct();
         foreach (var some in hashes.Chunk(ReadAtOnce))
         {
             bodies = bodies.AddRange(await store.ReadTexts(journal.Stream, some, cancellation));

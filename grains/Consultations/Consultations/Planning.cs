@@ -5,7 +5,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>Calculates the planned times of a response, counted back from the deadline.</summary>
 internal static class Planning
 {
-    private const int MostDays = 1000;
+    private const int MaxDays = 1000;
 
     /// <summary>The rule of a text without automatic steps.</summary>
     public static PlanRule RuleWithoutAutomaticSteps { get; } = new(0, 0, 0, []);
@@ -78,9 +78,9 @@ internal static class Planning
         rule.DraftFreezeDays >= rule.CommentStopDays
         && rule.CommentStopDays >= rule.SignOffStopDays
         && rule.SignOffStopDays >= 0
-        && rule.DraftFreezeDays <= MostDays;
+        && rule.DraftFreezeDays <= MaxDays;
 
     /// <summary>True if each reminder is at least a day before the sign-off stop.</summary>
     public static bool AreRemindersBeforeSignOffStop(PlanRule rule) =>
-        rule.ReminderDays.All(it => it is >= 1 and <= MostDays);
+        rule.ReminderDays.All(it => it is >= 1 and <= MaxDays);
 }

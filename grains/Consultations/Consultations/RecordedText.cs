@@ -80,10 +80,10 @@ internal sealed record RecordedText(TextRole Role, string Hash)
         return titleHash is null ? [body] : [body, body with { Hash = titleHash, SectionTitle = section.Title }];
     }
 
-    private static IEnumerable<RecordedText> OfSubmissionDetails(SubmissionDetailHashes facts) =>
+    private static IEnumerable<RecordedText> OfSubmissionDetails(SubmissionDetailHashes hashes) =>
         [
-            .. OfHashes(TextRole.Contact, facts.Sender),
-            .. OfHashes(TextRole.Receipt, facts.Channel, facts.Receipt, facts.Reference),
+            .. OfHashes(TextRole.Contact, hashes.Sender),
+            .. OfHashes(TextRole.Receipt, hashes.Channel, hashes.Receipt, hashes.Reference),
         ];
 
     private static IEnumerable<RecordedText> OfHashes(TextRole role, params string?[] hashes) =>

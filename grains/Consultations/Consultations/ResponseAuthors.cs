@@ -10,7 +10,7 @@ internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisati
     public static async Task<ResponseAuthors> Read(
         IReadModel readModel,
         ConsultationId id,
-        JointResponse stored,
+        JointResponse storedResponse,
         CancellationToken cancellation
     )
     {
@@ -25,7 +25,7 @@ internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisati
             row => row.IdOrNull<OrganisationId>("organisation"),
             cancellation
         );
-        return new([.. authors.OfType<OrganisationId>()], stored);
+        return new([.. authors.OfType<OrganisationId>()], storedResponse);
     }
 
     /// <summary>False if anything was written since they were read.</summary>

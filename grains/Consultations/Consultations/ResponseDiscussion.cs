@@ -122,12 +122,12 @@ internal sealed class ResponseDiscussion(
             return unchanged with { Collision = CollisionOf(merged) };
         }
 
-        var (section, stored, refusal) = ResponseTexts.PrepareSection(
+        var (section, storedText, refusal) = ResponseTexts.PrepareSection(
             latest.Number,
             new(latest.Title, request.Text ?? merged!.Text, null)
         );
-        var isReworded = request.Text is not null && stored?.Body != merged?.Text;
-        if (stored?.Body == current)
+        var isReworded = request.Text is not null && storedText?.Body != merged?.Text;
+        if (storedText?.Body == current)
         {
             var acceptsNothing = isReworded || merged?.Conflict is not null;
             return unchanged with { Refusal = acceptsNothing ? ConsultationRefusals.WordingUnchanged : null };
@@ -136,7 +136,7 @@ internal sealed class ResponseDiscussion(
         return unchanged with
         {
             MergedSection = section,
-            MergedText = stored,
+            MergedText = storedText,
             Refusal = refusal,
             IsReworded = isReworded,
         };
@@ -171,10 +171,16 @@ internal sealed class ResponseDiscussion(
         CancellationToken cancellation
     )
     {
-        var found = await FindAmendment(id, amendment, cancellation);
+        var foundAmendment = await FindAmendment(id, amendment, cancellation);
         if (
-            found is null
-            || await SectionHistory.ReadVersion(readModel, id, found.Section, found.Amendment.BasedOn, cancellation)
+            foundAmendment is null
+            || await SectionHistory.ReadVersion(
+                readModel,
+                id,
+                foundAmendment.Section,
+                foundAmendment.Amendment.BasedOn,
+                cancellation
+            )
                 is not { } basedOn
         )
         {
@@ -182,19 +188,23 @@ internal sealed class ResponseDiscussion(
         }
 
         var body = await texts.ReadText(basedOn.Stored, cancellation);
-        Replacement range = new(found.Amendment.From, found.Amendment.To, found.Amendment.Text);
+        Replacement range = new(
+            foundAmendment.Amendment.From,
+            foundAmendment.Amendment.To,
+            foundAmendment.Amendment.Text
+        );
 
         // Without the text that it replaces, which was redacted, nothing can be compared.
         var runs = range.CheckAppliesTo(body) is null
             ? Difference.RunsBetween(body, Replacements.Apply(body, range))
             : [];
-        var current = await texts.ReadText(response.Sections[found.Section - 1].Stored, cancellation);
-        var merged = await MergeIfPending(id, response, found, current, cancellation);
+        var current = await texts.ReadText(response.Sections[foundAmendment.Section - 1].Stored, cancellation);
+        var merged = await MergeIfPending(id, response, foundAmendment, current, cancellation);
         var result = merged is null ? [] : Difference.RunsBetween(current, merged.Text);
-        return new(found, runs, found.State == AmendmentState.Open ? CollisionOf(merged) : null)
+        return new(foundAmendment, runs, foundAmendment.State == AmendmentState.Open ? CollisionOf(merged) : null)
         {
             IfRenewed = merged?.Conflict is null || merged.Text == current ? [] : result,
-            IfAccepted = merged?.Conflict is null && found.State == AmendmentState.Open ? result : [],
+            IfAccepted = merged?.Conflict is null && foundAmendment.State == AmendmentState.Open ? result : [],
         };
     }
 

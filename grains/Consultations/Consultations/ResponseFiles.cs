@@ -90,8 +90,8 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>The title and the sections of a submitted text, in Markdown.</summary>
     public async Task<string> RenderSubmittedText(Consultation consultation, Submission submission)
     {
-        ResponseDocumentDate day = new(true, submission.At);
-        var response = await ReadContent(consultation, day, submission.Names, ResponseSender.Unknown);
+        ResponseDocumentDate date = new(true, submission.At);
+        var response = await ReadContent(consultation, date, submission.Names, ResponseSender.Unknown);
 
         // On the thread pool, like the letter.
         var content = await Task.Run(() =>
@@ -213,32 +213,32 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     private Task<ResponseFile> RenderFile(
         Consultation consultation,
         ResponseFormat format,
-        ResponseDocumentDate day,
+        ResponseDocumentDate date,
         ImmutableArray<NamedCentre> names,
         ResponseSender sender,
         CancellationToken cancellation
     )
     {
         var cached = _made.GetValueOrDefault(format);
-        if (cached?.UsableFile is { } known && cached.IsRenderedFrom(consultation, day, names, sender))
+        if (cached?.UsableFile is { } known && cached.IsRenderedFrom(consultation, date, names, sender))
         {
             return known.WaitAsync(cancellation);
         }
 
-        var file = RenderFile(consultation, format, day, names, sender);
-        _made[format] = new(consultation, day, names, sender, new WeakReference<Task<ResponseFile>>(file));
+        var file = RenderFile(consultation, format, date, names, sender);
+        _made[format] = new(consultation, date, names, sender, new WeakReference<Task<ResponseFile>>(file));
         return file.WaitAsync(cancellation);
     }
 
     private async Task<ResponseFile> RenderFile(
         Consultation consultation,
         ResponseFormat format,
-        ResponseDocumentDate day,
+        ResponseDocumentDate date,
         ImmutableArray<NamedCentre> names,
         ResponseSender sender
     )
     {
-        var response = await ReadContent(consultation, day, names, sender);
+        var response = await ReadContent(consultation, date, names, sender);
         var name = names.ToDictionary(one => one.Id, one => one.Name);
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
@@ -257,13 +257,13 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
     private async Task<ExportedResponse> ReadContent(
         Consultation consultation,
-        ResponseDocumentDate day,
+        ResponseDocumentDate date,
         ImmutableArray<NamedCentre> names,
         ResponseSender sender
     )
     {
         var jointResponse = consultation.Response;
-        var shown = jointResponse.ShowsVerdictsToAllParties
+        var shownVerdicts = jointResponse.ShowsVerdictsToAllParties
             ? jointResponse.NamedVerdictsInLetterOrder(names).ToArray()
             : [];
 
@@ -274,7 +274,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             [
                 .. parts
                     .Select(section => section.Stored)
-                    .Concat(shown.Select(verdict => verdict.TextHash).OfType<string>())
+                    .Concat(shownVerdicts.Select(verdict => verdict.TextHash).OfType<string>())
                     .Distinct(),
             ],
             CancellationToken.None
@@ -286,7 +286,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             consultation.Profile.Issuer,
             consultation.Profile.Reference ?? "",
             PrintedLeadName(jointResponse, name),
-            day,
+            date,
             [
                 .. parts.Select(section => new ResponseSection(
                     places[section.Number],
@@ -295,7 +295,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
                 )),
             ],
             [
-                .. shown.Select(verdict => new OrganisationVerdict(
+                .. shownVerdicts.Select(verdict => new OrganisationVerdict(
                     name[verdict.Centre],
                     ToExportValue(verdict.Verdict, jointResponse.Rules),
                     verdict.At,
@@ -351,12 +351,12 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
         public bool IsRenderedFrom(
             Consultation consultation,
-            ResponseDocumentDate day,
+            ResponseDocumentDate date,
             ImmutableArray<NamedCentre> names,
             ResponseSender sender
         ) =>
             ReferenceEquals(RenderedFrom, consultation)
-            && RenderedForDay == day
+            && RenderedForDay == date
             && OrganisationNames.SequenceEqual(names)
             && Sender == sender;
     }

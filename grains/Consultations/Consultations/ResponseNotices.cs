@@ -42,13 +42,13 @@ internal static class ResponseNotices
             HeadlineChanged => Notify(
                 "response.signature_lapsed",
                 PartiesWithLapsedSignature(applied),
-                JournalJson.Write(applied.After.Response.CurrentSections.Select(part => part.Number))
+                JournalJson.Write(applied.After.Response.CurrentSections.Select(section => section.Number))
             ),
             SectionsArranged arranged => Notify(
                 "response.signature_lapsed",
                 PartiesWithLapsedSignature(applied),
                 JournalJson.Write(
-                    applied.Before.Response.CurrentSections.Select(part => part.Number).Except(arranged.Numbers)
+                    applied.Before.Response.CurrentSections.Select(section => section.Number).Except(arranged.Numbers)
                 )
             ),
             _ => [],

@@ -14,18 +14,18 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
     private const string PartyTakenOff = "party-taken-off";
     private const string LeadHandedOver = "lead-handed-over";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Consultation, ConsultationEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Consultation, ConsultationEvent> transition)
     {
-        var before = change.Before.Response;
-        var after = change.After.Response;
+        var before = transition.Before.Response;
+        var after = transition.After.Response;
         return
         [
             // Without a reason, only a deadline has abandoned it.
-            .. change
+            .. transition
                 .Events.Where(it => it is ResponseAbandoned { ReasonHash: not null })
                 .Select(_ => new Removal(Abandoned)),
-            .. change.Events.OfType<ResponseReopened>().Select(_ => new Removal(Abandoned) { IsReversed = true }),
-            .. change
+            .. transition.Events.OfType<ResponseReopened>().Select(_ => new Removal(Abandoned) { IsReversed = true }),
+            .. transition
                 .Events.OfType<LeadChanged>()
                 .SelectMany(it =>
                     Removal.RemovalsAndReversalsBetween(
@@ -33,19 +33,19 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
                         [new(LeadHandedOver, it.Lead.Value)]
                     )
                 ),
-            .. change
+            .. transition
                 .Events.OfType<PartyLeft>()
                 .Select(it => new Removal(it.IsTakenOff ? PartyTakenOff : PartyGone, it.Party.Value)),
-            .. change
+            .. transition
                 .Events.OfType<PartyAdded>()
                 .Select(it => new Removal(PartyTakenOff, it.Party.Value) { IsReversed = true }),
-            .. change
+            .. transition
                 .Events.OfType<PartyAdded>()
                 .Select(it => new Removal(PartyGone, it.Party.Value) { IsReversed = true }),
-            .. change
+            .. transition
                 .Events.Where(it => it is ResponseRedacted { Part: ResponsePart.Title })
                 .Select(_ => new Removal(TitleErased)),
-            .. RemovedNetworks.NewRemovals(change.Before.RemovedFrom, change.After.RemovedFrom),
+            .. RemovedNetworks.NewRemovals(transition.Before.RemovedFrom, transition.After.RemovedFrom),
             .. Removal.ForListChange(SignatureWithdrawn, SignatureKeys(before), SignatureKeys(after)),
         ];
     }

@@ -13,30 +13,30 @@ internal sealed record PartyDiscussion(ImmutableArray<WaitingContribution> Unans
 /// <summary>The tasks that a joint text gives a party, before and after its deadline.</summary>
 internal static class ResponseTasks
 {
-    /// <param name="text">The joint text.</param>
+    /// <param name="jointText">The joint text.</param>
     /// <param name="party">One of its parties.</param>
     public static ImmutableArray<ResponseStep> ForParty(
-        Consultation text,
+        Consultation jointText,
         OrganisationId party,
         PartyDiscussion discussion,
         DateTimeOffset now
     )
     {
         var isAsked = !discussion.Unanswered.IsEmpty;
-        var steps = text
-            .Response.PendingStepsFor(party, text.DisplayedMilestones, text.ResponseReadyBy, isAsked)
-            .Where(it => it.Type != WaitingTypes.Joined || IsStillNewTo(text.Response, party, discussion))
+        var steps = jointText
+            .Response.PendingStepsFor(party, jointText.DisplayedMilestones, jointText.ResponseReadyBy, isAsked)
+            .Where(it => it.Type != WaitingTypes.Joined || IsStillNewTo(jointText.Response, party, discussion))
             .Select(it => it.Type == WaitingTypes.Discussion ? WithContributions(it, discussion.Unanswered) : it)
             .ToImmutableArray();
         var notices = steps.Where(StaysUntilRead);
-        if (text.Response.State == ResponseState.Abandoned)
+        if (jointText.Response.State == ResponseState.Abandoned)
         {
             return [.. notices];
         }
 
-        var work = WorkTasks(text, party, steps.RemoveAll(StaysUntilRead), now)
+        var work = WorkTasks(jointText, party, steps.RemoveAll(StaysUntilRead), now)
             .Where(it => it.Type != WaitingTypes.Reading || !discussion.HasReplied)
-            .Select(it => party == text.Response.Lead ? it : WithReplyDate(it, text));
+            .Select(it => party == jointText.Response.Lead ? it : WithReplyDate(it, jointText));
         return [.. work, .. notices];
     }
 
@@ -60,7 +60,7 @@ internal static class ResponseTasks
     }
 
     /// <summary>An earlier date, or a reminder to read, makes the lead's request a new task.</summary>
-    private static ResponseStep WithReplyDate(ResponseStep step, Consultation text)
+    private static ResponseStep WithReplyDate(ResponseStep step, Consultation jointText)
     {
         if (
             step.Type
@@ -70,7 +70,7 @@ internal static class ResponseTasks
             return step;
         }
 
-        var round = text.Response.Round;
+        var round = jointText.Response.Round;
         var repeats = round.TimesMovedEarlier + round.Reminders;
         return step with
         {
@@ -86,55 +86,64 @@ internal static class ResponseTasks
         OutlastsDeadline(step) || step.Events.Any(it => it.Kind == TaskEventKind.Declined);
 
     private static ImmutableArray<ResponseStep> WorkTasks(
-        Consultation text,
+        Consultation jointText,
         OrganisationId party,
         ImmutableArray<ResponseStep> steps,
         DateTimeOffset now
     )
     {
         // The other parties keep their tasks, so that e-mail does not ask them anew if the text is opened again.
-        if (text.Response.FixedFile is not null && party == text.Response.Lead)
+        if (jointText.Response.FixedFile is not null && party == jointText.Response.Lead)
         {
             var news = steps.Where(it => it.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled);
             return
             [
-                AdjustToCurrentRound(new ResponseStep(WaitingTypes.Sending, text.ResponseReadyBy), text, party, now),
+                AdjustToCurrentRound(
+                    new ResponseStep(WaitingTypes.Sending, jointText.ResponseReadyBy),
+                    jointText,
+                    party,
+                    now
+                ),
                 .. news,
             ];
         }
 
-        if (text.State == ConsultationState.Closed)
+        if (jointText.State == ConsultationState.Closed)
         {
-            return [.. TasksAfterDeadline(text, party, steps).Select(it => AdjustToCurrentRound(it, text, party, now))];
+            return
+            [
+                .. TasksAfterDeadline(jointText, party, steps)
+                    .Select(it => AdjustToCurrentRound(it, jointText, party, now)),
+            ];
         }
 
-        if (text.Profile.IsCancelled)
+        if (jointText.Profile.IsCancelled)
         {
             return steps.RemoveAll(it => it.Type != WaitingTypes.HearingCancelled);
         }
 
         // An unread notice must not keep a draft from being announced, or a lead from being reminded.
         var isIdle = steps.All(it => TaskKinds.For(it.Type).Group == TaskGroup.Notice || IsNewsToLead(it));
-        if (isIdle && PlaceholderTaskWhileIdle(text, party, now) is { } step)
+        if (isIdle && PlaceholderTaskWhileIdle(jointText, party, now) is { } step)
         {
             steps = steps.Add(step);
         }
 
-        return [.. steps.Select(it => AdjustToCurrentRound(it, text, party, now))];
+        return [.. steps.Select(it => AdjustToCurrentRound(it, jointText, party, now))];
 
         bool IsNewsToLead(ResponseStep other) =>
-            party == text.Response.Lead
+            party == jointText.Response.Lead
             && other.Type is WaitingTypes.Discussion or WaitingTypes.Replaced or WaitingTypes.Joined;
     }
 
     private static ImmutableArray<ResponseStep> TasksAfterDeadline(
-        Consultation text,
+        Consultation jointText,
         OrganisationId party,
         ImmutableArray<ResponseStep> steps
     )
     {
-        var response = text.Response;
-        if (!response.Rules.ContinuesAfterDeadline || text.Profile.IsCancelled)
+        var response = jointText.Response;
+        if (!response.Rules.ContinuesAfterDeadline || jointText.Profile.IsCancelled)
         {
             return [];
         }
@@ -152,7 +161,7 @@ internal static class ResponseTasks
             var discussions = steps.Where(it => it is { Type: WaitingTypes.Discussion, Change: not null });
             return
             [
-                new(WaitingTypes.Finishing, text.ResponseReadyBy) { Change = response.Reminders + 1 },
+                new(WaitingTypes.Finishing, jointText.ResponseReadyBy) { Change = response.Reminders + 1 },
                 .. discussions,
             ];
         }
@@ -161,26 +170,32 @@ internal static class ResponseTasks
     }
 
     /// <summary>Keeps the text on the first page of a party that has no other task for it.</summary>
-    private static ResponseStep? PlaceholderTaskWhileIdle(Consultation text, OrganisationId party, DateTimeOffset now)
+    private static ResponseStep? PlaceholderTaskWhileIdle(
+        Consultation jointText,
+        OrganisationId party,
+        DateTimeOffset now
+    )
     {
-        var response = text.Response;
+        var response = jointText.Response;
         var isDraft = response is { State: ResponseState.Drafting or ResponseState.Frozen, HasText: true };
         if (party != response.Lead)
         {
             var isWanted =
                 response.AsksForFeedback
-                && now <= text.EnforcedTimeLimits.CommentStop
+                && now <= jointText.EnforcedTimeLimits.CommentStop
                 && response.PartiesWithPendingVerdict.Contains(party);
-            return isWanted ? new(WaitingTypes.Reading, text.DisplayedMilestones.CommentStop, By: response.Lead) : null;
+            return isWanted
+                ? new(WaitingTypes.Reading, jointText.DisplayedMilestones.CommentStop, By: response.Lead)
+                : null;
         }
 
         return response switch
         {
-            { IsSigningWhileEditable: true } => new(WaitingTypes.Finishing, text.ResponseReadyBy)
+            { IsSigningWhileEditable: true } => new(WaitingTypes.Finishing, jointText.ResponseReadyBy)
             {
                 Change = response.Reminders,
             },
-            { Rules.CanCorrectWhileSigning: true } when isDraft => new(WaitingTypes.Signing, text.ResponseReadyBy),
+            { Rules.CanCorrectWhileSigning: true } when isDraft => new(WaitingTypes.Signing, jointText.ResponseReadyBy),
             _ => null,
         };
     }
@@ -188,12 +203,12 @@ internal static class ResponseTasks
     /// <summary>A reminder or a correction makes the question a new task, which causes a new e-mail.</summary>
     private static ResponseStep AdjustToCurrentRound(
         ResponseStep step,
-        Consultation text,
+        Consultation jointText,
         OrganisationId party,
         DateTimeOffset now
     )
     {
-        var response = text.Response;
+        var response = jointText.Response;
         if (step.Type == WaitingTypes.Signature && response.Rules.CanCorrectWhileSigning)
         {
             step = step with { Change = response.Reminders + response.AnswerCounts.GetValueOrDefault(party.Value) };
@@ -210,13 +225,13 @@ internal static class ResponseTasks
                 or WaitingTypes.Signing
                 or WaitingTypes.Findings
                 or WaitingTypes.Sending;
-        if (!isForNotes || text.Profile.Kind != JointTextKind.OralHearing)
+        if (!isForNotes || jointText.Profile.Kind != JointTextKind.OralHearing)
         {
             return step;
         }
 
         // The deadline of an oral hearing is for asking to take part, which is the lead's job.
-        DateTimeOffset?[] dates = [text.Profile.NotesDue, party == response.Lead ? text.Deadline : null];
+        DateTimeOffset?[] dates = [jointText.Profile.NotesDue, party == response.Lead ? jointText.Deadline : null];
         var earliest = dates.Where(it => it > now && it < step.Until).Min();
         return step with { Until = earliest ?? step.Until };
     }

@@ -12,11 +12,11 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     /// <summary>Creates a section from the given or quoted text, and the text to store.</summary>
     public static (Section? Section, StoredText? Text, Refusal? Refusal) PrepareSection(
         int number,
-        SectionText written,
+        SectionText writtenText,
         QuotedPart? source = null
     )
     {
-        var words = written.Text ?? source?.Text;
+        var words = writtenText.Text ?? source?.Text;
         if (words is null)
         {
             return (null, null, ConsultationRefusals.NoText);
@@ -28,21 +28,21 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             return (null, null, refusal);
         }
 
-        var (title, refusedTitle) = NormalisedText.Normalise(written.Title);
+        var (title, refusedTitle) = NormalisedText.Normalise(writtenText.Title);
         if (title is null)
         {
             return (null, null, refusedTitle);
         }
 
-        var stored = StoredTextFactory.ToSalted(text.Text);
+        var storedText = StoredTextFactory.ToSalted(text.Text);
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
         var line = title.Text.Trim();
         return (
-            new(number, line, written.Contributors ?? [], 0, HashOf(line, text.Text), stored.Hash, bytes)
+            new(number, line, writtenText.Contributors ?? [], 0, HashOf(line, text.Text), storedText.Hash, bytes)
             {
                 Source = source?.Source,
             },
-            stored,
+            storedText,
             null
         );
     }
@@ -64,8 +64,8 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         string? written
     )
     {
-        var (text, stored, refusal) = NormaliseTextForStorage(written);
-        return (text, [.. stored.Select(it => StoredTextFactory.FromBody(it.Body))], refusal);
+        var (text, storedTexts, refusal) = NormaliseTextForStorage(written);
+        return (text, [.. storedTexts.Select(it => StoredTextFactory.FromBody(it.Body))], refusal);
     }
 
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
@@ -76,17 +76,17 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         bool isSalted = false
     )
     {
-        var stored = new[] { change.Channel, change.Receipt, change.Reference }
+        var storedTexts = new[] { change.Channel, change.Receipt, change.Reference }
             .Select(line => line is null ? null : ToStore(line))
             .ToArray();
         return (
             change with
             {
-                Channel = stored[0]?.Hash,
-                Receipt = stored[1]?.Hash,
-                Reference = stored[2]?.Hash,
+                Channel = storedTexts[0]?.Hash,
+                Receipt = storedTexts[1]?.Hash,
+                Reference = storedTexts[2]?.Hash,
             },
-            [.. stored.OfType<StoredText>().DistinctBy(text => text.Hash)]
+            [.. storedTexts.OfType<StoredText>().DistinctBy(text => text.Hash)]
         );
 
         StoredText ToStore(string line) =>
@@ -116,8 +116,8 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             point.Outcome,
             point.Note.Stored.FirstOrDefault()?.Hash
         ));
-        var stored = words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored));
-        return ([.. hashed], [.. stored], null);
+        var storedTexts = words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored));
+        return ([.. hashed], [.. storedTexts], null);
     }
 
     /// <inheritdoc cref="TextCache.AddToCache"/>

@@ -118,7 +118,7 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
     {
         var submission = consultation.Response.FinalFile!;
         var isFull = consultation.Response.IsVisibleTo(by);
-        var facts = submission.Facts;
+        var hashes = submission.Facts;
         var words = await texts.ReadTexts([.. submission.ChangeableTextHashes()], cancellation);
         var statements = await PrintedStatements(consultation, cancellation);
         var names = submission.Names.ToDictionary(one => one.Id, one => one.Name);
@@ -129,10 +129,10 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
             Hash: submission.Hash,
             Bytes: submission.Bytes,
             At: submission.At,
-            Channel: words[facts.Channel],
-            Receipt: isFull && facts.Receipt is { } receipt ? words[receipt] : null,
-            Reference: facts.Reference is { } reference ? words[reference] : null,
-            PublishedUrl: facts.PublishedUrl,
+            Channel: words[hashes.Channel],
+            Receipt: isFull && hashes.Receipt is { } receipt ? words[receipt] : null,
+            Reference: hashes.Reference is { } reference ? words[reference] : null,
+            PublishedUrl: hashes.PublishedUrl,
             Sections: [.. consultation.Response.CurrentSections.Select(section => section.Summary)],
             Signatories: [.. consultation.Response.NamedVerdictsInLetterOrder(submission.Names).Select(SignatoryOf)],
             Update: SubmissionAnnouncement.IdFor(id),
@@ -152,16 +152,16 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
             IsFileErased = consultation.Response.Redacted.Contains(submission.Stored),
             LeadFinishes = consultation.Response.LeadFinishes,
             PrintsAbstentionAsNo = consultation.Response.Rules.PrintsAbstentionAsDissent,
-            IsUnsent = facts.IsUnsent,
+            IsUnsent = hashes.IsUnsent,
             IsFixedFile = consultation.Response.Submission is null,
-            SentAt = facts.SentAt ?? submission.At,
+            SentAt = hashes.SentAt ?? submission.At,
         };
 
-        Signatory SignatoryOf(CentreVerdict given) =>
-            new(given.Centre, names[given.Centre], given.Verdict, given.At, given.Except)
+        Signatory SignatoryOf(CentreVerdict verdict) =>
+            new(verdict.Centre, names[verdict.Centre], verdict.Verdict, verdict.At, verdict.Except)
             {
-                IsForEarlierDraft = !consultation.Response.LapsedSectionsOf(given).IsEmpty,
-                Statement = statements.GetValueOrDefault(given.Centre),
+                IsForEarlierDraft = !consultation.Response.LapsedSectionsOf(verdict).IsEmpty,
+                Statement = statements.GetValueOrDefault(verdict.Centre),
             };
     }
 
@@ -172,25 +172,25 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
         CancellationToken cancellation
     )
     {
-        var given = response.Verdicts.FirstOrDefault(it => it.Centre == centre);
-        if (given is null || response.VerdictShownTo(by, centre) is null)
+        var verdict = response.Verdicts.FirstOrDefault(it => it.Centre == centre);
+        if (verdict is null || response.VerdictShownTo(by, centre) is null)
         {
-            var hasAnswered = given is { IsForEarlierHeadline: false };
-            return new(centre, Verdict.None, hasAnswered, given?.At, Except: [], Text: null, LapsedSections: []);
+            var hasAnswered = verdict is { IsForEarlierHeadline: false };
+            return new(centre, Verdict.None, hasAnswered, verdict?.At, Except: [], Text: null, LapsedSections: []);
         }
 
-        var statement = given.TextHash is { } hash ? await texts.ReadText(hash, cancellation) : null;
+        var statement = verdict.TextHash is { } hash ? await texts.ReadText(hash, cancellation) : null;
         return new(
             centre,
-            given.Verdict,
+            verdict.Verdict,
             HasAnswered: true,
-            given.At,
-            given.Except,
+            verdict.At,
+            verdict.Except,
             statement,
-            response.LapsedSectionsOf(given)
+            response.LapsedSectionsOf(verdict)
         )
         {
-            IsForEarlierHeadline = given.IsForEarlierHeadline,
+            IsForEarlierHeadline = verdict.IsForEarlierHeadline,
         };
     }
 

@@ -115,8 +115,8 @@ internal sealed class SectionReview
     private AmendedExcerpt? FindExcerpt(int version, Replacement change) =>
         _versions.TryGetValue(version, out var text) ? new AmendedExcerpt(text, change) : null;
 
-    private PassageChange ToChange(Replacement passage) =>
-        new(passage.From, CurrentText[passage.From..passage.To], passage.Text);
+    private PassageChange ToChange(Replacement replacement) =>
+        new(replacement.From, CurrentText[replacement.From..replacement.To], replacement.Text);
 
     private static PassageChange? ToChange(AmendedExcerpt? excerpt) =>
         excerpt is null

@@ -8,7 +8,7 @@ internal sealed class SectionWritersGrain(TimeProvider clock) : Grain, ISectionW
 {
     private static readonly TimeSpan recently = TimeSpan.FromMinutes(2);
 
-    private readonly Dictionary<(OrganisationId Organisation, KeyId? Session), long> here = [];
+    private readonly Dictionary<(OrganisationId Organisation, KeyId? Session), long> _here = [];
 
     public Task<ImmutableArray<OrganisationId>> Come(
         OrganisationId organisation,
@@ -16,14 +16,14 @@ internal sealed class SectionWritersGrain(TimeProvider clock) : Grain, ISectionW
         CancellationToken cancellation
     )
     {
-        foreach (var (gone, _) in here.Where(it => clock.GetElapsedTime(it.Value) > recently).ToArray())
+        foreach (var (gone, _) in _here.Where(it => clock.GetElapsedTime(it.Value) > recently).ToArray())
         {
-            here.Remove(gone);
+            _here.Remove(gone);
         }
 
-        here[(organisation, session)] = clock.GetTimestamp();
+        _here[(organisation, session)] = clock.GetTimestamp();
         return Task.FromResult<ImmutableArray<OrganisationId>>([
-            .. here.Keys.Where(it => it != (organisation, session)).Select(it => it.Organisation).Distinct(),
+            .. _here.Keys.Where(it => it != (organisation, session)).Select(it => it.Organisation).Distinct(),
         ]);
     }
 }

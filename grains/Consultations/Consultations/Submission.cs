@@ -66,12 +66,12 @@ internal sealed record SubmissionDetailHashes(
     public DateTimeOffset? SentAt { get; init; }
 
     /// <summary>Applies a change, whose texts are given as hashes too.</summary>
-    public SubmissionDetailHashes With(SubmissionChange stored) =>
+    public SubmissionDetailHashes With(SubmissionChange storedChange) =>
         new(
-            stored.Channel ?? Channel,
-            stored.Receipt ?? Receipt,
-            stored.Reference ?? Reference,
-            stored.PublishedUrl switch
+            storedChange.Channel ?? Channel,
+            storedChange.Receipt ?? Receipt,
+            storedChange.Reference ?? Reference,
+            storedChange.PublishedUrl switch
             {
                 null => PublishedUrl,
                 "" => null,
@@ -80,8 +80,8 @@ internal sealed record SubmissionDetailHashes(
             Sender
         )
         {
-            IsUnsent = IsUnsent && stored.SentAt is null,
-            SentAt = IsUnsent ? stored.SentAt : SentAt,
+            IsUnsent = IsUnsent && storedChange.SentAt is null,
+            SentAt = IsUnsent ? storedChange.SentAt : SentAt,
         };
 }
 

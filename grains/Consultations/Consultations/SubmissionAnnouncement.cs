@@ -18,10 +18,10 @@ internal static class SubmissionAnnouncement
             .Response.NamedVerdictsInLetterOrder(submission.Names)
             .Where(it => it.IsSignature)
             .ToArray();
-        DocumentPhrases wording = new(consultation.Response.Language);
-        var signed = wording.JoinNames([
+        DocumentPhrases phrases = new(consultation.Response.Language);
+        var signed = phrases.JoinNames([
             .. signatures.Select(it =>
-                it.HasReservation ? wording.NameWithReservation(names[it.Centre]) : names[it.Centre]
+                it.HasReservation ? phrases.NameWithReservation(names[it.Centre]) : names[it.Centre]
             ),
         ]);
         var issuer = MarkdownEscapes.Escape(consultation.Profile.Issuer);

@@ -72,42 +72,53 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         (version, message) =>
             SyncAnnouncement(id, journal.LastCommit.State, version, JournalJson.Read<AnnounceSubmission>(message));
 
-    private static SourceLabels LabelsOf(Consultation text) =>
-        new(text.Profile.Topics, Tags: [], text.Profile.Network is { } network ? [network] : []);
+    private static SourceLabels LabelsOf(Consultation jointText) =>
+        new(jointText.Profile.Topics, Tags: [], jointText.Profile.Network is { } network ? [network] : []);
 
-    private async Task SyncAnnouncement(ConsultationId id, Consultation text, long version, AnnounceSubmission message)
+    private async Task SyncAnnouncement(
+        ConsultationId id,
+        Consultation jointText,
+        long version,
+        AnnounceSubmission message
+    )
     {
-        Announcement wanted = new(text.Response.Lead, SubmissionAnnouncement.Compose(text, text.Response.Submission!))
+        Announcement wantedAnnouncement = new(
+            jointText.Response.Lead,
+            SubmissionAnnouncement.Compose(jointText, jointText.Response.Submission!)
+        )
         {
-            Labels = LabelsOf(text),
+            Labels = LabelsOf(jointText),
             Dropped = message.Dropped ?? SourceLabels.None,
-            RemovedFrom = [.. text.RemovedFrom.Select(it => it.Network)],
+            RemovedFrom = [.. jointText.RemovedFrom.Select(it => it.Network)],
             ErasesEarlier = message.ErasesEarlier,
         };
         if (message.Hash is not null)
         {
-            wanted = await AddSignersAsCoPublishers(wanted, text);
+            wantedAnnouncement = await AddSignersAsCoPublishers(wantedAnnouncement, jointText);
         }
 
         var command = AnnouncementLog.CommandForSource(id.Value, $"{version}");
-        await grains.Update(SubmissionAnnouncement.IdFor(id)).Follow(command, wanted, CancellationToken.None);
+        await grains
+            .Update(SubmissionAnnouncement.IdFor(id))
+            .Follow(command, wantedAnnouncement, CancellationToken.None);
     }
 
     /// <summary>A signature includes consent to the announcement: the signers co-publish it in their feeds.</summary>
-    private async Task<Announcement> AddSignersAsCoPublishers(Announcement wanted, Consultation text)
+    private async Task<Announcement> AddSignersAsCoPublishers(Announcement wantedAnnouncement, Consultation jointText)
     {
-        var lead = text.Response.Lead;
-        var signers = text.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre).ToImmutableArray();
+        var lead = jointText.Response.Lead;
+        var signers = jointText.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre).ToImmutableArray();
         var centres = signers.RemoveRange(await grains.CentreQueries.Missing(signers, CancellationToken.None));
         var members = await grains.MembersAmong([.. signers.Union([lead])], CancellationToken.None);
-        return wanted with
+        return wantedAnnouncement with
         {
             // A centre owns it, because a member can own news only where a network allows that.
             Owner = centres.IsEmpty || centres.Contains(lead) ? lead : centres[0],
 
             // These texts name only their signers. A lead that is none of them decides whether to publish the draft.
-            State = text.Response.Rules.SenderMustSign && centres.IsEmpty ? UpdateState.Draft : UpdateState.Published,
-            FirstPublished = text.Response.Submission!.At,
+            State =
+                jointText.Response.Rules.SenderMustSign && centres.IsEmpty ? UpdateState.Draft : UpdateState.Published,
+            FirstPublished = jointText.Response.Submission!.At,
             Parties = [.. centres, .. signers.Intersect(members)],
             Members = [.. members],
         };

@@ -17,13 +17,13 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
     /// <summary>The request that erases a part; null if it would be refused.</summary>
     public ResponseRedaction? RedactionFor(TextPart part, RecordedText text, Caller by)
     {
-        if (text.RedactablePart is not { } named)
+        if (text.RedactablePart is not { } namedPart)
         {
             return null;
         }
 
         var version = part.Kind == TextPartKind.Section ? text.SectionVersion : null;
-        ResponseRedaction redaction = new(named, part.Number, version, part.Party, Reason: "")
+        ResponseRedaction redaction = new(namedPart, part.Number, version, part.Party, Reason: "")
         {
             KeepsLastStatement = part.Kind == TextPartKind.EarlierStatements,
         };
@@ -33,9 +33,9 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
     /// <summary>The hashes of the texts that a redaction names and of their copies, including erased ones.</summary>
     public ImmutableArray<string> HashesErasedBy(ResponseRedaction redaction)
     {
-        var named = texts.Where(it => IsNamedByRedaction(it, redaction));
+        var namedTexts = texts.Where(it => IsNamedByRedaction(it, redaction));
         var files = texts.Where(it => it.Role == TextRole.File && AffectsSubmittedFile(redaction));
-        return [.. named.Concat(files).Select(it => it.Hash).Union(AmendmentsErasedWith(redaction))];
+        return [.. namedTexts.Concat(files).Select(it => it.Hash).Union(AmendmentsErasedWith(redaction))];
     }
 
     private bool IsNamedByRedaction(RecordedText text, ResponseRedaction redaction)

@@ -150,22 +150,22 @@ internal static partial class HearingReader
     public static DateTime? FindDeadlineInPage(string html)
     {
         var words = WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " ");
-        if (DeadlinePattern().Match(words) is not { Success: true } found)
+        if (DeadlinePattern().Match(words) is not { Success: true } match)
         {
             return null;
         }
 
-        var month = found.Groups["month"] is { Success: true, Value: var name }
+        var month = match.Groups["month"] is { Success: true, Value: var name }
             ? NorwegianMonthNames.IndexOf(name.ToLowerInvariant()) + 1
-            : int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
-        return ParseEndOfDay(found.Groups["day"].Value, month, found.Groups["year"].Value);
+            : int.Parse(match.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
+        return ParseEndOfDay(match.Groups["day"].Value, month, match.Groups["year"].Value);
     }
 
     /// <summary>The case number on a hearing's page; null if there is none.</summary>
     public static string? FindCaseNumberInPage(string html) =>
         CaseNumberPattern().Match(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " "))
-            is { Success: true } found
-            ? found.Groups[1].Value
+            is { Success: true } match
+            ? match.Groups[1].Value
             : null;
 
     // csharpier-ignore
@@ -282,12 +282,12 @@ internal static partial class HearingReader
     private static DateTimeOffset? ParseDotNetDate(string? text)
     {
         const long StartOf2100 = 4_102_444_800_000;
-        if (text is null || DotNetDatePattern().Match(text) is not { Success: true } found)
+        if (text is null || DotNetDatePattern().Match(text) is not { Success: true } match)
         {
             return null;
         }
 
-        var digits = found.Groups[1].ValueSpan;
+        var digits = match.Groups[1].ValueSpan;
         var isNumber = long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds);
         return isNumber && milliseconds < StartOf2100 ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : null;
     }

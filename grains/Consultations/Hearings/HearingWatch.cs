@@ -36,7 +36,7 @@ internal sealed partial class HearingWatch(
 {
     private static readonly TimeSpan betweenReadings = TimeSpan.FromHours(1);
 
-    private long? read;
+    private long? _read;
 
     /// <summary>The reminder polls often enough.</summary>
     protected override TimeSpan? TimerPeriod => null;
@@ -51,7 +51,7 @@ internal sealed partial class HearingWatch(
         if (
             lists.ListUrls.IsEmpty
             || ClockWatch.IsClockSuspectedWrong
-            || (read is { } last && Clock.GetElapsedTime(last) < betweenReadings)
+            || (_read is { } last && Clock.GetElapsedTime(last) < betweenReadings)
         )
         {
             return;
@@ -61,7 +61,7 @@ internal sealed partial class HearingWatch(
         {
             if (await FindNationalCoordinator(cancellation) is { } owner)
             {
-                read = Clock.GetTimestamp();
+                _read = Clock.GetTimestamp();
                 foreach (var address in lists.ListUrlsToReadAt(Clock.GetUtcNow()))
                 {
                     await RunAndLogFailure(() => ImportHearingsFromList(address, owner, cancellation));
@@ -100,13 +100,13 @@ internal sealed partial class HearingWatch(
 
     private async Task DiscoverOrUpdate(FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
     {
-        var seen = await seenHearings.Find(hearing, cancellation);
+        var seenHearing = await seenHearings.Find(hearing, cancellation);
         if (hearing.IsFromStortinget)
         {
-            seen ??= await LinkOrRegisterConsultation(hearing, owner, cancellation);
-            await ApplyListedChanges(hearing, seen, cancellation);
+            seenHearing ??= await LinkOrRegisterConsultation(hearing, owner, cancellation);
+            await ApplyListedChanges(hearing, seenHearing, cancellation);
         }
-        else if (seen is null && HearingTopics.IsRelevant(hearing.SubjectText))
+        else if (seenHearing is null && HearingTopics.IsRelevant(hearing.SubjectText))
         {
             await RegisterHearingFromItsPage(hearing, owner, cancellation);
         }
@@ -131,9 +131,9 @@ internal sealed partial class HearingWatch(
         }
 
         // No dates yet, so that those of the list replace what a centre entered before they moved.
-        SeenHearing seen = new(hearing.PageUrl.AbsoluteUri, id, new HearingDates());
-        await seenHearings.Save(seen, cancellation);
-        return seen;
+        SeenHearing seenHearing = new(hearing.PageUrl.AbsoluteUri, id, new HearingDates());
+        await seenHearings.Save(seenHearing, cancellation);
+        return seenHearing;
     }
 
     /// <summary>A feed has only the title. A page without a future deadline is not read again.</summary>
@@ -181,14 +181,14 @@ internal sealed partial class HearingWatch(
             Kind = kind,
         };
         profile = ConsultationProfileFields.All.Aggregate(profile, (it, field) => field.Map(it, field.Truncate));
-        NewConsultation found = new(owner, profile, dates.Deadline, PlanRule.Usual)
+        NewConsultation consultation = new(owner, profile, dates.Deadline, PlanRule.Usual)
         {
             HeldAt = hearing.OralHearingStartsAt >= hearing.Deadline ? dates.HeldAt : null,
             NotesDue = dates.NotesDue,
         };
         var id = DeriveConsultationId(hearing.PageUrl);
         Command command = new(Caller.System, $"hearing:{id}", "");
-        var discovered = await GrainFactory.Consultation(id).Discover(command, found, cancellation);
+        var discovered = await GrainFactory.Consultation(id).Discover(command, consultation, cancellation);
         return discovered.Refusal?.Kind switch
         {
             null or RefusalKind.Conflict => id,
@@ -197,9 +197,13 @@ internal sealed partial class HearingWatch(
         };
     }
 
-    private async Task ApplyListedChanges(FoundHearing hearing, SeenHearing? seen, CancellationToken cancellation)
+    private async Task ApplyListedChanges(
+        FoundHearing hearing,
+        SeenHearing? seenHearing,
+        CancellationToken cancellation
+    )
     {
-        if (seen is null || await ConsultationOf(seen, cancellation) is not { } view)
+        if (seenHearing is null || await ConsultationOf(seenHearing, cancellation) is not { } view)
         {
             return;
         }
@@ -207,7 +211,7 @@ internal sealed partial class HearingWatch(
         // The dates come first, so that the work resumes with them.
         if (!hearing.IsCancelled)
         {
-            await ApplyMovedDates(seen, view, HearingDates.Of(hearing, view.Profile.Kind), cancellation);
+            await ApplyMovedDates(seenHearing, view, HearingDates.Of(hearing, view.Profile.Kind), cancellation);
         }
 
         if (view.Profile.IsCancelled != hearing.IsCancelled)
@@ -222,47 +226,47 @@ internal sealed partial class HearingWatch(
     /// </summary>
     private async Task RecheckDeadlinesOnPages(CancellationToken cancellation)
     {
-        foreach (var seen in await seenHearings.ListDueForRecheck(cancellation))
+        foreach (var seenHearing in await seenHearings.ListDueForRecheck(cancellation))
         {
-            if (await fetcher.FetchPage(new Uri(seen.PageUrl), cancellation) is not { } page)
+            if (await fetcher.FetchPage(new Uri(seenHearing.PageUrl), cancellation) is not { } page)
             {
                 continue;
             }
 
-            await seenHearings.Save(seen, cancellation);
+            await seenHearings.Save(seenHearing, cancellation);
             var deadline = DeadlineOnPage(page);
-            if (deadline is not null && await ConsultationOf(seen, cancellation) is { } view)
+            if (deadline is not null && await ConsultationOf(seenHearing, cancellation) is { } view)
             {
-                await ApplyMovedDates(seen, view, new HearingDates(deadline), cancellation);
+                await ApplyMovedDates(seenHearing, view, new HearingDates(deadline), cancellation);
             }
         }
     }
 
     /// <summary>The dates are stored last, so that a change that failed is tried again.</summary>
     private async Task ApplyMovedDates(
-        SeenHearing seen,
+        SeenHearing seenHearing,
         ConsultationView view,
         HearingDates dates,
         CancellationToken cancellation
     )
     {
-        if (dates == seen.LastListedDates)
+        if (dates == seenHearing.LastListedDates)
         {
             return;
         }
 
-        var change = dates.ChangeForMovedDates(seen.LastListedDates, Clock.Now());
+        var change = dates.ChangeForMovedDates(seenHearing.LastListedDates, Clock.Now());
         Command command = new(Caller.System, $"hearing:{view.Id}:dates:{view.Revision}:{Clock.Now():O}", "");
         var moved = await GrainFactory.Consultation(view.Id).Change(command, null, change, cancellation);
         if (moved.Succeeded)
         {
-            await seenHearings.Save(seen with { LastListedDates = dates }, cancellation);
+            await seenHearings.Save(seenHearing with { LastListedDates = dates }, cancellation);
         }
     }
 
-    private async Task<ConsultationView?> ConsultationOf(SeenHearing seen, CancellationToken cancellation)
+    private async Task<ConsultationView?> ConsultationOf(SeenHearing seenHearing, CancellationToken cancellation)
     {
-        if (seen.Consultation is not { } id)
+        if (seenHearing.Consultation is not { } id)
         {
             return null;
         }

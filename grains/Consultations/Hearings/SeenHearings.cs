@@ -15,7 +15,7 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
     private static readonly TimeSpan recheckInterval = TimeSpan.FromHours(23);
 
     /// <summary>An issuer can extend a deadline after it has passed.</summary>
-    private static readonly TimeSpan latestExtension = TimeSpan.FromDays(30);
+    private static readonly TimeSpan maxExtension = TimeSpan.FromDays(30);
 
     /// <summary>Null for a new hearing. A URL that an earlier release stored loses its tracking parameters.</summary>
     public async Task<SeenHearing?> Find(FoundHearing hearing, CancellationToken cancellation)
@@ -30,11 +30,11 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             ReadSeenHearing,
             cancellation
         );
-        if (rows is [var only] && only.PageUrl != address)
+        if (rows is [var onlyHearing] && onlyHearing.PageUrl != address)
         {
             var rename = Statement.Of($"UPDATE hearing_seen SET address = {address} WHERE address = {listed}");
             await store.Write([rename], clock.Now(), cancellation);
-            return only with { PageUrl = address };
+            return onlyHearing with { PageUrl = address };
         }
 
         return rows.FirstOrDefault(it => it.PageUrl == address);
@@ -64,7 +64,7 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             SELECT c.id AS id, c.profile AS profile, c.ready_by AS ready_by,
               (SELECT COUNT(*) FROM hearing_seen s WHERE s.consultation = c.id) AS followed
             FROM consultation_row c
-            WHERE c.ready_by > {now - latestExtension} AND c.kind <> {JointTextKind.OpEd.LowerCaseName()}
+            WHERE c.ready_by > {now - maxExtension} AND c.kind <> {JointTextKind.OpEd.LowerCaseName()}
               AND (c.state <> 'closed' OR c.response = 'submitted' OR c.ready_by < {now})
             ORDER BY c.registered, c.id
             """,

@@ -11,7 +11,7 @@ internal sealed class AttentionGrain(
     IEventStore store,
     MailQueue mails,
     CentreMailboxes mailboxes,
-    IMailSender post,
+    IMailSender mailSender,
     TimeProvider clock
 ) : Grain, IAttention
 {
@@ -88,13 +88,13 @@ internal sealed class AttentionGrain(
 
     public async Task<MailChoice> Mail(Caller by, OrganisationId organisation, CancellationToken cancellation)
     {
-        MailChoice none = new(MailPace.Never, null, "", post.IsConfigured);
+        MailChoice none = new(MailPace.Never, null, "", mailSender.IsConfigured);
         if (by.Person is not { } person)
         {
             return none;
         }
 
-        var chosen = await readModel.Query(
+        var chosenChoices = await readModel.Query(
             $"""
             SELECT pace, address, language FROM attention
             WHERE person = {person.Value} AND organisation = {organisation.Value}
@@ -109,7 +109,7 @@ internal sealed class AttentionGrain(
             cancellation
         );
         var trouble = await mails.TroublesByRecipient([TaskMailer.RecipientKeyOf(organisation, person)], cancellation);
-        return chosen is [var choice] ? choice with { Trouble = trouble.Values.FirstOrDefault() } : none;
+        return chosenChoices is [var choice] ? choice with { Trouble = trouble.Values.FirstOrDefault() } : none;
     }
 
     public async Task<Outcome<MailChoice>> ChooseMail(
@@ -164,7 +164,7 @@ internal sealed class AttentionGrain(
     public async Task<ImmutableArray<OrganisationId>> WithoutMail(
         ImmutableArray<OrganisationId> among,
         CancellationToken cancellation
-    ) => post.IsConfigured ? [.. among.Except(await mailboxes.ReachableOrganisations(cancellation))] : among;
+    ) => mailSender.IsConfigured ? [.. among.Except(await mailboxes.ReachableOrganisations(cancellation))] : among;
 
     /// <summary>Erases what is stored for somebody whose role in the organisation ends.</summary>
     public static Statement ErasePersonStatement(PersonId person, OrganisationId organisation) =>

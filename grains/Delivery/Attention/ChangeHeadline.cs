@@ -11,7 +11,7 @@ namespace NetworkBackend.Attention;
 internal sealed record ChangeHeadline(string Subject, string FirstLine)
 {
     /// <summary>More new times than these are left to the list below the link.</summary>
-    private const int MostNamed = 2;
+    private const int MaxNamedTimes = 2;
 
     /// <summary>Null if the e-mail is about the only remaining day being off, or if no day has changed.</summary>
     public static ChangeHeadline? Of(MailedSchedule schedule, PhraseSelector say)
@@ -76,9 +76,11 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
             sentences.AddRange(NextOccurrenceSentence(schedule, say));
             sentences.AddRange(OtherDaysSentences(schedule, moved, say));
         }
-        else if (moved is [{ Precision: TimePrecision.Exact } day])
+        else if (moved is [{ Precision: TimePrecision.Exact } occurrence])
         {
-            sentences.Add($"{say["Ny tid", "New time"]}: {MailDates.FormatSpan(day.Starts, day.Ends, say)}");
+            sentences.Add(
+                $"{say["Ny tid", "New time"]}: {MailDates.FormatSpan(occurrence.Starts, occurrence.Ends, say)}"
+            );
         }
 
         return new(subject, string.Join(". ", sentences.Append(see)));
@@ -109,7 +111,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         var others = moved
             .Where(it => it.Id != schedule.NextOrLastOccurrence.Id || it.Starts <= schedule.Now)
             .ToArray();
-        if (gone.Length > MostNamed || others.Length > MostNamed)
+        if (gone.Length > MaxNamedTimes || others.Length > MaxNamedTimes)
         {
             yield return say["Flere dager er endret", "Fleire dagar er endra", "Several dates have changed"];
             yield break;
@@ -121,13 +123,13 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
             yield return $"{say["Utgår", "Går ut", "Cancelled"]}: {dates}";
         }
 
-        foreach (var day in others)
+        foreach (var occurrence in others)
         {
             var label =
-                day.Id == schedule.Occurrences[^1].Id
+                occurrence.Id == schedule.Occurrences[^1].Id
                     ? say["Siste gang er nå", "Siste gong er no", "The last session is now"]
                     : say["Nytt i planen:", "New date:"];
-            yield return $"{label} {MailDates.FormatSpan(day.Starts, day.Ends, say)}";
+            yield return $"{label} {MailDates.FormatSpan(occurrence.Starts, occurrence.Ends, say)}";
         }
     }
 

@@ -11,7 +11,7 @@ namespace NetworkBackend.Attention;
 internal sealed partial class MailDelivery(
     MailQueue queue,
     MailWriters writers,
-    IMailSender post,
+    IMailSender mailSender,
     MailServerProbe probe,
     MailRefusalRecord refusalRecord,
     TimeProvider clock,
@@ -117,7 +117,7 @@ internal sealed partial class MailDelivery(
     /// <summary>Returns false if there was nothing to send.</summary>
     private async Task<bool> SendDueMailsOverOneConnection()
     {
-        await using var connection = post.Connect();
+        await using var connection = mailSender.Connect();
         var sent = false;
         while (!_isEnding && !IsPaused && await ClaimNextDueMail() is { } mail)
         {
@@ -152,7 +152,7 @@ internal sealed partial class MailDelivery(
     private async Task WriteAndSendMail(QueuedMail mail, IMailConnection connection)
     {
         var key = (mail.RecipientKey, mail.Type, mail.CausedAt);
-        if (!_arrived.TryGetValue(key, out var written))
+        if (!_arrived.TryGetValue(key, out var writtenMail))
         {
             if (!await queue.TryBeginAttempt(mail, CancellationToken.None))
             {
@@ -196,18 +196,22 @@ internal sealed partial class MailDelivery(
             refusalRecord.NoteAcceptance();
             probe.RecordSuccess();
             _failedSinceLastArrival.Clear();
-            written = composed;
-            _arrived[key] = written;
+            writtenMail = composed;
+            _arrived[key] = writtenMail;
         }
 
-        if (written.OnDelivered is { } report)
+        if (writtenMail.OnDelivered is { } report)
         {
             await report(CancellationToken.None);
         }
 
         await queue.DeleteDeliveredMail(
             mail,
-            [.. written.StatementsWhenSettled, .. written.StatementsWhenArrived, MailRefusalRecord.ClearStatement],
+            [
+                .. writtenMail.StatementsWhenSettled,
+                .. writtenMail.StatementsWhenArrived,
+                MailRefusalRecord.ClearStatement,
+            ],
             CancellationToken.None
         );
         _arrived.TryRemove(key, out _);
@@ -229,7 +233,7 @@ internal sealed partial class MailDelivery(
         }
     }
 
-    private async Task RetryOrGiveUpMail(QueuedMail mail, WrittenMail written, MailException e)
+    private async Task RetryOrGiveUpMail(QueuedMail mail, WrittenMail writtenMail, MailException e)
     {
         var now = clock.Now();
         switch (e.Fault)
@@ -264,7 +268,7 @@ internal sealed partial class MailDelivery(
 
                 return;
             default:
-                await queue.MarkUndeliverable(mail, written.StatementsWhenSettled, CancellationToken.None);
+                await queue.MarkUndeliverable(mail, writtenMail.StatementsWhenSettled, CancellationToken.None);
                 GivenUp(e.Message);
                 return;
         }

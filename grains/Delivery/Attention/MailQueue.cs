@@ -23,7 +23,7 @@ internal sealed record QueuedMail(
 /// others. A message is removed after the mail server has accepted it: after a crash in between it is sent again, as
 /// the same message.
 /// </summary>
-internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSender post, TimeProvider clock)
+internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSender mailSender, TimeProvider clock)
     : ISingleton
 {
     private const string Taken = "mail.taken";
@@ -108,7 +108,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     {
         long attempts = mail.Attempts;
         var next =
-            clock.Now() + (MailRetrySchedule.DelayAfterAttempts(mail.Attempts + 1) ?? MailRetrySchedule.LongestDelay);
+            clock.Now() + (MailRetrySchedule.DelayAfterAttempts(mail.Attempts + 1) ?? MailRetrySchedule.MaxDelay);
         return store.TryWrite(
             [
                 Statement.Of(
@@ -211,7 +211,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     )
     {
         var troubles = ImmutableDictionary<string, MailTrouble>.Empty;
-        foreach (var some in post.IsConfigured ? recipients.Chunk(AtOnce) : [])
+        foreach (var some in mailSender.IsConfigured ? recipients.Chunk(AtOnce) : [])
         {
             var mails = await readModel.Query(
                 Statements.WithInList("SELECT recipient, at, next FROM mail WHERE recipient IN", some),
@@ -248,7 +248,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         CancellationToken cancellation
     )
     {
-        if (!post.IsConfigured)
+        if (!mailSender.IsConfigured)
         {
             return [];
         }

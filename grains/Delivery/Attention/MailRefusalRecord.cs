@@ -26,7 +26,7 @@ internal sealed class MailRefusalRecord(IReadModel readModel, IEventStore store,
             return _trouble;
         }
 
-        var stored = await readModel.Query(
+        var storedTroubles = await readModel.Query(
             $"SELECT value FROM installation WHERE name = {Row}",
             row => JsonSerializer.Deserialize<MailServerTrouble>(row.Text("value")),
             cancellation
@@ -35,7 +35,7 @@ internal sealed class MailRefusalRecord(IReadModel readModel, IEventStore store,
         // A delivery that ended meanwhile knows better.
         if (!_isLoaded)
         {
-            SetCachedTrouble(stored.SingleOrDefault());
+            SetCachedTrouble(storedTroubles.SingleOrDefault());
         }
 
         return _trouble;

@@ -27,7 +27,7 @@ internal static class MailRetrySchedule
     ];
 
     /// <summary>The longest wait between two attempts.</summary>
-    public static TimeSpan LongestDelay => messageWaits[^1];
+    public static TimeSpan MaxDelay => messageWaits[^1];
 
     /// <summary>How long to wait after a number of attempts for one message; null to give up.</summary>
     public static TimeSpan? DelayAfterAttempts(int attempts) =>

@@ -7,7 +7,7 @@ namespace NetworkBackend.Attention;
 /// <remarks>
 /// Messages never wait for it. Only the <see cref="Mailer"/> and its deliveries call it, so it needs no lock.
 /// </remarks>
-internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clock, ILogger<MailServerProbe> log)
+internal sealed partial class MailServerProbe(IMailSender mailSender, TimeProvider clock, ILogger<MailServerProbe> log)
     : ISingleton
 {
     private static readonly TimeSpan timeout = TimeSpan.FromMinutes(1);
@@ -52,7 +52,7 @@ internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clo
     private async Task TryConnect()
     {
         using CancellationTokenSource limit = new(timeout, clock);
-        await using var connection = post.Connect();
+        await using var connection = mailSender.Connect();
         try
         {
             await connection.Probe(limit.Token);

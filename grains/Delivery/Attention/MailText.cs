@@ -19,17 +19,17 @@ internal sealed record TaskMailRecipient(
 /// <param name="telephones">The public telephone numbers of those that ask; null if one has none.</param>
 /// <param name="site">The public URL of this installation.</param>
 internal sealed class MailText(
-    TaskMailRecipient to,
+    TaskMailRecipient recipient,
     Func<OrganisationId, string> names,
     Func<OrganisationId, string?> telephones,
     string site,
     DateTimeOffset now
 )
 {
-    private readonly PhraseSelector _say = new(to.Language);
-    private readonly TaskPhrases _phrases = new(to.Language);
+    private readonly PhraseSelector _say = new(recipient.Language);
+    private readonly TaskPhrases _phrases = new(recipient.Language);
 
-    private string DeskUrl => $"{site}/desk/{to.Organisation}";
+    private string DeskUrl => $"{site}/desk/{recipient.Organisation}";
 
     private string DoNotReplyNotice =>
         _say[
@@ -42,7 +42,7 @@ internal sealed class MailText(
     public (string Subject, string Text) Compose(IEnumerable<WaitingTask> tasks)
     {
         var sorted = TaskOrder.Sort(tasks);
-        var name = OrganisationNameOnOneLine(to.Organisation);
+        var name = OrganisationNameOnOneLine(recipient.Organisation);
         var greeting = _say[$"Til {name}", $"To {name}"];
         var entries = sorted.Select(it => string.Join('\n', LinesOf(it)));
         var footer = $"{Footer()}\n{DeskUrl}/meg#varsler\n";
@@ -77,8 +77,8 @@ internal sealed class MailText(
 
         // An update can be withdrawn because its title names somebody, and an e-mail cannot be erased.
         var isWithdrawal = task.Type == WaitingTypes.Withdrawal;
-        var title = CollapseWhitespace(task.TitleIn(to.Language));
-        if (!to.IsPublicAddress && !isWithdrawal && title.Length > 0)
+        var title = CollapseWhitespace(task.TitleIn(recipient.Language));
+        if (!recipient.IsPublicAddress && !isWithdrawal && title.Length > 0)
         {
             yield return _say[$"«{title}»", $"‘{title}’"];
         }
@@ -99,10 +99,10 @@ internal sealed class MailText(
         }
 
         yield return LinkLabel(task);
-        yield return site + task.MailedLinkFor(to.Organisation);
+        yield return site + task.MailedLinkFor(recipient.Organisation);
 
         // Whoever reads a public address may have no way to sign in.
-        foreach (var sender in to.IsPublicAddress ? task.Senders() : [])
+        foreach (var sender in recipient.IsPublicAddress ? task.Senders() : [])
         {
             if (telephones(sender) is { Length: > 0 } telephone)
             {
@@ -209,7 +209,7 @@ internal sealed class MailText(
 
     private string Footer()
     {
-        if (!to.IsPublicAddress)
+        if (!recipient.IsPublicAddress)
         {
             return _say[
                 "Vil du ikke ha disse e-postene? Endre det her:",

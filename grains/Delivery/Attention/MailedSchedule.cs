@@ -35,9 +35,9 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
     public IEnumerable<string> ScheduleDetailLines(PhraseSelector say)
     {
         yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.FormatTime(NextOrLastOccurrence.Ends, say)}";
-        foreach (var day in Occurrences.Where(it => it.Starts > NextOrLastOccurrence.Starts))
+        foreach (var occurrence in Occurrences.Where(it => it.Starts > NextOrLastOccurrence.Starts))
         {
-            yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.FormatSpan(day.Starts, day.Ends, say)}";
+            yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.FormatSpan(occurrence.Starts, occurrence.Ends, say)}";
         }
 
         foreach (var date in (Activity.History?.Dropped ?? []).Where(it => it.Ends > Now))
@@ -45,10 +45,10 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, Da
             yield return $"{say["Utgår", "Går ut", "Cancelled"]}: {MailDates.FormatTime(date.Starts, say)}";
         }
 
-        foreach (var day in Occurrences.Where(it => it.Ends > Now && it.State == OccurrenceState.RingFirst))
+        foreach (var occurrence in Occurrences.Where(it => it.Ends > Now && it.State == OccurrenceState.RingFirst))
         {
             var ring = say["Ring før du kommer", "Ring før du kjem", "Call before you come on"];
-            yield return $"{ring} {MailDates.FormatDay(day.Starts, say)}. {DescribeCause(day.Cause, say)} {day.Reason}".TrimEnd();
+            yield return $"{ring} {MailDates.FormatDay(occurrence.Starts, say)}. {DescribeCause(occurrence.Cause, say)} {occurrence.Reason}".TrimEnd();
         }
     }
 

@@ -54,12 +54,12 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
             _ => ReceivesTasksOfThisType(task) || task.Events.Any(IsDeclineOrObjection),
         };
 
-    private bool ShouldBeMailed(WaitingTask task, TaskEvent happened) =>
-        happened.Kind switch
+    private bool ShouldBeMailed(WaitingTask task, TaskEvent taskEvent) =>
+        taskEvent.Kind switch
         {
             TaskEventKind.Accepted => false,
             TaskEventKind.Renamed => !IsPublicAddress,
-            _ => ReceivesTasksOfThisType(task) || IsDeclineOrObjection(happened),
+            _ => ReceivesTasksOfThisType(task) || IsDeclineOrObjection(taskEvent),
         };
 
     private bool ReceivesTasksOfThisType(WaitingTask task) =>
@@ -70,8 +70,8 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
             _ => false,
         };
 
-    private static bool IsDeclineOrObjection(TaskEvent happened) =>
-        happened.Kind is TaskEventKind.Declined or TaskEventKind.Objected;
+    private static bool IsDeclineOrObjection(TaskEvent taskEvent) =>
+        taskEvent.Kind is TaskEventKind.Declined or TaskEventKind.Objected;
 
     private IEnumerable<string> KeysOf(WaitingTask task) =>
         task switch
@@ -104,7 +104,8 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
             _ => task.Name,
         };
 
-    private static string KeyOf(WaitingTask task, TaskEvent happened) => (task with { Change = happened.Number }).Name;
+    private static string KeyOf(WaitingTask task, TaskEvent taskEvent) =>
+        (task with { Change = taskEvent.Number }).Name;
 
     private static string DraftKeyOf(WaitingTask task) => $"{WaitingTypes.Reading} {task.Consultation}";
 

@@ -10,15 +10,15 @@ internal sealed class Mailer(
     MailServerProbe probe,
     MailRefusalRecord refusalRecord,
     MailMetrics metrics,
-    IMailSender post,
+    IMailSender mailSender,
     TimeProvider clock
 ) : PollingGrain(clock), IMailerGrain
 {
     /// <summary>How long a round waits for the mail server. What takes longer goes on beside the next rounds.</summary>
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The same at the end of the silo, which may end earlier (<c>--drain-seconds</c>).</summary>
-    private static readonly TimeSpan lastPatience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan lastTimeout = TimeSpan.FromSeconds(30);
 
     private bool _isAsked;
     private bool _hasRetriedRefusedMails;
@@ -35,7 +35,7 @@ internal sealed class Mailer(
 
     public async Task<MailServerTrouble?> Trouble(CancellationToken cancellation)
     {
-        if (!post.IsConfigured)
+        if (!mailSender.IsConfigured)
         {
             return null;
         }
@@ -57,12 +57,12 @@ internal sealed class Mailer(
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         metrics.Reset();
-        return WaitForSendingUntilTimeout(delivery.FinishSending(), lastPatience, cancellationToken);
+        return WaitForSendingUntilTimeout(delivery.FinishSending(), lastTimeout, cancellationToken);
     }
 
     protected override async Task Poll(CancellationToken cancellation)
     {
-        if (!post.IsConfigured)
+        if (!mailSender.IsConfigured)
         {
             return;
         }
@@ -93,15 +93,15 @@ internal sealed class Mailer(
             sending = Task.WhenAll(sending, delivery.StartSending());
         }
 
-        await WaitForSendingUntilTimeout(sending, patience, cancellation);
+        await WaitForSendingUntilTimeout(sending, timeout, cancellation);
         await metrics.UpdateOldestMailAge(cancellation);
     }
 
-    private async Task WaitForSendingUntilTimeout(Task sending, TimeSpan longest, CancellationToken cancellation)
+    private async Task WaitForSendingUntilTimeout(Task sending, TimeSpan maxWait, CancellationToken cancellation)
     {
         try
         {
-            await sending.WaitAsync(longest, Clock, cancellation);
+            await sending.WaitAsync(maxWait, Clock, cancellation);
         }
         catch (Exception e) when (e is TimeoutException or OperationCanceledException)
         {

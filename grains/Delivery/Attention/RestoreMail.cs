@@ -28,18 +28,18 @@ internal sealed class RestoreMail(
     /// <summary>Adds "Ring først" to a reminder until the activity's owner has checked what the restore lost.</summary>
     public async Task<WrittenMail> AddRingFirstWarning(
         QueuedMail mail,
-        WrittenMail written,
+        WrittenMail writtenMail,
         CancellationToken cancellation
     )
     {
-        var isRecent = clock.Now() - restore.PeriodLost?.Until < LastRestore.LongestDoubt;
+        var isRecent = clock.Now() - restore.PeriodLost?.Until < LastRestore.MaxDoubtPeriod;
         if (
             !isRecent
             || !mail.Type.StartsWith(ParticipantMail.Tomorrow, StringComparison.Ordinal)
-            || written.Message is not { } message
+            || writtenMail.Message is not { } message
         )
         {
-            return written;
+            return writtenMail;
         }
 
         var languages = await readModel.Query(
@@ -53,7 +53,7 @@ internal sealed class RestoreMail(
         );
         if (languages is not [var language])
         {
-            return written;
+            return writtenMail;
         }
 
         PhraseSelector say = new(language);
@@ -66,7 +66,7 @@ internal sealed class RestoreMail(
         var subject = message.Subject.Contains(advice, StringComparison.OrdinalIgnoreCase)
             ? message.Subject
             : $"{message.Subject}. {advice}";
-        return written with
+        return writtenMail with
         {
             Message = message with { Subject = subject, Text = $"{advice}. {cause}\n{message.Text}" },
         };

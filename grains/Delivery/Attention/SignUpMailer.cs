@@ -25,7 +25,7 @@ internal sealed class SignUpMailer(
     IReadModel readModel,
     IEventStore store,
     MailQueue queue,
-    IMailSender post,
+    IMailSender mailSender,
     Registrants registrants,
     IGrainFactory grains,
     TimeProvider clock
@@ -153,7 +153,7 @@ internal sealed class SignUpMailer(
         // The address and the link are read together, so that a new link never goes to the address before it.
         if (
             activities is not [var activityId]
-            || await registrants.Find(id, cancellation) is not { Details.Email: { } email } who
+            || await registrants.Find(id, cancellation) is not { Details.Email: { } email } registrant
         )
         {
             return WrittenMail.Unneeded;
@@ -163,7 +163,7 @@ internal sealed class SignUpMailer(
         var schedule = days.Succeeded ? new MailedSchedule(days.Value, clock.GetUtcNow()) : null;
         if (
             schedule is null
-            || await ReadSignUpAndActivateLink(activityId, who, cancellation) is not { } signUp
+            || await ReadSignUpAndActivateLink(activityId, registrant, cancellation) is not { } signUp
             || !SignUpMail.IsStillRelevant(mail.Type, schedule, signUp.Registration)
         )
         {
@@ -251,15 +251,15 @@ internal sealed class SignUpMailer(
     )
     {
         var activity = schedule.Activity;
-        var who = signUp.SignedUpPerson;
+        var registrant = signUp.SignedUpPerson;
         if (type == SignUpMail.Cancelled && !schedule.IsCancelledOrPostponed)
         {
-            var remaining = (await OtherSignUpsOfMailbox(activity.Id, who, cancellation))
+            var remaining = (await OtherSignUpsOfMailbox(activity.Id, registrant, cancellation))
                 .Where(it => it.Registration is { State: not RegistrationState.Cancelled, IsMuted: false })
                 .FirstOrDefault(it =>
                     ContactComparison
                         .WordsOfName(it.SignedUpPerson.Details!.Name)
-                        .SetEquals(ContactComparison.WordsOfName(who.Details!.Name))
+                        .SetEquals(ContactComparison.WordsOfName(registrant.Details!.Name))
                 );
             if (remaining is not null)
             {
@@ -273,18 +273,18 @@ internal sealed class SignUpMailer(
             schedule,
             signUp.Registration,
             signUp.LinkCode,
-            post.SiteUrl,
+            mailSender.SiteUrl,
             message,
-            who.SignUpLanguage
+            registrant.SignUpLanguage
         );
         var further =
-            type == ParticipantMail.LostLink ? await OtherSignUpsOfMailbox(activity.Id, who, cancellation) : [];
+            type == ParticipantMail.LostLink ? await OtherSignUpsOfMailbox(activity.Id, registrant, cancellation) : [];
         var links =
             from other in further
             where !other.Registration.IsMuted
             let language = other.SignedUpPerson.SignUpLanguage ?? activity.Profile.Language
             select SignUpMail.OtherSignUpParagraph(
-                post.SiteUrl,
+                mailSender.SiteUrl,
                 activity.Id,
                 other.LinkCode,
                 other.Registration.State,
@@ -295,15 +295,15 @@ internal sealed class SignUpMailer(
 
     private async Task<List<MailedSignUp>> OtherSignUpsOfMailbox(
         ActivityId activity,
-        Registrant who,
+        Registrant registrant,
         CancellationToken cancellation
     )
     {
         List<MailedSignUp> others = [];
-        foreach (var other in await registrants.FindByContact(activity, who.Details!, cancellation))
+        foreach (var other in await registrants.FindByContact(activity, registrant.Details!, cancellation))
         {
             if (
-                other.Registration != who.Registration
+                other.Registration != registrant.Registration
                 && await ReadSignUpAndActivateLink(activity, other, cancellation) is { } signUp
             )
             {
@@ -317,13 +317,13 @@ internal sealed class SignUpMailer(
     /// <summary>Reads a registration with the link that its e-mails have, and makes that link work.</summary>
     private async Task<MailedSignUp?> ReadSignUpAndActivateLink(
         ActivityId activity,
-        Registrant who,
+        Registrant registrant,
         CancellationToken cancellation
     )
     {
-        var code = registrants.LinkCodes.CurrentCode(who, who.Links.LinkKindSentByMail);
+        var code = registrants.LinkCodes.CurrentCode(registrant, registrant.Links.LinkKindSentByMail);
         if (
-            registrants.LinkCodes.StatementsToActivateCode(who, who.Links.LinkKindSentByMail) is
+            registrants.LinkCodes.StatementsToActivateCode(registrant, registrant.Links.LinkKindSentByMail) is
             { Length: > 0 } activation
         )
         {
@@ -331,7 +331,7 @@ internal sealed class SignUpMailer(
         }
 
         var own = await grains.Activity(activity).OwnRegistrations(PrivateLink.Of(code), cancellation);
-        return own is { Succeeded: true, Value: [var registration, ..] } ? new(who, registration, code) : null;
+        return own is { Succeeded: true, Value: [var registration, ..] } ? new(registrant, registration, code) : null;
     }
 
     /// <summary>

@@ -10,7 +10,7 @@ namespace NetworkBackend.Attention;
 internal sealed partial class TaskMailer(
     IReadModel readModel,
     IEventStore store,
-    IMailSender post,
+    IMailSender mailSender,
     IGrainFactory grains,
     TimeProvider clock,
     ILogger<TaskMailer> log
@@ -69,30 +69,30 @@ internal sealed partial class TaskMailer(
         var (organisation, person) = mail.RecipientKey.Split('/') is [var first, var second]
             ? (first, second)
             : ("", "");
-        var found = await readModel.Query(
+        var subscribers = await readModel.Query(
             $"SELECT person, organisation, pace, address, language, seen, told, mailed FROM attention WHERE person = {person} AND organisation = {organisation}",
             ReadSubscriber,
             cancellation
         );
-        if (found is not [{ Frequency: not MailPace.Never } reader])
+        if (subscribers is not [{ Frequency: not MailPace.Never } subscriber])
         {
             return WrittenMail.Unneeded;
         }
 
-        var waiting = await ListWaitingTasks(reader.Organisation, cancellation);
-        var news = TasksNotSeenOrMailed(reader, waiting);
+        var waiting = await ListWaitingTasks(subscriber.Organisation, cancellation);
+        var news = TasksNotSeenOrMailed(subscriber, waiting);
         if (
             news.Length == 0
-            || await grains.Person(reader.Person).RoleFor(reader.Organisation, cancellation) == Role.None
+            || await grains.Person(subscriber.Person).RoleFor(subscriber.Organisation, cancellation) == Role.None
         )
         {
-            return new(null, [MarkMailedStatement(reader, waiting, reader.LastMailedAt)]);
+            return new(null, [MarkMailedStatement(subscriber, waiting, subscriber.LastMailedAt)]);
         }
 
-        TaskMailRecipient recipient = new(reader.Organisation, reader.Address, reader.Language);
+        TaskMailRecipient recipient = new(subscriber.Organisation, subscriber.Address, subscriber.Language);
         return new(
             await ComposeTaskMail(mail, recipient, news, cancellation),
-            [MarkMailedStatement(reader, waiting, clock.Now())]
+            [MarkMailedStatement(subscriber, waiting, clock.Now())]
         );
     }
 
@@ -106,7 +106,13 @@ internal sealed partial class TaskMailer(
         var senders = news.SelectMany(it => it.Senders()).Distinct().ToArray();
         var names = await grains.NamesByOrganisationId([recipient.Organisation, .. senders], cancellation);
         var telephones = await ReadPublicTelephones(recipient.IsPublicAddress ? senders : [], cancellation);
-        MailText writer = new(recipient, it => names[it], telephones.GetValueOrDefault, post.SiteUrl, clock.Now());
+        MailText writer = new(
+            recipient,
+            it => names[it],
+            telephones.GetValueOrDefault,
+            mailSender.SiteUrl,
+            clock.Now()
+        );
         var (subject, text) = writer.Compose(news);
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
@@ -132,8 +138,8 @@ internal sealed partial class TaskMailer(
         Dictionary<OrganisationId, string?> telephones = [];
         foreach (var centre in centres)
         {
-            var shown = await grains.CentreQueries.Shown(centre, cancellation);
-            telephones[centre] = shown?.Profile.Contact?.Telephone;
+            var shownCentre = await grains.CentreQueries.Shown(centre, cancellation);
+            telephones[centre] = shownCentre?.Profile.Contact?.Telephone;
         }
 
         return telephones;
@@ -148,25 +154,25 @@ internal sealed partial class TaskMailer(
         try
         {
             var waiting = await ListWaitingTasks(organisation, cancellation);
-            foreach (var reader in readers)
+            foreach (var subscriber in readers)
             {
-                var news = TasksNotSeenOrMailed(reader, waiting);
+                var news = TasksNotSeenOrMailed(subscriber, waiting);
 
-                if (news.Any(it => CannotWaitUntilMorning(it) || IsMailAllowedByFrequency(reader)))
+                if (news.Any(it => CannotWaitUntilMorning(it) || IsMailAllowedByFrequency(subscriber)))
                 {
                     await store.Write(
-                        [MailQueue.Add(RecipientKeyOf(organisation, reader.Person), Type, clock.Now())],
+                        [MailQueue.Add(RecipientKeyOf(organisation, subscriber.Person), Type, clock.Now())],
                         clock.Now(),
                         cancellation
                     );
                 }
                 else if (
                     news is []
-                    && reader.AlreadyMailedTasks.WithTasksMarkedAsMailed(waiting) != reader.AlreadyMailedTasks
+                    && subscriber.AlreadyMailedTasks.WithTasksMarkedAsMailed(waiting) != subscriber.AlreadyMailedTasks
                 )
                 {
                     await store.Write(
-                        [MarkMailedStatement(reader, waiting, reader.LastMailedAt)],
+                        [MarkMailedStatement(subscriber, waiting, subscriber.LastMailedAt)],
                         clock.Now(),
                         cancellation
                     );
@@ -180,10 +186,10 @@ internal sealed partial class TaskMailer(
     }
 
     /// <summary>Tasks that the reader has seen at the desk are not new.</summary>
-    private static WaitingTask[] TasksNotSeenOrMailed(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting)
+    private static WaitingTask[] TasksNotSeenOrMailed(TaskSubscriber subscriber, ImmutableArray<WaitingTask> waiting)
     {
-        var seen = NameListColumn.Split(reader.SeenTaskKeys).ToHashSet();
-        return reader.AlreadyMailedTasks.FindTasksToMail(waiting.Where(it => !seen.Contains(it.Name)));
+        var seen = NameListColumn.Split(subscriber.SeenTaskKeys).ToHashSet();
+        return subscriber.AlreadyMailedTasks.FindTasksToMail(waiting.Where(it => !seen.Contains(it.Name)));
     }
 
     /// <summary>
@@ -193,26 +199,26 @@ internal sealed partial class TaskMailer(
         task.IsAskedAgain || task.TellsOf(TaskEventKind.Objected);
 
     private static Statement MarkMailedStatement(
-        TaskSubscriber reader,
+        TaskSubscriber subscriber,
         ImmutableArray<WaitingTask> waiting,
         DateTimeOffset? mailed
     ) =>
         Statement.Of(
             $"""
-            UPDATE attention SET told = {reader.AlreadyMailedTasks.WithTasksMarkedAsMailed(
+            UPDATE attention SET told = {subscriber.AlreadyMailedTasks.WithTasksMarkedAsMailed(
                 waiting
             ).KnownTaskKeys}, mailed = {mailed}
-            WHERE person = {reader.Person.Value} AND organisation = {reader.Organisation.Value}
+            WHERE person = {subscriber.Person.Value} AND organisation = {subscriber.Organisation.Value}
             """
         );
 
     /// <summary>A message in the night does not count as that of the day.</summary>
-    private bool IsMailAllowedByFrequency(TaskSubscriber reader)
+    private bool IsMailAllowedByFrequency(TaskSubscriber subscriber)
     {
         var now = clock.GetUtcNow();
         var morning = Oslo.InstantOfLocalTime(Oslo.DayOf(now).ToDateTime(new TimeOnly(Morning, 0)));
-        var hasTodaysMessage = reader.LastMailedAt >= morning;
-        return reader.Frequency == MailPace.AtOnce || (now >= morning && !hasTodaysMessage);
+        var hasTodaysMessage = subscriber.LastMailedAt >= morning;
+        return subscriber.Frequency == MailPace.AtOnce || (now >= morning && !hasTodaysMessage);
     }
 
     private static TaskSubscriber ReadSubscriber(IRow row) =>

@@ -15,7 +15,7 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
     : PollingGrain(clock),
         IHubGrain
 {
-    private const int MostTopics = 200;
+    private const int MaxTopics = 200;
 
     /// <summary>
     /// How long one gateway has the task to distribute. After that time without a call, another takes over.
@@ -34,7 +34,7 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
 
         _gateway = gateway;
         _renewed = Clock.GetTimestamp();
-        return await subscriptions.DueTopics(MostTopics, cancellation);
+        return await subscriptions.DueTopics(MaxTopics, cancellation);
     }
 
     /// <summary>Never throws, because the next pass tries again.</summary>
@@ -42,7 +42,7 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
     {
         try
         {
-            foreach (var topic in await subscriptions.TopicsWithPendingRequests(MostTopics, cancellation))
+            foreach (var topic in await subscriptions.TopicsWithPendingRequests(MaxTopics, cancellation))
             {
                 _ = VerifyPendingRequests(topic);
             }

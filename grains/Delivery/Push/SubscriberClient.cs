@@ -41,7 +41,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
     private readonly CallQueue _sound = new(64, timeout, TimeSpan.FromSeconds(1));
     private readonly CallQueue _doubtful = new(16, timeout);
     private readonly CallQueue _unknown = new(32, timeout);
-    private readonly HostLimiter _gate = new(clock);
+    private readonly HostLimiter _limiter = new(clock);
 
     /// <summary>Verifies that the subscriber sent the request (WebSub, section 5.3).</summary>
     public async Task<IntentVerification> VerifyIntent(
@@ -64,15 +64,15 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
             // Requests for the same server wait for each other. After a while they give up and are retried later.
             using var turn = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             turn.CancelAfter(turnTimeout);
-            using var stay = await _gate.WaitForSlot(address.IdnHost, turn.Token);
+            using var stay = await _limiter.WaitForSlot(address.IdnHost, turn.Token);
             return await _unknown.CallWhenSlotIsFree(
-                async within =>
+                async timeLimit =>
                 {
                     using var message = CreateRequest(HttpMethod.Get, address);
                     using var response = await _client.SendAsync(
                         message,
                         HttpCompletionOption.ResponseHeadersRead,
-                        within
+                        timeLimit
                     );
                     if (IsServerBusy(response))
                     {
@@ -80,7 +80,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                     }
 
                     var isConfirmed =
-                        response.IsSuccessStatusCode && await EchoesChallenge(response, challenge, within);
+                        response.IsSuccessStatusCode && await EchoesChallenge(response, challenge, timeLimit);
                     return isConfirmed ? IntentVerification.Confirmed : IntentVerification.Denied;
                 },
                 turn.Token
@@ -109,7 +109,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         try
         {
             return await (isDoubtful ? _doubtful : _sound).CallWhenSlotIsFree(
-                async within =>
+                async timeLimit =>
                 {
                     using var message = CreateRequest(HttpMethod.Post, new Uri(callback));
                     var bytes = content.Bytes.AsMemory();
@@ -130,7 +130,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                     using var response = await _client.SendAsync(
                         message,
                         HttpCompletionOption.ResponseHeadersRead,
-                        within
+                        timeLimit
                     );
                     return new PushDeliveryResult(
                         response.IsSuccessStatusCode,
@@ -155,7 +155,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         try
         {
             await _doubtful.CallWhenSlotIsFree(
-                async within =>
+                async timeLimit =>
                 {
                     using var message = CreateRequest(
                         HttpMethod.Get,
@@ -167,7 +167,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                     using var response = await _client.SendAsync(
                         message,
                         HttpCompletionOption.ResponseHeadersRead,
-                        within
+                        timeLimit
                     );
                     return true;
                 },

@@ -47,11 +47,11 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <summary>The default duration of a subscription.</summary>
     public static readonly TimeSpan UsualLease = TimeSpan.FromDays(10);
 
-    public static readonly TimeSpan ShortestLease = TimeSpan.FromMinutes(5);
-    public static readonly TimeSpan LongestLease = TimeSpan.FromDays(30);
+    public static readonly TimeSpan MinLease = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan MaxLease = TimeSpan.FromDays(30);
 
     /// <summary>The maximum number of subscriptions per server. High enough for feed readers with many users.</summary>
-    public const int MostOfOneServer = 5000;
+    public const int MaxPerServer = 5000;
 
     /// <summary>The initial version of a document, so that its first real version counts as new.</summary>
     private const long Never = -1;
@@ -68,14 +68,14 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
             row => row.Long("number"),
             cancellation
         );
-        return others[0] < MostOfOneServer;
+        return others[0] < MaxPerServer;
     }
 
     public Task SavePendingRequest(SubscriptionRequest request, CancellationToken cancellation)
     {
         var id = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
         var wanted = request.Lease ?? UsualLease;
-        var leaseSeconds = (long)Math.Clamp(wanted.TotalSeconds, ShortestLease.TotalSeconds, LongestLease.TotalSeconds);
+        var leaseSeconds = (long)Math.Clamp(wanted.TotalSeconds, MinLease.TotalSeconds, MaxLease.TotalSeconds);
         var secret = request.Secret is null
             ? null
             : secrets.Encrypt(request.Secret, EncryptionPurposeOf(request.Callback));
@@ -226,31 +226,31 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <summary>
     /// Records a delivery and halves the number of failures. If a later version exists by now, schedules its delivery.
     /// </summary>
-    public Task RecordDelivery(string topic, DueSubscriber to, string tag, CancellationToken cancellation) =>
+    public Task RecordDelivery(string topic, DueSubscriber subscriber, string tag, CancellationToken cancellation) =>
         ExecuteInTransaction(
             cancellation,
             Statement.Of(
                 $"""
                 UPDATE push_subscription SET delivered = {tag}, failures = failures / 2, next = CASE WHEN EXISTS (SELECT 1 FROM push_topic t WHERE t.topic = {topic} AND t.tag <> {tag}) THEN {clock.Now()} END
-                WHERE id = {to.Id}
+                WHERE id = {subscriber.Id}
                 """
             )
         );
 
     /// <summary>Records a failed delivery and schedules a retry.</summary>
-    public Task RecordFailedDelivery(DueSubscriber to, TimeSpan wait, CancellationToken cancellation) =>
+    public Task RecordFailedDelivery(DueSubscriber subscriber, TimeSpan wait, CancellationToken cancellation) =>
         ExecuteInTransaction(
             cancellation,
             Statement.Of(
-                $"UPDATE push_subscription SET failures = {(long)to.RecentFailedDeliveries + 1}, next = {clock.Now() + wait} WHERE id = {to.Id}"
+                $"UPDATE push_subscription SET failures = {(long)subscriber.RecentFailedDeliveries + 1}, next = {clock.Now() + wait} WHERE id = {subscriber.Id}"
             )
         );
 
     /// <summary>Deletes a subscription that its subscriber has ended.</summary>
-    public Task DeleteSubscription(string topic, DueSubscriber who, CancellationToken cancellation) =>
+    public Task DeleteSubscription(string topic, DueSubscriber subscriber, CancellationToken cancellation) =>
         ExecuteInTransaction(
             cancellation,
-            Statement.Of($"DELETE FROM push_subscription WHERE id = {who.Id}"),
+            Statement.Of($"DELETE FROM push_subscription WHERE id = {subscriber.Id}"),
             DeleteUnsubscribedTopicStatement(topic)
         );
 
@@ -337,8 +337,10 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <exception cref="System.Security.Cryptography.CryptographicException">
     /// The secret cannot be decrypted, for example after a change of the server's key.
     /// </exception>
-    public string? DecryptSecret(DueSubscriber to) =>
-        to.EncryptedSecret is null ? null : secrets.Decrypt(to.EncryptedSecret, EncryptionPurposeOf(to.CallbackUrl));
+    public string? DecryptSecret(DueSubscriber subscriber) =>
+        subscriber.EncryptedSecret is null
+            ? null
+            : secrets.Decrypt(subscriber.EncryptedSecret, EncryptionPurposeOf(subscriber.CallbackUrl));
 
     /// <summary>
     /// A number that grows with every public change, and every quarter of an hour, because dates of the agenda pass.

@@ -23,14 +23,14 @@ namespace NetworkBackend.Push;
 [GrainType("topic"), Reentrant]
 internal sealed partial class TopicGrain(
     Subscriptions subscriptions,
-    SubscriberClient calls,
+    SubscriberClient client,
     Diagnostics diagnostics,
     ILogger<TopicGrain> log
 ) : Grain, ITopicGrain
 {
-    private const int MostAttemptsToVerify = 4;
+    private const int MaxAttemptsToVerify = 4;
     private static readonly TimeSpan firstWait = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan longestWait = TimeSpan.FromHours(6);
+    private static readonly TimeSpan maxWait = TimeSpan.FromHours(6);
     private readonly HashSet<string> _verifying = [];
     private readonly HashSet<string> _delivering = [];
     private (TopicContent Content, string Tag)? _latest;
@@ -90,7 +90,7 @@ internal sealed partial class TopicGrain(
         await subscriptions.DeleteTopic(topic, cancellation);
         _ = Task.WhenAll(
             callbacks.Select(it =>
-                calls.SendDenial(topic, it, "There is no such feed any more.", CancellationToken.None)
+                client.SendDenial(topic, it, "There is no such feed any more.", CancellationToken.None)
             )
         ); // in the background
     }
@@ -99,7 +99,7 @@ internal sealed partial class TopicGrain(
     {
         try
         {
-            var intent = await calls.VerifyIntent(
+            var intent = await client.VerifyIntent(
                 topic,
                 request.CallbackUrl,
                 request.IsSubscribeRequest,
@@ -115,7 +115,7 @@ internal sealed partial class TopicGrain(
             {
                 // The server has reached its limit since the request arrived.
                 await subscriptions.DropRequest(request, CancellationToken.None);
-                await calls.SendDenial(
+                await client.SendDenial(
                     topic,
                     request.CallbackUrl,
                     "This server has as many subscriptions as one may.",
@@ -132,7 +132,7 @@ internal sealed partial class TopicGrain(
                         request,
                         CancellationToken.None
                     ),
-                    IntentVerification.Unknown when request.FailedVerifications + 1 < MostAttemptsToVerify =>
+                    IntentVerification.Unknown when request.FailedVerifications + 1 < MaxAttemptsToVerify =>
                         subscriptions.PostponeVerification(
                             request,
                             RetryDelay(request.FailedVerifications),
@@ -190,20 +190,20 @@ internal sealed partial class TopicGrain(
     }
 
     /// <summary>Delivers to a subscriber until it has the latest version or a delivery fails.</summary>
-    private async Task DeliverUntilUpToDate(string topic, DueSubscriber to)
+    private async Task DeliverUntilUpToDate(string topic, DueSubscriber subscriber)
     {
         try
         {
             while (_latest is var (content, tag))
             {
-                if (to.LastDeliveredETag != tag)
+                if (subscriber.LastDeliveredETag != tag)
                 {
-                    var delivery = await calls.Deliver(
+                    var delivery = await client.Deliver(
                         topic,
-                        to.CallbackUrl,
-                        subscriptions.DecryptSecret(to),
+                        subscriber.CallbackUrl,
+                        subscriptions.DecryptSecret(subscriber),
                         content,
-                        to.RecentFailedDeliveries > 0,
+                        subscriber.RecentFailedDeliveries > 0,
                         CancellationToken.None
                     );
                     FailurePoint.TriggerIfSelected("before-delivery-recorded");
@@ -217,15 +217,15 @@ internal sealed partial class TopicGrain(
                     diagnostics.CountOutboundCall("subscriber", result);
                     if (delivery.IsGone)
                     {
-                        await subscriptions.DeleteSubscription(topic, to, CancellationToken.None);
+                        await subscriptions.DeleteSubscription(topic, subscriber, CancellationToken.None);
                         return;
                     }
 
                     if (!delivery.IsDelivered)
                     {
-                        var wait = RetryDelay(to.RecentFailedDeliveries);
+                        var wait = RetryDelay(subscriber.RecentFailedDeliveries);
                         await subscriptions.RecordFailedDelivery(
-                            to,
+                            subscriber,
                             delivery.RetryAfter is { } retryAfter && retryAfter > wait ? retryAfter : wait,
                             CancellationToken.None
                         );
@@ -233,8 +233,8 @@ internal sealed partial class TopicGrain(
                     }
                 }
 
-                to = to with { LastDeliveredETag = tag, RecentFailedDeliveries = 0 };
-                await subscriptions.RecordDelivery(topic, to, tag, CancellationToken.None);
+                subscriber = subscriber with { LastDeliveredETag = tag, RecentFailedDeliveries = 0 };
+                await subscriptions.RecordDelivery(topic, subscriber, tag, CancellationToken.None);
                 if (_latest?.Tag == tag)
                 {
                     return;
@@ -244,7 +244,7 @@ internal sealed partial class TopicGrain(
         catch (CryptographicException)
         {
             // The server's key has changed, so the secret is lost. The subscriber has to subscribe again.
-            await subscriptions.DeleteSubscription(topic, to, CancellationToken.None);
+            await subscriptions.DeleteSubscription(topic, subscriber, CancellationToken.None);
         }
         catch (StorageException e)
         {
@@ -254,11 +254,15 @@ internal sealed partial class TopicGrain(
         {
             // Schedules a retry, so that an unexpected error does not cause a busy loop.
             DeliveryFailed(e);
-            await subscriptions.RecordFailedDelivery(to, RetryDelay(to.RecentFailedDeliveries), CancellationToken.None);
+            await subscriptions.RecordFailedDelivery(
+                subscriber,
+                RetryDelay(subscriber.RecentFailedDeliveries),
+                CancellationToken.None
+            );
         }
         finally
         {
-            _delivering.Remove(to.Id);
+            _delivering.Remove(subscriber.Id);
         }
     }
 
@@ -267,8 +271,8 @@ internal sealed partial class TopicGrain(
     /// </summary>
     private static TimeSpan RetryDelay(int failures)
     {
-        var wait = failures > 8 ? longestWait : firstWait * Math.Pow(3, failures);
-        return (wait < longestWait ? wait : longestWait) * (1 - (RandomNumberGenerator.GetInt32(200) / 1000.0));
+        var wait = failures > 8 ? maxWait : firstWait * Math.Pow(3, failures);
+        return (wait < maxWait ? wait : maxWait) * (1 - (RandomNumberGenerator.GetInt32(200) / 1000.0));
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Subscription to {Topic}: {Intent}")]

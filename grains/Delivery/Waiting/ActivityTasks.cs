@@ -10,7 +10,7 @@ namespace NetworkBackend.Waiting;
 internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, TimeProvider clock) : ISingleton
 {
     /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
-    private static readonly TimeSpan longestPeriod = TimeSpan.FromDays(366);
+    private static readonly TimeSpan maxPeriod = TimeSpan.FromDays(366);
 
     /// <summary>How long a no or a cancellation is shown, even if the activity's last day has begun.</summary>
     private static readonly TimeSpan timeToHearLate = TimeSpan.FromDays(14);
@@ -31,12 +31,12 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
     )
     {
         var now = clock.GetUtcNow();
-        ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, now - longestPeriod, To: null)
+        ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, now - maxPeriod, To: null)
         {
             States = toCome,
             IsSoonestFirst = true,
         };
-        var all = await TaskPaging.ReadAll<ActivityView>(last =>
+        var allActivities = await TaskPaging.ReadAll<ActivityView>(last =>
             grains.ActivityQueries.List(
                 staff,
                 filter,
@@ -45,7 +45,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
                 cancellation
             )
         );
-        var ahead = all.Where(it => it.Starts is null || it.Starts > now).ToArray();
+        var ahead = allActivities.Where(it => it.Starts is null || it.Starts > now).ToArray();
         return
         [
             .. from activity in ahead
@@ -54,7 +54,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             {
                 AskedBy = activity.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
             },
-            .. await PhoneCallTasks(all.Where(it => it.LastStart > now), centre, cancellation),
+            .. await PhoneCallTasks(allActivities.Where(it => it.LastStart > now), centre, cancellation),
             .. await UndeliveredMailTasks(staff, centre, cancellation),
             .. await ChangedActivityTasks(staff, centre, now, cancellation),
         ];
@@ -80,7 +80,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
         var unseen = await readModel.Query(
             $"""
             SELECT a.id AS id, a.facts AS facts FROM activity_label l JOIN activity_row a ON a.id = l.activity
-            WHERE l.kind = {ActivityRows.UnawareLabel} AND l.value = {centre.Value} AND l.dated >= {now - longestPeriod}
+            WHERE l.kind = {ActivityRows.UnawareLabel} AND l.value = {centre.Value} AND l.dated >= {now - maxPeriod}
             ORDER BY l.dated DESC, l.activity DESC LIMIT {(long)TaskPaging.PageSize}
             """,
             row => (Id: new ActivityId(row.Text("id")), LastStart: LastStartOf(row)),
@@ -104,8 +104,8 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
         static DateTimeOffset? LastStartOf(IRow row) =>
             PlannedDays.DayStartTimes(JournalJson.Read<ActivityFacts>(row.Text("facts"))).LastOrDefault();
 
-        static bool IsDeclineOrCancellation(TaskEvent happened) =>
-            happened.Kind is TaskEventKind.Declined or TaskEventKind.Cancelled;
+        static bool IsDeclineOrCancellation(TaskEvent taskEvent) =>
+            taskEvent.Kind is TaskEventKind.Declined or TaskEventKind.Cancelled;
     }
 
     private Task<ImmutableArray<ActivityId>> FindRecentlyChanged(

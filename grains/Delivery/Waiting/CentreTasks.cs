@@ -10,7 +10,7 @@ namespace NetworkBackend.Waiting;
 /// <summary>The tasks that keep an organisation's own pages up to date.</summary>
 internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, TimeProvider clock) : ISingleton
 {
-    private const int MostSources = 200;
+    private const int MaxSources = 200;
 
     public async Task<IEnumerable<WaitingTask>> ListFor(
         Caller staff,
@@ -44,16 +44,16 @@ internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, Ti
     )
     {
         var today = Oslo.DayOf(clock.GetUtcNow());
-        var all = await TaskPaging.ReadAll<OfferingView>(last =>
+        var allOfferings = await TaskPaging.ReadAll<OfferingView>(last =>
             grains.OfferingQueries.List(staff, centre, last?.Id.Value, TaskPaging.PageSize, cancellation)
         );
         return
         [
-            .. from offering in all
+            .. from offering in allOfferings
             where offering.State is OfferingState.Published or OfferingState.Paused
             where offering.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
             select TaskOf(WaitingTypes.OfferingUnchecked, offering, Doubtful(offering)),
-            .. from offering in all
+            .. from offering in allOfferings
             where offering is { State: OfferingState.Published, IsHouseDeclined: true }
             select TaskOf(WaitingTypes.RingFirst, offering, offering.Changed) with
             {
@@ -131,7 +131,7 @@ internal sealed class CentreTasks(IReadModel readModel, IGrainFactory grains, Ti
         OrganisationId centre,
         CancellationToken cancellation
     ) =>
-        from source in (await grains.SourceQueries.List(staff, centre, null, MostSources, cancellation)).Value
+        from source in (await grains.SourceQueries.List(staff, centre, null, MaxSources, cancellation)).Value
         let type = source.State switch
         {
             SourceState.Failing => WaitingTypes.Failing,

@@ -10,7 +10,7 @@ namespace NetworkBackend.Waiting;
 internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, TimeProvider clock) : ISingleton
 {
     /// <summary>The rest follows as these are read.</summary>
-    private const long MostRemovals = 20;
+    private const long MaxRemovals = 20;
 
     public async Task<IEnumerable<WaitingTask>> ListFor(
         Caller staff,
@@ -91,7 +91,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
             SELECT r.item AS item, r.network AS network, c.body AS reason
             FROM network_removal r LEFT JOIN content c ON c.stream = r.stream AND c.hash = r.reason_hash
             WHERE r.owner = {owner.Value} AND (c.hash IS NOT NULL OR r.reason_hash = '')
-            ORDER BY r.item, r.network LIMIT {MostRemovals}
+            ORDER BY r.item, r.network LIMIT {MaxRemovals}
             """,
             row =>
                 (

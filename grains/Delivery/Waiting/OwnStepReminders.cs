@@ -7,7 +7,7 @@ internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock)
     private const int LastReminderNumber = -1;
 
     /// <summary>A task with a deadline causes no reminder earlier than this before it.</summary>
-    private static readonly TimeSpan longestWarning = TimeSpan.FromDays(7);
+    private static readonly TimeSpan maxWarningPeriod = TimeSpan.FromDays(7);
 
     private static readonly TimeSpan idleTimeWithDeadline = TimeSpan.FromDays(1);
     private static readonly TimeSpan idleTimeWithoutDeadline = TimeSpan.FromDays(3);
@@ -56,7 +56,7 @@ internal sealed class OwnStepReminders(IReadModel readModel, TimeProvider clock)
         // A draft with unread answers is news only while an answer is the last thing that has happened to it.
         var hasUnreadAnswers = task is { Type: WaitingTypes.Draft, Origin: TaskOrigin.Elsewhere };
         var isOwnWork = task.Origin == TaskOrigin.OwnStep || hasUnreadAnswers;
-        if (!isOwnWork || task.Deadline > now + longestWarning)
+        if (!isOwnWork || task.Deadline > now + maxWarningPeriod)
         {
             return task;
         }

@@ -9,7 +9,7 @@ namespace NetworkBackend.Waiting;
 internal sealed class ParticipantTasks(
     IGrainFactory grains,
     FollowUpRows followUps,
-    IMailSender post,
+    IMailSender mailSender,
     TimeProvider clock
 ) : ISingleton
 {
@@ -83,16 +83,16 @@ internal sealed class ParticipantTasks(
         };
 
     /// <summary>A closing can be months ahead. With other causes, people do not know where to go.</summary>
-    private static WaitingTask RingFirstTask(Occurrence day)
+    private static WaitingTask RingFirstTask(Occurrence occurrence)
     {
-        var activity = day.Activity!;
-        var isClosing = day.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
-        return ActivityTasks.TaskOf(WaitingTypes.RingFirst, activity, isClosing ? day.Starts : activity.Changed);
+        var activity = occurrence.Activity!;
+        var isClosing = occurrence.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
+        return ActivityTasks.TaskOf(WaitingTypes.RingFirst, activity, isClosing ? occurrence.Starts : activity.Changed);
     }
 
     private async Task<IEnumerable<WaitingTask>> ListFor(ActivityId id, Caller editor, CancellationToken cancellation)
     {
-        var open = await grains.Activity(id).FollowUps(editor, post.IsConfigured, cancellation);
+        var open = await grains.Activity(id).FollowUps(editor, mailSender.IsConfigured, cancellation);
         if (open.IsEmpty || (await grains.Activity(id).Get(editor, cancellation)).Value is not { } activity)
         {
             return [];

@@ -6,7 +6,7 @@ namespace NetworkBackend.Waiting;
 /// <summary>An organisation's tasks after a restore: at most one of each type.</summary>
 internal static class RestoreTasks
 {
-    private const int MostNamed = 5;
+    private const int MaxNamedTitles = 5;
 
     public static async Task<IEnumerable<WaitingTask>> ListFor(
         IGrainFactory grains,
@@ -34,8 +34,8 @@ internal static class RestoreTasks
                 .Distinct()
                 .Order(StringComparer.Ordinal)
                 .ToArray();
-            var more = titles.Length > MostNamed ? $" (+{titles.Length - MostNamed})" : "";
-            return string.Join("; ", titles.Take(MostNamed)) + more;
+            var more = titles.Length > MaxNamedTitles ? $" (+{titles.Length - MaxNamedTitles})" : "";
+            return string.Join("; ", titles.Take(MaxNamedTitles)) + more;
         }
     }
 }

@@ -65,9 +65,9 @@ internal sealed class DeliveryFanout(
             cancellation
         );
         var webhooks = counts[0];
-        var most = Math.Clamp(RowsAtOnce / Math.Max(1, webhooks), 1, ChangesAtOnce);
+        var maxCount = Math.Clamp(RowsAtOnce / Math.Max(1, webhooks), 1, ChangesAtOnce);
         var next = await readModel.Query(
-            $"SELECT seq FROM change WHERE seq > {from} ORDER BY seq LIMIT {most}",
+            $"SELECT seq FROM change WHERE seq > {from} ORDER BY seq LIMIT {maxCount}",
             row => row.Long("seq"),
             cancellation
         );
@@ -100,7 +100,7 @@ internal sealed class DeliveryFanout(
             cancellation,
             [unselected, .. await selected.FanOutStatements(from, to, prefix, cancellation), position]
         );
-        return next.Length == most;
+        return next.Length == maxCount;
     }
 
     /// <summary>
@@ -150,7 +150,7 @@ internal sealed class DeliveryFanout(
     /// The webhooks with a delivery that is due, longest overdue first. The cost depends on the number of webhooks, not
     /// of deliveries.
     /// </summary>
-    public Task<ImmutableArray<string>> WebhooksWithDueDeliveries(int most, CancellationToken cancellation)
+    public Task<ImmutableArray<string>> WebhooksWithDueDeliveries(int maxCount, CancellationToken cancellation)
     {
         var now = clock.Now();
         return readModel.Query(
@@ -159,7 +159,7 @@ internal sealed class DeliveryFanout(
               SELECT w.id AS id, (SELECT MIN(d.next) FROM webhook_delivery d WHERE d.webhook = w.id AND d.next IS NOT NULL) AS next, r.webhook AS replay
               FROM webhook_row w LEFT JOIN webhook_replay r ON r.webhook = w.id
               WHERE w.active = {true} AND NOT EXISTS (SELECT 1 FROM webhook_health h WHERE h.webhook = w.id AND h.rests > {now})) due
-            WHERE next <= {now} OR replay IS NOT NULL ORDER BY COALESCE(next, {now}), id LIMIT {(long)most}
+            WHERE next <= {now} OR replay IS NOT NULL ORDER BY COALESCE(next, {now}), id LIMIT {(long)maxCount}
             """,
             row => row.Text("id"),
             cancellation

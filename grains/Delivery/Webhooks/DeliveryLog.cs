@@ -55,24 +55,24 @@ internal sealed class DeliveryLog(
     /// </remarks>
     public async Task<ImmutableArray<DueDelivery>> DueDeliveries(
         WebhookId webhook,
-        int most,
+        int maxCount,
         CancellationToken cancellation
     )
     {
         if (
-            most == 1
-            && await DueDeliveries(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried
+            maxCount == 1
+            && await DueDeliveries(webhook, maxCount, mayBeTried: false, cancellation) is { IsEmpty: false } untried
         )
         {
             return untried;
         }
 
-        return await DueDeliveries(webhook, most, mayBeTried: true, cancellation);
+        return await DueDeliveries(webhook, maxCount, mayBeTried: true, cancellation);
     }
 
     private Task<ImmutableArray<DueDelivery>> DueDeliveries(
         WebhookId webhook,
-        int most,
+        int maxCount,
         bool mayBeTried,
         CancellationToken cancellation
     )
@@ -85,7 +85,7 @@ internal sealed class DeliveryLog(
                 SELECT 1 FROM webhook_delivery e WHERE e.webhook = d.webhook AND e.resource = d.resource AND e.resource_id = d.resource_id AND e.seq < d.seq AND e.next IS NOT NULL)
               OR (d.deleted = {true} AND EXISTS (
                 SELECT 1 FROM webhook_delivery f WHERE f.webhook = d.webhook AND f.resource = d.resource AND f.resource_id = d.resource_id AND f.seq < d.seq AND f.next > {now} AND f.attempts > 0)))
-            ORDER BY d.seq LIMIT {(long)most}
+            ORDER BY d.seq LIMIT {(long)maxCount}
             """,
             row => new DueDelivery(ReadNotification(row), (int)row.Long("attempts")),
             cancellation
@@ -157,18 +157,18 @@ internal sealed class DeliveryLog(
     /// <summary>Records a failed delivery.</summary>
     /// <param name="result">The result of the request.</param>
     /// <param name="next">The time of the next attempt; null to give up.</param>
-    /// <param name="health">The webhook's new state.</param>
+    /// <param name="streak">The webhook's new state.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public Task RecordFailure(
         WebhookId webhook,
         DueDelivery delivery,
         WebhookCallResult result,
         DateTimeOffset? next,
-        WebhookFailureStreak health,
+        WebhookFailureStreak streak,
         CancellationToken cancellation
     )
     {
-        long failures = health.ConsecutiveFailures;
+        long failures = streak.ConsecutiveFailures;
         return ExecuteInTransaction(
             cancellation,
             RecordAttemptStatement(
@@ -180,7 +180,7 @@ internal sealed class DeliveryLog(
             ),
             Statement.Of(
                 $"""
-                INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.FailingSince}, {failures}, {health.PausedUntil})
+                INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {streak.FailingSince}, {failures}, {streak.PausedUntil})
                 ON CONFLICT (webhook) DO UPDATE SET failing = excluded.failing, failures = excluded.failures, rests = excluded.rests
                 """
             )
@@ -275,7 +275,7 @@ internal sealed class DeliveryLog(
     public async Task<bool> CreateNextReplayDeliveries(
         WebhookId webhook,
         long epoch,
-        int most,
+        int maxCount,
         CancellationToken cancellation
     )
     {
@@ -294,7 +294,7 @@ internal sealed class DeliveryLog(
             SELECT c.seq FROM change c WHERE c.seq > {from} AND c.seq <= {until}
               AND (EXISTS (SELECT 1 FROM webhook_type t WHERE t.webhook = {webhook.Value} AND t.type IN (c.type, {WebhookDefinition.AllTypes}))
                 OR EXISTS (SELECT 1 FROM webhook_row w WHERE w.id = {webhook.Value} AND w.selection IS NOT NULL))
-            ORDER BY c.seq LIMIT {(long)most}
+            ORDER BY c.seq LIMIT {(long)maxCount}
             """,
             row => row.Long("seq"),
             cancellation

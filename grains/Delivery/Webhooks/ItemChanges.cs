@@ -14,22 +14,24 @@ internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? Wa
     public IEnumerable<ChangeEntry> ChangesToDeliver(ImmutableArray<string> types)
     {
         bool Wants(string type) => types.IsEmpty || types.Contains(type);
-        var wanted = Changes.Where(it => Wants(it.Type));
+        var wantedEntries = Changes.Where(it => Wants(it.Type));
         var (entering, leaving) = EventTypesForEnteringAndLeaving(LastChange.Resource);
         return (WasInSelection, IsInSelection) switch
         {
             (null, false) => [],
-            (not true, true) when Wants($"{LastChange.Resource}.{entering}") => wanted.DefaultIfEmpty(LastChange),
-            (_, true) => wanted,
+            (not true, true) when Wants($"{LastChange.Resource}.{entering}") => wantedEntries.DefaultIfEmpty(
+                LastChange
+            ),
+            (_, true) => wantedEntries,
 
             // A centre is no item of the list. Its change says that the list has to be read again.
-            (true, false) when LastChange.Resource == "centre" => wanted,
-            (true, false) when Wants($"{LastChange.Resource}.{leaving}") || wanted.Any() => wanted
+            (true, false) when LastChange.Resource == "centre" => wantedEntries,
+            (true, false) when Wants($"{LastChange.Resource}.{leaving}") || wantedEntries.Any() => wantedEntries
                 .Where(it => it.Deleted)
                 .Union([LastChange with { Deleted = true }]),
 
             // Receivers may have kept a copy, so they still learn of withdrawals and redactions.
-            _ => wanted.Where(it => it.Deleted),
+            _ => wantedEntries.Where(it => it.Deleted),
         };
     }
 

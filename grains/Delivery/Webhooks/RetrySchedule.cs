@@ -9,7 +9,7 @@ namespace NetworkBackend.Webhooks;
 internal static class RetrySchedule
 {
     /// <summary>After this time without a successful delivery, the webhook is disabled.</summary>
-    public static readonly TimeSpan LongestFailing = TimeSpan.FromHours(72);
+    public static readonly TimeSpan MaxFailurePeriod = TimeSpan.FromHours(72);
 
     /// <summary>The maximum share of a delay that is added as jitter.</summary>
     private const double Jitter = 0.2;

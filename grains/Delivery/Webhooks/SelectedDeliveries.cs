@@ -101,12 +101,12 @@ internal sealed class SelectedDeliveries(
         CancellationToken cancellation
     )
     {
-        var found = await readModel.Query(
+        var selections = await readModel.Query(
             $"SELECT id, since, data FROM webhook_row WHERE id = {id.Value} AND selection IS NOT NULL",
             WebhookWithSelection.Of,
             cancellation
         );
-        if (found is not [var webhook])
+        if (selections is not [var webhook])
         {
             return null;
         }

@@ -11,7 +11,7 @@ internal sealed record Webhook
     /// The maximum for each organisation. Every webhook costs a row for each change, and faulty clients register a new
     /// one at every start.
     /// </summary>
-    public const int MostOfOne = 100;
+    public const int MaxPerOrganisation = 100;
 
     public static Webhook None { get; } = new();
 
@@ -78,7 +78,7 @@ internal sealed record Webhook
             return WebhookRefusals.NoSuchOrganisation;
         }
 
-        if (others >= MostOfOne)
+        if (others >= MaxPerOrganisation)
         {
             return WebhookRefusals.TooMany;
         }

@@ -70,7 +70,7 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
         try
         {
             return await (isDoubtful ? _doubtful : _sound).CallWhenSlotIsFree(
-                async within =>
+                async timeLimit =>
                 {
                     began = clock.GetTimestamp();
                     var timestamp = clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
@@ -96,7 +96,7 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                     using var response = await _client.SendAsync(
                         request,
                         HttpCompletionOption.ResponseHeadersRead,
-                        within
+                        timeLimit
                     );
                     var status = (int)response.StatusCode;
                     var error = status switch

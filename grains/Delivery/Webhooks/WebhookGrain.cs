@@ -12,7 +12,7 @@ namespace NetworkBackend.Webhooks;
 internal sealed partial class WebhookGrain(
     IJournal<Webhook, WebhookEvent> journal,
     DeliveryLog deliveries,
-    WebhookClient calls,
+    WebhookClient client,
     IWebhookSecrets secrets,
     Diagnostics diagnostics,
     TimeProvider clock,
@@ -69,7 +69,7 @@ internal sealed partial class WebhookGrain(
     {
         DeactivateSoonIfUnknown();
         var state = Committed;
-        return state.CheckVisible(by) is { } hidden ? hidden : await BuildView(cancellation);
+        return state.CheckVisible(by) is { } refusal ? refusal : await BuildView(cancellation);
     }
 
     public async Task<Outcome<WebhookView>> Change(
@@ -192,9 +192,9 @@ internal sealed partial class WebhookGrain(
     )
     {
         DeactivateSoonIfUnknown();
-        if (Committed.CheckVisible(by) is { } hidden)
+        if (Committed.CheckVisible(by) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var pause = await PausedUntil(cancellation);
@@ -220,7 +220,11 @@ internal sealed partial class WebhookGrain(
         {
             // Sends one delivery first, and the rest if it succeeds, so that an unavailable server uses few resources.
             var began = clock.GetTimestamp();
-            for (var most = 1; clock.GetElapsedTime(began) < shift && await DeliverBatch(most); most = AtOnce) { }
+            for (
+                var batchSize = 1;
+                clock.GetElapsedTime(began) < shift && await DeliverBatch(batchSize);
+                batchSize = AtOnce
+            ) { }
         }
         catch (StorageException e)
         {
@@ -240,20 +244,26 @@ internal sealed partial class WebhookGrain(
             return [];
         }
 
-        var all = await GrainFactory.WebhookQueries.List(by, owner, after: null, Webhook.MostOfOne, cancellation);
+        var all = await GrainFactory.WebhookQueries.List(
+            by,
+            owner,
+            after: null,
+            Webhook.MaxPerOrganisation,
+            cancellation
+        );
         return all.Succeeded ? [.. all.Value.Where(it => it.Id != Id && it.Organisation == owner)] : [];
     }
 
     /// <summary>Returns true if there may be more deliveries to send now.</summary>
-    private async Task<bool> DeliverBatch(int most)
+    private async Task<bool> DeliverBatch(int batchSize)
     {
-        var health = await deliveries.ReadFailureStreak(Id, CancellationToken.None);
-        if (!Committed.IsActive || health?.PausedUntil > clock.Now())
+        var streak = await deliveries.ReadFailureStreak(Id, CancellationToken.None);
+        if (!Committed.IsActive || streak?.PausedUntil > clock.Now())
         {
             return false;
         }
 
-        var due = await deliveries.DueDeliveries(Id, most, CancellationToken.None);
+        var due = await deliveries.DueDeliveries(Id, batchSize, CancellationToken.None);
         if (due.IsEmpty)
         {
             await deliveries.PostponeBlockedDeliveries(Id, CancellationToken.None);
@@ -273,7 +283,7 @@ internal sealed partial class WebhookGrain(
                 await free.WaitAsync();
                 try
                 {
-                    if (isDelivered && !await SendAndRecordDelivery(delivery, health))
+                    if (isDelivered && !await SendAndRecordDelivery(delivery, streak))
                     {
                         isDelivered = false;
                     }
@@ -307,19 +317,19 @@ internal sealed partial class WebhookGrain(
         var now = clock.Now();
         var attempts = delivery.Attempts + 1;
         var wait = RetrySchedule.DelayAfterAttempts(attempts, result.RetryAfter);
-        WebhookFailureStreak health = new(before?.FailingSince ?? now, (before?.ConsecutiveFailures ?? 0) + 1, null);
-        health = health with
+        WebhookFailureStreak streak = new(before?.FailingSince ?? now, (before?.ConsecutiveFailures ?? 0) + 1, null);
+        streak = streak with
         {
             PausedUntil = result.IsServerUnavailable
-                ? now + RetrySchedule.PauseAfterFailures(health.ConsecutiveFailures, result.RetryAfter)
+                ? now + RetrySchedule.PauseAfterFailures(streak.ConsecutiveFailures, result.RetryAfter)
                 : null,
         };
-        await deliveries.RecordFailure(Id, delivery, result, now + wait, health, CancellationToken.None);
+        await deliveries.RecordFailure(Id, delivery, result, now + wait, streak, CancellationToken.None);
 
         // The time alone would count this server's own downtime.
         var hasFailedForLong =
-            now - health.FailingSince >= RetrySchedule.LongestFailing
-            && health.ConsecutiveFailures >= RetrySchedule.MaxAttempts;
+            now - streak.FailingSince >= RetrySchedule.MaxFailurePeriod
+            && streak.ConsecutiveFailures >= RetrySchedule.MaxAttempts;
         var code = result switch
         {
             { IsGone: true } => WebhookRefusals.GoneCode,
@@ -339,7 +349,7 @@ internal sealed partial class WebhookGrain(
     private async Task<WebhookCallResult> PostNotification(WebhookNotification notification, bool isDoubtful)
     {
         var state = Committed;
-        var result = await calls.Post(
+        var result = await client.Post(
             Id,
             state.Settings!.Address,
             notification.Id,

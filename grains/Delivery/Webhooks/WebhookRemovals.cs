@@ -9,13 +9,17 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
     private const string Removed = "removed";
     private const string SecretReplaced = "secret-replaced";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Webhook, WebhookEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<Webhook, WebhookEvent> transition) =>
         [
-            .. Removal.ForFlagChange(Disabled, IsDisabledByOwner(change.Before), IsDisabledByOwner(change.After)),
-            .. change.Events.OfType<WebhookRemoved>().Select(_ => new Removal(Removed)),
+            .. Removal.ForFlagChange(
+                Disabled,
+                IsDisabledByOwner(transition.Before),
+                IsDisabledByOwner(transition.After)
+            ),
+            .. transition.Events.OfType<WebhookRemoved>().Select(_ => new Removal(Removed)),
             // The id of the command, from which only keys.secret makes the secret. So the receiver's new secret keeps
             // working.
-            .. change
+            .. transition
                 .Events.OfType<WebhookRotated>()
                 .Select(it => new Removal(SecretReplaced, $"{it.Until.ToUnixTimeSeconds()},{it.SecretOf}")),
         ];

@@ -12,7 +12,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         IFileQueries
 {
     /// <summary>Not more updates are asked whether the caller may see them, so that one request costs little.</summary>
-    private const int MostUses = 20;
+    private const int MaxUses = 20;
 
     public Task<ImmutableArray<AttachedFile>> OfOwner(
         OrganisationId owner,
@@ -51,29 +51,29 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             cancellation
         );
         var isPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
-        var seen = uses;
+        var seenUses = uses;
         if (isPublic)
         {
-            seen = [.. uses.Where(it => it.Audience == PictureAudience.Everybody)];
+            seenUses = [.. uses.Where(it => it.Audience == PictureAudience.Everybody)];
         }
         else if (!uses.Any(it => by.MayReadFor(it.Owner)))
         {
-            seen = await UsesVisibleTo(by, uses, cancellation);
+            seenUses = await UsesVisibleTo(by, uses, cancellation);
         }
 
-        if (NewestPreferringShown(seen) is not { } newest)
+        if (NewestPreferringShown(seenUses) is not { } newest)
         {
             return null;
         }
 
         // Staff also open the versions of a draft, by their numbers.
-        var wanted = number is null
+        var wantedUse = number is null
             ? newest
-            : NewestPreferringShown(seen.Where(it => it.File.Number == number))
+            : NewestPreferringShown(seenUses.Where(it => it.File.Number == number))
                 ?? NewestPreferringShown(uses.Where(it => it.File.Number == number && by.MayReadFor(it.Owner)));
-        return wanted is null
+        return wantedUse is null
             ? null
-            : new(wanted.File, newest.File.Number, isPublic && wanted.Audience == PictureAudience.Everybody);
+            : new(wantedUse.File, newest.File.Number, isPublic && wantedUse.Audience == PictureAudience.Everybody);
     }
 
     public async Task<ImmutableArray<AttachedFile>> Older(
@@ -195,7 +195,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         }
 
         var seen = ImmutableArray.CreateBuilder<FileVersionUse>();
-        foreach (var use in uses.Where(it => it is { IsShown: true, ShowingUpdate: not null }).Take(MostUses))
+        foreach (var use in uses.Where(it => it is { IsShown: true, ShowingUpdate: not null }).Take(MaxUses))
         {
             if (
                 (await GrainFactory.Update(use.ShowingUpdate!.Value).Get(by, cancellation)).Value?.Content.Files.Any(

@@ -94,9 +94,9 @@ internal static class FileTables
 
     /// <summary>Selects files by their ids, in this order.</summary>
     public static ImmutableArray<AttachedFile> SelectByIds(
-        ImmutableArray<AttachedFile> found,
+        ImmutableArray<AttachedFile> files,
         ImmutableArray<FileId> ids
-    ) => [.. ids.Select(id => found.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
+    ) => [.. ids.Select(id => files.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
 
     public static ImmutableArray<Statement> EraseStatements(FileId id) =>
         EraseStatements(Statement.Of($"SELECT id FROM file WHERE id = {id.Value}"));
@@ -121,14 +121,14 @@ internal static class FileTables
     /// <summary>
     /// Erases files that a page showed, except those that it keeps, unless something else shows them or did.
     /// </summary>
-    public static ImmutableArray<Statement> EraseUnusedFilesStatements(PageId page, ImmutableArray<FileId> kept) =>
+    public static ImmutableArray<Statement> EraseUnusedFilesStatements(PageId page, ImmutableArray<FileId> keptFiles) =>
         EraseStatements(
             Statements.WithInList(
                 """
                 SELECT p.file FROM file_use p WHERE p.kind = 'page' AND p.id = @p0
                   AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = p.file AND NOT (u.kind = 'page' AND u.id = @p0)) AND p.file NOT IN
                 """,
-                kept.Select(it => it.Value).DefaultIfEmpty(""),
+                keptFiles.Select(it => it.Value).DefaultIfEmpty(""),
                 page.Value
             )
         );

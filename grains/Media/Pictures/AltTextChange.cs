@@ -51,10 +51,10 @@ internal sealed class AltTextChange
         foreach (var (picture, alt) in texts)
         {
             var grain = grains.Picture(picture);
-            var stored = (await grain.Get(cancellation)).Value;
-            if (stored is not null && stored.Picture.Caption.Alt != alt)
+            var storedPicture = (await grain.Get(cancellation)).Value;
+            if (storedPicture is not null && storedPicture.Picture.Caption.Alt != alt)
             {
-                change._requested.Add(new RequestedChange(grain, stored, by, alt));
+                change._requested.Add(new RequestedChange(grain, storedPicture, by, alt));
             }
         }
 
@@ -64,9 +64,9 @@ internal sealed class AltTextChange
     /// <summary>Adds the change to a decision. A refusal of either refuses both.</summary>
     public Decision<TEvent> ValidateAndAddToDecision<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
     {
-        foreach (var (_, stored, by, alt) in _requested)
+        foreach (var (_, storedPicture, by, alt) in _requested)
         {
-            var refusal = by.MayEditFor(stored.Owner)
+            var refusal = by.MayEditFor(storedPicture.Owner)
                 ? PictureCaptionFields.All.Check(new PictureCaption(alt))
                 : PictureRefusals.NotAnEditor;
             decision = decision.WithFallbackRefusal(refusal);
@@ -78,14 +78,14 @@ internal sealed class AltTextChange
     /// <summary>Adds the change to a decision that has checked the caller and the texts itself.</summary>
     public Decision<TEvent> AddToDecisionUnchecked<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
     {
-        foreach (var (grain, stored, _, alt) in _requested)
+        foreach (var (grain, storedPicture, _, alt) in _requested)
         {
             decision = decision with
             {
                 ExtraStatements =
                 [
                     .. decision.ExtraStatements ?? [],
-                    StoredPictures.SetAltTextStatement(stored.Picture.Id, alt),
+                    StoredPictures.SetAltTextStatement(storedPicture.Picture.Id, alt),
                     OutboxCall.EnqueueStatement(grain, now),
                 ],
             };

@@ -4,10 +4,10 @@ namespace NetworkBackend.Pictures;
 internal static class Logos
 {
     /// <summary>The logo to store: null keeps the stored one, and an empty id removes it.</summary>
-    public static PictureId? ResolveLogo(PictureId? sent, PictureId? stored)
+    public static PictureId? ResolveLogo(PictureId? sentPicture, PictureId? storedPicture)
     {
-        var chosen = sent ?? stored;
-        return chosen is { Value.Length: > 0 } logo ? logo : null;
+        var chosenPicture = sentPicture ?? storedPicture;
+        return chosenPicture is { Value.Length: > 0 } logo ? logo : null;
     }
 
     /// <summary>
@@ -17,12 +17,12 @@ internal static class Logos
     public static async Task<bool> IsForeignLogo(
         this IGrainFactory grains,
         Caller by,
-        PictureId? sent,
-        PictureId? stored,
+        PictureId? sentPicture,
+        PictureId? storedPicture,
         CancellationToken cancellation
     )
     {
-        if (ResolveLogo(sent, stored) is not { } logo || logo == stored)
+        if (ResolveLogo(sentPicture, storedPicture) is not { } logo || logo == storedPicture)
         {
             return false;
         }

@@ -80,26 +80,26 @@ internal sealed record Picture
         };
 
     /// <summary>Replaces the caption.</summary>
-    /// <param name="stored">The current caption, of which the state has only the hash.</param>
+    /// <param name="storedCaption">The current caption, of which the state has only the hash.</param>
     public Decision<PictureEvent> Describe(
         Caller by,
         PictureCaption caption,
-        PictureCaption? stored,
-        PictureChangeAudience followers
+        PictureCaption? storedCaption,
+        PictureChangeAudience audience
     )
     {
-        var refusal = CheckEditor(by) ?? PictureCaptionFields.All.Check(caption, stored);
+        var refusal = CheckEditor(by) ?? PictureCaptionFields.All.Check(caption, storedCaption);
         if (refusal is not null)
         {
             return refusal;
         }
 
         var hash = HashOfCaption(caption);
-        return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, followers);
+        return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, audience);
     }
 
-    public Decision<PictureEvent> Remove(Caller by, PictureChangeAudience followers) =>
-        CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(followers);
+    public Decision<PictureEvent> Remove(Caller by, PictureChangeAudience audience) =>
+        CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(audience);
 
     public Picture With(PictureEvent change) =>
         change switch

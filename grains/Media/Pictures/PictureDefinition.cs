@@ -47,11 +47,11 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
     private static ImmutableArray<Statement> ChangeLogStatements(
         AppliedEvent<Picture, PictureEvent> applied,
         string type,
-        PictureChangeAudience? followers,
+        PictureChangeAudience? audience,
         bool deleted
     )
     {
-        if (followers is null or { IsEverybody: true })
+        if (audience is null or { IsEverybody: true })
         {
             return
             [
@@ -66,7 +66,7 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
             ];
         }
 
-        var changes = followers.Networks.Select(network =>
+        var changes = audience.Networks.Select(network =>
             PublicChanges.InsertMembersOnlyChangeStatement(
                 network.Value,
                 type,

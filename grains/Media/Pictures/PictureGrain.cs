@@ -65,12 +65,12 @@ internal sealed class PictureGrain(
         CancellationToken cancellation
     )
     {
-        var stored = (await Get(cancellation)).Value?.Picture.Caption;
-        var followers = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
+        var storedCaption = (await Get(cancellation)).Value?.Picture.Caption;
+        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
         var extras = AppendExtras.None with { ExtraStatements = [StoredPictures.SetCaptionStatement(Id, caption)] };
         var outcome = await Record(
             command,
-            it => it.Describe(command.By, caption, stored, followers),
+            it => it.Describe(command.By, caption, storedCaption, audience),
             extras,
             cancellation
         );
@@ -83,11 +83,11 @@ internal sealed class PictureGrain(
         var messages = await store.ReadOutbox(Journal.Stream, cancellation);
         if ((await Get(cancellation)).Value is { Picture.Caption: var caption })
         {
-            var followers = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
+            var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: false, cancellation);
             Command command = new(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: "");
             var outcome = await Record(
                 command,
-                it => it.Describe(by, caption, stored: caption, followers),
+                it => it.Describe(by, caption, storedCaption: caption, audience),
                 AppendExtras.SkipIfNoEvents,
                 cancellation
             );
@@ -118,14 +118,14 @@ internal sealed class PictureGrain(
 
     public async Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation)
     {
-        var followers = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
+        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
 
         // Captions can name the people in the picture. The outbox has them erased also after a crash.
         var extras = AppendExtras.None with
         {
             ExtraStatements = [.. StoredPictures.EraseStatements(Id), OutboxCall.EnqueueStatement(this, clock.Now())],
         };
-        var outcome = await Record(command, it => it.Remove(command.By, followers), extras, cancellation);
+        var outcome = await Record(command, it => it.Remove(command.By, audience), extras, cancellation);
         if (outcome.Succeeded)
         {
             await Tell(CancellationToken.None);

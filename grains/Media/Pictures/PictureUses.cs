@@ -17,7 +17,7 @@ internal static class PictureUses
     public const string Table = "picture_use";
 
     /// <summary>More uses than these are not looked at, so that one request costs little.</summary>
-    private const int Most = 20;
+    private const int MaxUses = 20;
 
     /// <summary>What shows a picture, that with the widest audience first.</summary>
     public static Task<ImmutableArray<PictureUse>> ListUses(
@@ -26,7 +26,7 @@ internal static class PictureUses
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            $"SELECT kind, id, audience FROM picture_use WHERE picture = {picture.Value} AND audience > 0 ORDER BY audience DESC LIMIT {Most}",
+            $"SELECT kind, id, audience FROM picture_use WHERE picture = {picture.Value} AND audience > 0 ORDER BY audience DESC LIMIT {MaxUses}",
             row => new PictureUse(row.Text("kind"), row.Text("id"), (PictureAudience)row.Long("audience")),
             cancellation
         );

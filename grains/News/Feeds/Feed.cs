@@ -62,20 +62,20 @@ internal sealed record Feed
     /// Pins an entry. The database checks once more at the commit that the entry is still in the feed.
     /// </summary>
     public Decision<FeedEvent> Pin(
-        PinContext who,
+        PinContext context,
         UpdateId update,
-        EntryPresence? known,
+        EntryPresence? presence,
         Moment until,
         DateTimeOffset now
     )
     {
         var (end, timeRefusal) = Oslo.InstantOrRefusalOf(until);
         var before = Pins.FirstOrDefault(it => it.Update == update);
-        return (who.PermissionRefusal ?? timeRefusal, before) switch
+        return (context.PermissionRefusal ?? timeRefusal, before) switch
         {
             ({ } refusal, _) => refusal,
-            _ when who.IsNetworkClosed => MembershipRefusals.Closed,
-            _ when known is not { IsPresent: true } => FeedRefusals.NoEntry,
+            _ when context.IsNetworkClosed => MembershipRefusals.Closed,
+            _ when presence is not { IsPresent: true } => FeedRefusals.NoEntry,
             (_, { } pin) when (end - pin.Until)?.Duration() < microsecond => Decision.AlreadySo,
             _ when end <= now => FeedRefusals.PinPast,
             (_, null) when Pins.Length >= IFeedGrain.MostPins => FeedRefusals.TooManyPins,
@@ -83,8 +83,8 @@ internal sealed record Feed
         };
     }
 
-    public Decision<FeedEvent> Unpin(PinContext who, UpdateId update) =>
-        (who.PermissionRefusal, Pins.Any(it => it.Update == update)) switch
+    public Decision<FeedEvent> Unpin(PinContext context, UpdateId update) =>
+        (context.PermissionRefusal, Pins.Any(it => it.Update == update)) switch
         {
             ({ } refusal, _) => refusal,
             (_, false) => Decision.AlreadySo,

@@ -9,7 +9,7 @@ namespace NetworkBackend.Feeds;
 /// </summary>
 internal static class FeedChanges
 {
-    private static readonly FeedDefinition concept = new();
+    private static readonly FeedDefinition definition = new();
 
     /// <summary>The events of feeds after a change of an update; empty if no feed shows a difference.</summary>
     /// <param name="id">The update.</param>
@@ -29,15 +29,15 @@ internal static class FeedChanges
         IReadOnlyDictionary<FeedId, long>? stands = null
     )
     {
-        var was = before.Feeds;
+        var previousFeeds = before.Feeds;
         var currentFeeds = after.Feeds;
-        if (was.SetEquals(currentFeeds) && LooksTheSameInFeeds(before, after))
+        if (previousFeeds.SetEquals(currentFeeds) && LooksTheSameInFeeds(before, after))
         {
             return [];
         }
 
         FeedEvent Shown(FeedId feed) =>
-            was.Contains(feed)
+            previousFeeds.Contains(feed)
                 ? new EntryChanged(id, version, after.Revision)
                 : new EntryJoined(id, version, after.Revision, at, stands is null ? null : stands[feed]);
 
@@ -45,7 +45,9 @@ internal static class FeedChanges
         [
             .. currentFeeds
                 .Select(feed => (feed, Shown(feed)))
-                .Concat(was.Except(currentFeeds).Select(feed => (feed, (FeedEvent)new EntryLeft(id, version))))
+                .Concat(
+                    previousFeeds.Except(currentFeeds).Select(feed => (feed, (FeedEvent)new EntryLeft(id, version)))
+                )
                 .OrderBy(it => it.feed.Value, StringComparer.Ordinal),
         ];
     }
@@ -86,8 +88,8 @@ internal static class FeedChanges
                 AppliedEvent<Feed, FeedEvent> applied = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
                 return
                 [
-                    .. concept.ReadModelRows(applied),
-                    .. AuditRows.InsertStatements(concept.AffectedOrganisations(applied), by.Organisation?.Value),
+                    .. definition.ReadModelRows(applied),
+                    .. AuditRows.InsertStatements(definition.AffectedOrganisations(applied), by.Organisation?.Value),
                 ];
             }
         );

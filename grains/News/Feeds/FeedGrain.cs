@@ -8,12 +8,12 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Feeds;
 
 /// <summary>The common dependencies of all feeds.</summary>
-internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHostApplicationLifetime lifetime)
+internal sealed class FeedServices(TimeProvider clock, Diagnostics diagnostics, IHostApplicationLifetime lifetime)
     : ISingleton
 {
     public TimeProvider Clock { get; } = clock;
 
-    public Diagnostics Telemetry { get; } = signals;
+    public Diagnostics Telemetry { get; } = diagnostics;
 
     /// <summary>Cancelled when this process begins to stop.</summary>
     public CancellationToken Stopping => lifetime.ApplicationStopping;
@@ -32,15 +32,15 @@ internal sealed class FeedGrain(
     FeedServices services
 ) : Grain, IFeedGrain
 {
-    private static readonly TimeSpan WatchFor = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan watchFor = TimeSpan.FromSeconds(20);
 
     /// <summary>Short enough for two consecutive calls within a lease.</summary>
-    private static readonly TimeSpan FollowFor = IFeedGrain.Lease / 2.5;
+    private static readonly TimeSpan followFor = IFeedGrain.Lease / 2.5;
 
     /// <summary>
     /// Programs that call <see cref="Follow"/> themselves. The gateways follow the public version instead.
     /// </summary>
-    private readonly GatewayLeases _followers = new(IFeedGrain.Lease, services.Clock);
+    private readonly GatewayLeases _leases = new(IFeedGrain.Lease, services.Clock);
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private IGrainTimer? _timer;
 
@@ -77,17 +77,17 @@ internal sealed class FeedGrain(
         entries.ReadNewestAndPinnedEntries(Id, IFeedGrain.WindowSize, cancellation);
 
     public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) =>
-        WaitForNextVersion(known, WatchFor, cancellation);
+        WaitForNextVersion(known, watchFor, cancellation);
 
     public Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation)
     {
-        _followers.Renew(gateway, known);
-        return WaitForNextVersion(known, FollowFor, cancellation);
+        _leases.Renew(gateway, known);
+        return WaitForNextVersion(known, followFor, cancellation);
     }
 
     public Task Leave(string gateway, CancellationToken cancellation)
     {
-        _followers.Release(gateway);
+        _leases.Release(gateway);
         return Task.CompletedTask;
     }
 
@@ -108,13 +108,13 @@ internal sealed class FeedGrain(
     {
         _changed.SetResult();
         _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        if (_followers.IsEmpty)
+        if (_leases.IsEmpty)
         {
             return 0;
         }
 
         var version = await ReadVersion(cancellation);
-        await _followers.WaitUntilGatewaysServeVersion(version).WaitAsync(cancellation);
+        await _leases.WaitUntilGatewaysServeVersion(version).WaitAsync(cancellation);
         return version;
     }
 

@@ -21,8 +21,8 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         }
 
         var limit = query.Limit;
-        var found = await entries.ListOlderEntries(query with { Limit = limit + 1 }, withBodies, cancellation);
-        return found.Length > limit ? (found[..limit], new FeedCursor(found[limit - 1].Entry.Place)) : (found, null);
+        var rows = await entries.ListOlderEntries(query with { Limit = limit + 1 }, withBodies, cancellation);
+        return rows.Length > limit ? (rows[..limit], new FeedCursor(rows[limit - 1].Entry.Place)) : (rows, null);
     }
 
     /// <summary>A page by when its entries entered the selection, also if that leaves nothing out.</summary>

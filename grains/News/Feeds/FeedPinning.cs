@@ -25,7 +25,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
             context.Feed,
             command,
             update,
-            (feed, known, now) => feed.Pin(context, update, known, until, now),
+            (feed, presence, now) => feed.Pin(context, update, presence, until, now),
             cancellation
         );
         return outcome.Select(version => new FeedPin(
@@ -84,9 +84,9 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         {
             var (version, _) = await entries.ReadVersionAndCount(feed, cancellation);
             var state = await entries.ReadState(feed, cancellation);
-            var known = update is { } one ? await entries.FindEntryPresence(feed, one, cancellation) : null;
+            var presence = update is { } one ? await entries.FindEntryPresence(feed, one, cancellation) : null;
             var now = clock.Now();
-            var decision = decide(state, known, now);
+            var decision = decide(state, presence, now);
             var refusal = decision.Refusal ?? CommonRefusals.CheckExpectedVersion(command, version);
             if (refusal is not null)
             {
@@ -106,8 +106,8 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
                     );
                 case AppendResult.DuplicateCommand repeated:
                     return OutcomeOfRepeatedCommand(feed, command, repeated.OriginalCommand);
-                case AppendResult.ConstraintViolated { ConstraintName: not FeedDefinition.NoSuchEntry } broken:
-                    return CommonRefusals.ConstraintViolation(broken.ConstraintName);
+                case AppendResult.ConstraintViolated { ConstraintName: not FeedDefinition.NoSuchEntry } violation:
+                    return CommonRefusals.ConstraintViolation(violation.ConstraintName);
             }
         }
 

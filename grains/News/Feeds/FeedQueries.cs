@@ -22,8 +22,8 @@ internal sealed class FeedQueries(
         {
             var window = await entries.ReadNewestAndPinnedEntries(query.Feed, query.Limit, cancellation);
             diagnostics.ReportFeedVersion(query.Feed.Value, window.Version);
-            var older = window.IsWhole ? null : new FeedCursor(window.Entries[^1].Place);
-            return new(window.Entries, older, window.Version, window.Pinned);
+            var olderCursor = window.IsWhole ? null : new FeedCursor(window.Entries[^1].Place);
+            return new(window.Entries, olderCursor, window.Version, window.Pinned);
         }
 
         var version = await FeedVersionIfPageIsRecent(query, cancellation);

@@ -21,10 +21,10 @@ internal sealed partial class IntakeGrain
         var original = OriginalPostOf(update, post.Draft.Content);
         var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, cancellation);
         var target = update;
-        if (match.MatchedCopy is { TextWrittenBy: PostWriter.Staff } written)
+        if (match.MatchedCopy is { TextWrittenBy: PostWriter.Staff } writtenCopy)
         {
             // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
-            await GrainFactory.Update(update).Suppress(Centre, post.ExternalId, written.Id, cancellation);
+            await GrainFactory.Update(update).Suppress(Centre, post.ExternalId, writtenCopy.Id, cancellation);
         }
         else if (
             match.MatchedCopy is { IsDraftInvitingOrPublished: true } twin
@@ -186,7 +186,7 @@ internal sealed partial class IntakeGrain
             return;
         }
 
-        if (copy.Id != derived && await known.FindUpdateIdByAlias(Centre, derived, cancellation) is null)
+        if (copy.Id != derived && await knownItems.FindUpdateIdByAlias(Centre, derived, cancellation) is null)
         {
             var logged = RemovalRows.LogRemovalStatement(
                 $"update/u:{copy.Id}",

@@ -27,7 +27,7 @@ namespace NetworkBackend.Intake;
 [GrainType("intake")]
 internal sealed partial class IntakeGrain(
     IJournal<CentreIntake, IntakeEvent> journal,
-    KnownItems known,
+    KnownItems knownItems,
     PostMatcher posts,
     PostCopies copies,
     TimeProvider clock
@@ -36,7 +36,7 @@ internal sealed partial class IntakeGrain(
     /// <summary>The overlap of two searches for duplicates, for updates that are published during a search.</summary>
     private static readonly TimeSpan overlap = TimeSpan.FromMinutes(1);
 
-    private readonly ItemMatcher _recognition = new(known);
+    private readonly ItemMatcher _matcher = new(knownItems);
     private DateTimeOffset? _readUntil;
 
     private OrganisationId Centre => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
@@ -44,10 +44,10 @@ internal sealed partial class IntakeGrain(
     public async Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation)
     {
         var at = item.Published ?? clock.Now();
-        var recognised = await _recognition.FindMatchingUpdate(Centre, item, at, cancellation);
-        if (recognised.MatchedUpdateId is { } update)
+        var match = await _matcher.FindMatchingUpdate(Centre, item, at, cancellation);
+        if (match.MatchedUpdateId is { } update)
         {
-            return await ImportIntoKnownUpdate(update, item, recognised.NewKeys, cancellation);
+            return await ImportIntoKnownUpdate(update, item, match.NewKeys, cancellation);
         }
 
         // Only here: if a post gets its password later, the notice must replace the text that was imported.
@@ -58,11 +58,11 @@ internal sealed partial class IntakeGrain(
 
         // If the first key belongs to another item, the id is derived from all keys.
         var id = DeriveUpdateId(
-            recognised.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}"
+            match.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}"
         );
         await RecordAsSystem(
             $"take:{id}",
-            _ => CentreIntake.RecordImportedItem(id, item.Source, recognised.NewKeys, item.IsHeld),
+            _ => CentreIntake.RecordImportedItem(id, item.Source, match.NewKeys, item.IsHeld),
             cancellation
         );
         FailurePoint.TriggerIfSelected("before-import");
@@ -71,7 +71,7 @@ internal sealed partial class IntakeGrain(
             id,
             item.Source,
             KnownItems.ToComparableText(item.Text.Title, item.Text.Body).TitleAndText,
-            await known.ListAroundTime(Centre, at, cancellation),
+            await knownItems.ListAroundTime(Centre, at, cancellation),
             cancellation
         );
         return TakenAs.New;
@@ -80,15 +80,19 @@ internal sealed partial class IntakeGrain(
     public async Task LookForTwins(CancellationToken cancellation)
     {
         var now = clock.Now();
-        var own = await known.ListOwnPublishedSince(Centre, _readUntil ?? now - KnownItems.Window, cancellation);
-        if (!own.IsEmpty)
+        var ownItems = await knownItems.ListOwnPublishedSince(
+            Centre,
+            _readUntil ?? now - KnownItems.Window,
+            cancellation
+        );
+        if (!ownItems.IsEmpty)
         {
-            var imported = (await known.ListAroundTime(Centre, now, cancellation))
+            var imported = (await knownItems.ListAroundTime(Centre, now, cancellation))
                 .Where(it => it is { IsWrittenByStaff: false, State: UpdateState.Draft or UpdateState.Published })
                 .ToList();
             foreach (var item in imported)
             {
-                if (await FindOwnDuplicate(item, own, cancellation) is { } twin)
+                if (await FindOwnDuplicate(item, ownItems, cancellation) is { } twin)
                 {
                     var command = CommandWithNewId($"merge:{item.Update}", SystemEditor);
                     await GrainFactory.Update(item.Update).Merge(command, twin.Update, cancellation);
@@ -99,7 +103,7 @@ internal sealed partial class IntakeGrain(
                         item.Update,
                         item.ImportedFromSource!.Value,
                         item.TitleAndText,
-                        own,
+                        ownItems,
                         cancellation
                     );
                 }
@@ -145,10 +149,10 @@ internal sealed partial class IntakeGrain(
             );
         }
 
-        var abandoned = await known.FindFormerSourceNoLongerPolled(update, item.Source, cancellation);
+        var abandoned = await knownItems.FindFormerSourceNoLongerPolled(update, item.Source, cancellation);
         if (abandoned is null && item.Words is { } words)
         {
-            var texts = await known.CurrentTextsOf(update, cancellation);
+            var texts = await knownItems.CurrentTextsOf(update, cancellation);
             if (texts.Any(it => it.ImportedFromSource == item.Source && ItemMatcher.HasSameWords(it, words)))
             {
                 return TakenAs.Known;
@@ -223,11 +227,11 @@ internal sealed partial class IntakeGrain(
     /// <summary>The centre's own update with the same text as an imported one; null if there is none.</summary>
     private async Task<KnownItem?> FindOwnDuplicate(
         KnownItem imported,
-        ImmutableArray<KnownItem> own,
+        ImmutableArray<KnownItem> ownItems,
         CancellationToken cancellation
     )
     {
-        var candidates = own.Where(knownItem =>
+        var candidates = ownItems.Where(knownItem =>
             DuplicateRules.AreCloseInTime(
                 knownItem.ComparableText,
                 imported.PublishedAt,
@@ -237,8 +241,8 @@ internal sealed partial class IntakeGrain(
         );
         foreach (var item in candidates)
         {
-            var importedKeys = await known.KeysOf(Centre, imported.Update, cancellation);
-            var ownKeys = await known.KeysOf(Centre, item.Update, cancellation);
+            var importedKeys = await knownItems.KeysOf(Centre, imported.Update, cancellation);
+            var ownKeys = await knownItems.KeysOf(Centre, item.Update, cancellation);
             if (!DuplicateRules.AreDistinctByKeys(imported.ImportedFromSource!.Value, importedKeys, null, ownKeys))
             {
                 return item;

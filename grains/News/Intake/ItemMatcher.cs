@@ -12,7 +12,7 @@ namespace NetworkBackend.Intake;
 internal sealed record ItemMatch(UpdateId? MatchedUpdateId, ImmutableArray<string> NewKeys, bool HasUniqueFirstKey);
 
 /// <summary>Finds the update that an item belongs to, by the rules of <see cref="DuplicateRules"/>.</summary>
-internal sealed class ItemMatcher(KnownItems known)
+internal sealed class ItemMatcher(KnownItems knownItems)
 {
     /// <summary>The kinds of keys that identify an item on their own, most reliable first.</summary>
     private static readonly ImmutableArray<string> names =
@@ -35,7 +35,7 @@ internal sealed class ItemMatcher(KnownItems known)
             .Keys.Where(it => IsKeyOfKind(it, StoredKeyPrefixes.Address))
             .Select(it => StoredKeyPrefixes.Page + it[StoredKeyPrefixes.Address.Length..])
             .FirstOrDefault();
-        var updates = await known.UpdateIdsByKey(
+        var updates = await knownItems.UpdateIdsByKey(
             centre,
             [.. item.Keys, .. page is null ? [] : new[] { page }],
             cancellation
@@ -57,23 +57,23 @@ internal sealed class ItemMatcher(KnownItems known)
             );
         }
 
-        var found = name is null ? (UpdateId?)null : updates[name];
+        var update = name is null ? (UpdateId?)null : updates[name];
         if (
-            found is null
+            update is null
             && item.Keys.FirstOrDefault(it => IsKeyOfKind(it, StoredKeyPrefixes.Address) && updates.ContainsKey(it))
                 is { } address
         )
         {
             isOnPage =
                 updates.ContainsKey(page!) || !await IsSameItemAtUrl(centre, item, updates[address], cancellation);
-            found = isOnPage ? null : updates[address];
+            update = isOnPage ? null : updates[address];
         }
 
-        found ??= await FindByTextKey(centre, item, updates, cancellation)
+        update ??= await FindByTextKey(centre, item, updates, cancellation)
             ?? await FindNearestWithSameText(centre, item, at, cancellation);
-        found ??= await FindFromBeforeSiteMove(centre, item, at, updates, cancellation);
+        update ??= await FindFromBeforeSiteMove(centre, item, at, updates, cancellation);
         return new(
-            found,
+            update,
             [.. item.Keys.Concat(isOnPage ? [page!] : []).Where(it => !updates.ContainsKey(it)).Distinct()],
             !updates.ContainsKey(item.Keys[0])
         );
@@ -90,8 +90,9 @@ internal sealed class ItemMatcher(KnownItems known)
         CancellationToken cancellation
     ) =>
         item.Words is { } words
-        && (await known.KeysOf(centre, update, cancellation)).Count(it => IsKeyOfKind(it, StoredKeyPrefixes.Guid)) > 1
-        && (await known.CurrentTextsOf(update, cancellation)) is { IsEmpty: false } texts
+        && (await knownItems.KeysOf(centre, update, cancellation)).Count(it => IsKeyOfKind(it, StoredKeyPrefixes.Guid))
+            > 1
+        && (await knownItems.CurrentTextsOf(update, cancellation)) is { IsEmpty: false } texts
         && texts.All(it => it.ImportedFromSource == item.Source && !HasSameWords(it, words));
 
     /// <summary>True if the update is the item at this URL, and not an earlier one from the same page.</summary>
@@ -102,11 +103,11 @@ internal sealed class ItemMatcher(KnownItems known)
         CancellationToken cancellation
     )
     {
-        var ever = await known.AllTextsEverOf(update, cancellation);
-        var keys = await known.KeysOf(centre, update, cancellation);
+        var ever = await knownItems.AllTextsEverOf(update, cancellation);
+        var keys = await knownItems.KeysOf(centre, update, cancellation);
 
         // An erased post of a mirror or an export has no title to compare, and no other key that would keep it away.
-        var isErased = (await known.CurrentTextsOf(update, cancellation)).IsEmpty;
+        var isErased = (await knownItems.CurrentTextsOf(update, cancellation)).IsEmpty;
         var isErasedPost = isErased && ever.All(it => it.IsWrittenByStaff);
         var isNextOnPage =
             !item.Keys.Any(it => IsKeyOfKind(it, StoredKeyPrefixes.Id))
@@ -160,13 +161,13 @@ internal sealed class ItemMatcher(KnownItems known)
         CancellationToken cancellation
     )
     {
-        var saying = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
+        var text = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
         var textKeys = item.Keys.Where(it =>
             IsKeyOfKind(it, StoredKeyPrefixes.Said) || IsKeyOfKind(it, StoredKeyPrefixes.Text)
         );
         foreach (var key in textKeys.Where(updates.ContainsKey))
         {
-            var ever = await known.AllTextsEverOf(updates[key], cancellation);
+            var ever = await knownItems.AllTextsEverOf(updates[key], cancellation);
             var source = ever.FirstOrDefault()?.ImportedFromSource;
             var isSame =
                 ever.IsEmpty
@@ -177,7 +178,7 @@ internal sealed class ItemMatcher(KnownItems known)
                 continue;
             }
 
-            var keys = await known.KeysOf(centre, updates[key], cancellation);
+            var keys = await knownItems.KeysOf(centre, updates[key], cancellation);
             if (!DuplicateRules.AreDistinctByKeys(item.Source, item.Keys, source, keys))
             {
                 return updates[key];
@@ -187,10 +188,9 @@ internal sealed class ItemMatcher(KnownItems known)
         return null;
 
         bool IsSameText(KnownItem knownItem) =>
-            DuplicateRules.AreCloseInTime(saying, item.Published, knownItem.PublishedAt, isOfOneSource: true)
+            DuplicateRules.AreCloseInTime(text, item.Published, knownItem.PublishedAt, isOfOneSource: true)
             && (
-                knownItem.ComparableText.Text.Length == 0
-                || DuplicateRules.AreSameNews(saying, knownItem.ComparableText)
+                knownItem.ComparableText.Text.Length == 0 || DuplicateRules.AreSameNews(text, knownItem.ComparableText)
             );
     }
 
@@ -205,11 +205,11 @@ internal sealed class ItemMatcher(KnownItems known)
         CancellationToken cancellation
     )
     {
-        var saying = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
-        var nearby = await known.ListAroundTime(centre, at, cancellation);
+        var text = KnownItems.ToComparableText(item.Text.Title, item.Text.Body);
+        var nearby = await knownItems.ListAroundTime(centre, at, cancellation);
         foreach (var candidate in nearby.Where(IsSameText).OrderBy(it => (it.PublishedAt - at).Duration()))
         {
-            var keys = await known.KeysOf(centre, candidate.Update, cancellation);
+            var keys = await knownItems.KeysOf(centre, candidate.Update, cancellation);
             if (!DuplicateRules.AreDistinctByKeys(item.Source, item.Keys, candidate.ImportedFromSource, keys))
             {
                 return candidate.Update;
@@ -221,12 +221,12 @@ internal sealed class ItemMatcher(KnownItems known)
         bool IsSameText(KnownItem other) =>
             other is not { IsWrittenByStaff: true, State: UpdateState.Draft }
             && DuplicateRules.AreCloseInTime(
-                saying,
+                text,
                 item.Published,
                 other.PublishedAt,
                 other.ImportedFromSource == item.Source
             )
-            && DuplicateRules.AreSameNews(saying, other.ComparableText);
+            && DuplicateRules.AreSameNews(text, other.ComparableText);
     }
 
     /// <summary>
@@ -262,7 +262,7 @@ internal sealed class ItemMatcher(KnownItems known)
             .Select(it => it.Value)
             .ToHashSet();
         var matches =
-            from old in await known.TextsImportedBefore(centre, moved, item.Published, cancellation)
+            from old in await knownItems.TextsImportedBefore(centre, moved, item.Published, cancellation)
             let isAlike = old.IsErased
                 ? withSameWords.Contains(old.Item.Update)
                 : DuplicateRules.AreSameNews(text, old.Item.ComparableText)
@@ -277,7 +277,7 @@ internal sealed class ItemMatcher(KnownItems known)
 
         // A move can change the text too, for example the website's name in its last line.
         return item.Published is { } published
-            ? await known.FindRemovedByPublicationTime(centre, published, cancellation)
+            ? await knownItems.FindRemovedByPublicationTime(centre, published, cancellation)
             : null;
     }
 

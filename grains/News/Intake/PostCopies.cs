@@ -91,9 +91,9 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
         var mayMerge =
             !copy.IsEditedByStaff
             && (copy.IsPubliclyListed || (copy.IsDraftInvitingOrPublished && copy.TextWrittenBy == PostWriter.Source));
-        var kept = copies.Where(it => it.IsPubliclyListed).MaxBy(it => (it.IsEditedByStaff, it.TextWrittenBy));
-        return mayMerge && kept is not null && kept.Id != copy.Id
-            ? await update.MergeCopy(command, kept.Id, cancellation)
+        var keptCopy = copies.Where(it => it.IsPubliclyListed).MaxBy(it => (it.IsEditedByStaff, it.TextWrittenBy));
+        return mayMerge && keptCopy is not null && keptCopy.Id != copy.Id
+            ? await update.MergeCopy(command, keptCopy.Id, cancellation)
             : null;
     }
 

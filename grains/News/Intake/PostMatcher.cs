@@ -13,7 +13,8 @@ namespace NetworkBackend.Intake;
 internal sealed record PostMatch(PostCopy? MatchedCopy, List<PostCopy> StoredCopies, ImmutableArray<string> NewKeys);
 
 /// <summary>Finds a post's update: by its id, by its address, then among what staff removed or wrote.</summary>
-internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems lost, TimeProvider clock) : ISingleton
+internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, LostItems lost, TimeProvider clock)
+    : ISingleton
 {
     /// <summary>The update with a derived id or alias, if any, and then those that it was merged into.</summary>
     public async Task<List<PostCopy>> CopiesByDerivedId(
@@ -22,13 +23,13 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         CancellationToken cancellation
     )
     {
-        var found = await copies.ReadWithMergeTargets([derived], cancellation);
-        if (found.Count == 0 && await known.FindUpdateIdByAlias(owner, derived, cancellation) is { } aliased)
+        var foundCopies = await copies.ReadWithMergeTargets([derived], cancellation);
+        if (foundCopies.Count == 0 && await knownItems.FindUpdateIdByAlias(owner, derived, cancellation) is { } aliased)
         {
             return await copies.ReadWithMergeTargets([aliased], cancellation);
         }
 
-        return found;
+        return foundCopies;
     }
 
     public async Task<PostMatch> FindMatchingUpdate(
@@ -38,9 +39,9 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         CancellationToken cancellation
     )
     {
-        var own = await CopiesByDerivedId(owner, post.Update, cancellation);
-        var match = await MatchByAddress(owner, post, by, own, cancellation);
-        if (own.Count > 0 || match.MatchedCopy is { IsRemovedByStaff: true })
+        var ownCopies = await CopiesByDerivedId(owner, post.Update, cancellation);
+        var match = await MatchByAddress(owner, post, by, ownCopies, cancellation);
+        if (ownCopies.Count > 0 || match.MatchedCopy is { IsRemovedByStaff: true })
         {
             return match;
         }
@@ -54,10 +55,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             return match with { MatchedCopy = null };
         }
 
-        var found = match.MatchedCopy
+        var copy = match.MatchedCopy
             ?? await FindRemovedCopyByDateAndText(owner, post, cancellation)
             ?? await FindCopyWrittenByStaff(owner, post, cancellation);
-        return match with { MatchedCopy = found };
+        return match with { MatchedCopy = copy };
     }
 
     /// <summary>True if a restore has lost the post's update, after one of these steps or an erasure.</summary>
@@ -88,14 +89,14 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         // A post that is still there must not be overwritten by its namesake.
         var isReplaced = !holder.IsDraftInvitingOrPublished && post.Published is not null;
         var isWrittenByOthers = holder.History.IsEditedByStaff || holder.TextWrittenBy != by;
-        var versions = await known.AllTextsEverOf(holder.Id, cancellation);
+        var versions = await knownItems.AllTextsEverOf(holder.Id, cancellation);
         return (isReplaced || isWrittenByOthers) && versions.Any(it => it.HasTitle(post.Title));
     }
 
     /// <summary>True if an update has the post's text now, or if the post's text was erased from it.</summary>
     public async Task<bool> HasTextOfPost(PostCopy copy, OriginalPost post, CancellationToken cancellation)
     {
-        var current = await known.CurrentTextsOf(copy.Id, cancellation);
+        var current = await knownItems.CurrentTextsOf(copy.Id, cancellation);
         return current.Any(it => SentAndStoredTextsOf(post).Any(it.HasWordsOf))
             || TextHashesOf(post).Any(copy.History.Update.IsRedacted);
     }
@@ -106,19 +107,19 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
     /// <summary>The texts as they were sent, and as they would be stored.</summary>
     private static ImmutableArray<UpdateText> SentAndStoredTextsOf(OriginalPost post)
     {
-        var stored = post.Texts.Select(it => it with { Body = RelativeLinks.MakeAbsolute(it.Body, post.Address) });
-        return post.Texts.AddRange(stored);
+        var storedTexts = post.Texts.Select(it => it with { Body = RelativeLinks.MakeAbsolute(it.Body, post.Address) });
+        return post.Texts.AddRange(storedTexts);
     }
 
     private async Task<PostMatch> MatchByAddress(
         OrganisationId owner,
         OriginalPost post,
         PostWriter by,
-        List<PostCopy> own,
+        List<PostCopy> ownCopies,
         CancellationToken cancellation
     )
     {
-        PostMatch alone = new(own.FirstOrDefault(), own, NewKeys: []);
+        PostMatch alone = new(ownCopies.FirstOrDefault(), ownCopies, NewKeys: []);
         if (ItemKeys.DigestOfAddress(post.Address) is not { } digest)
         {
             return alone;
@@ -127,7 +128,7 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         var address = StoredKeyPrefixes.Address + digest;
         var page = StoredKeyPrefixes.Page + digest;
         var ownKey = (by == PostWriter.Mirror ? StoredKeyPrefixes.Mirror : StoredKeyPrefixes.Export) + digest;
-        var holders = await known.UpdateIdsByKey(
+        var holders = await knownItems.UpdateIdsByKey(
             owner,
             [address, page, StoredKeyPrefixes.Mirror + digest, StoredKeyPrefixes.Export + digest],
             cancellation
@@ -137,25 +138,28 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             return alone;
         }
 
-        var others = await copies.ReadWithMergeTargets(holders.Values.Except(own.Select(it => it.Id)), cancellation);
-        others.RemoveAll(other => own.Exists(it => it.Id == other.Id));
+        var others = await copies.ReadWithMergeTargets(
+            holders.Values.Except(ownCopies.Select(it => it.Id)),
+            cancellation
+        );
+        others.RemoveAll(other => ownCopies.Exists(it => it.Id == other.Id));
         var standing = others.FindAll(it => it.View.MergedInto is null);
         var keys = ImmutableArray.Create(address, ownKey).RemoveAll(holders.ContainsKey);
         var isPostListed = standing.Exists(it => it.IsPubliclyListed);
-        if (own.Count == 0 && standing.Find(it => it.BlocksNewPostAtAddress(isPostListed)) is { } blocking)
+        if (ownCopies.Count == 0 && standing.Find(it => it.BlocksNewPostAtAddress(isPostListed)) is { } blocking)
         {
             return new(blocking, others, keys);
         }
 
         var holder = standing.MaxBy(it => (it.IsPubliclyListed, it.IsEditedByStaff, it.TextWrittenBy));
         var hasOtherId = holder is not null && others.Exists(IsOfThisWriter);
-        var hasMoved = hasOtherId && own.Count == 0 && await IsSamePostWithNewId(holder!, post, by, cancellation);
+        var hasMoved = hasOtherId && ownCopies.Count == 0 && await IsSamePostWithNewId(holder!, post, by, cancellation);
         if ((hasOtherId && !hasMoved) || standing.Exists(it => it.IsDifferentPostFrom(post)))
         {
             return alone with { NewKeys = [page] };
         }
 
-        return new(alone.MatchedCopy ?? holder, [.. own, .. others], keys);
+        return new(alone.MatchedCopy ?? holder, [.. ownCopies, .. others], keys);
 
         bool IsOfThisWriter(PostCopy copy) => copy.TextWrittenBy == by || holders.GetValueOrDefault(ownKey) == copy.Id;
     }
@@ -174,14 +178,14 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             return null;
         }
 
-        var namesakes = await known.LockedItemsWithTitle(owner, post.Title, cancellation);
+        var namesakes = await knownItems.LockedItemsWithTitle(owner, post.Title, cancellation);
         var locked = namesakes
             .Where(it => SentAndStoredTextsOf(post).Any(it.HasWordsOf))
             .Select(it => it.Update)
             .ToList();
         foreach (var hash in TextHashesOf(post))
         {
-            locked.AddRange(await known.LockedUpdatesWithTextHash(owner, hash, cancellation));
+            locked.AddRange(await knownItems.LockedUpdatesWithTextHash(owner, hash, cancellation));
         }
 
         var candidates = await copies.ReadWithMergeTargets(locked, cancellation);
@@ -202,13 +206,13 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         }
 
         var address = ItemKeys.DigestOfAddress(post.Address);
-        var holders = await known.UpdateIdsByKey(
+        var holders = await knownItems.UpdateIdsByKey(
             owner,
             [StoredKeyPrefixes.Address + address, StoredKeyPrefixes.Page + address],
             cancellation
         );
         var isOwnAddress = address is not null && holders.IsEmpty;
-        var written = await known.WrittenByStaffAround(owner, at, cancellation);
+        var written = await knownItems.WrittenByStaffAround(owner, at, cancellation);
         var sayings = post.Texts.Select(it => KnownItems.ToComparableText(it.Title, it.Body)).ToList();
         var twins = written
             .Where(it => (isOwnAddress && ItemKeys.DigestOfAddress(it.OriginalUrl) == address) || IsAlike(it.Item))

@@ -56,7 +56,7 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
         CancellationToken cancellation
     )
     {
-        var found = await FileTables.Find(readModel, requested, cancellation);
+        var files = await FileTables.Find(readModel, requested, cancellation);
         var added = requested.Except(page.Files).Select(it => it.Value);
         var owners = await readModel.Query(
             Statements.WithInList("SELECT DISTINCT owner FROM file WHERE id IN", added),
@@ -65,8 +65,8 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
         );
         return context with
         {
-            HasUnavailableFile = found.Length < requested.Length || !owners.All(context.By.MayEditFor),
-            HasFileTwice = found.DistinctBy(it => it.Address).Count() < found.Length,
+            HasUnavailableFile = files.Length < requested.Length || !owners.All(context.By.MayEditFor),
+            HasFileTwice = files.DistinctBy(it => it.Address).Count() < files.Length,
         };
     }
 }

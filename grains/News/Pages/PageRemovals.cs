@@ -7,8 +7,8 @@ internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
 {
     private const string Removed = "removed";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<EditablePage, PageEvent> change) =>
-        Removal.ForFlagChange(Removed, change.Before.Texts.IsEmpty, change.After.Texts.IsEmpty);
+    public IEnumerable<Removal> RemovalsIn(Transition<EditablePage, PageEvent> transition) =>
+        Removal.ForFlagChange(Removed, transition.Before.Texts.IsEmpty, transition.After.Texts.IsEmpty);
 
     public Decision<PageEvent> DecideRepeatedRemoval(EditablePage state, Removal removal, RemovalContext context) =>
         state.Exists ? new PageRemoved() : Decision.AlreadySo;

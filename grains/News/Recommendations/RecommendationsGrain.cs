@@ -63,13 +63,19 @@ internal sealed class RecommendationsGrain(
     ) =>
         RewriteList(
             command,
-            all =>
-                all.FirstOrDefault(it => it.Number == item.Number) is { } old ? all.Replace(old, item) : all.Add(item),
+            allRecommendations =>
+                allRecommendations.FirstOrDefault(it => it.Number == item.Number) is { } old
+                    ? allRecommendations.Replace(old, item)
+                    : allRecommendations.Add(item),
             cancellation
         );
 
     public Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation) =>
-        RewriteList(command, all => all.RemoveAll(it => it.Number == number), cancellation);
+        RewriteList(
+            command,
+            allRecommendations => allRecommendations.RemoveAll(it => it.Number == number),
+            cancellation
+        );
 
     public async Task<Outcome<RecommendationsView>> Answer(
         Command command,
@@ -79,7 +85,7 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var report = await ReadReportFacts(command.By, named: [], cancellation);
+        var report = await ReadReportFacts(command.By, namedIds: [], cancellation);
         if (!report.Succeeded)
         {
             return report.Refusal;
@@ -112,7 +118,7 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var report = await ReadReportFacts(command.By, named: [], cancellation);
+        var report = await ReadReportFacts(command.By, namedIds: [], cancellation);
         if (!report.Succeeded)
         {
             return report.Refusal;
@@ -196,8 +202,8 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var stored = (await Get(command.By, cancellation)).Value?.Items ?? [];
-        var items = stored.Select(recommendation => new WrittenRecommendation(
+        var storedRecommendations = (await Get(command.By, cancellation)).Value?.Items ?? [];
+        var items = storedRecommendations.Select(recommendation => new WrittenRecommendation(
             recommendation.Number,
             recommendation.Written.Text ?? "",
             recommendation.Service,
@@ -212,7 +218,7 @@ internal sealed class RecommendationsGrain(
         int number,
         RecommendationStep step,
         string text
-    ) => recommendations.TextToStore(number, step, text) is { } stored ? [stored] : [];
+    ) => recommendations.TextToStore(number, step, text) is { } storedText ? [storedText] : [];
 
     /// <summary>
     /// Records a decision with its texts, and erases those that it lists. Both are fixed before it, so they must still
@@ -254,7 +260,7 @@ internal sealed class RecommendationsGrain(
 
     private async Task<Outcome<ReportFacts>> ReadReportFacts(
         Caller by,
-        ImmutableArray<OrganisationId> named,
+        ImmutableArray<OrganisationId> namedIds,
         CancellationToken cancellation
     )
     {
@@ -275,7 +281,7 @@ internal sealed class RecommendationsGrain(
             report.Value.State,
             report.Value.Content.Material is not null,
             report.Value is { State: UpdateState.Published, Content.Audience: Audience.Public },
-            named.IsEmpty ? [] : await GrainFactory.MemberQueries.Missing(named, cancellation),
+            namedIds.IsEmpty ? [] : await GrainFactory.MemberQueries.Missing(namedIds, cancellation),
             services.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(services, cancellation)
         );
     }

@@ -72,7 +72,7 @@ internal sealed record ReportFacts(
 /// <summary>The recommendations of a report. Holds hashes of texts, not the texts.</summary>
 internal sealed record ReportRecommendations
 {
-    public const int Most = 50;
+    public const int MaxCount = 50;
 
     public static ReportRecommendations None { get; } = new();
 
@@ -167,7 +167,7 @@ internal sealed record ReportRecommendations
         items switch
         {
             { IsEmpty: false } when !report.IsMaterial => RecommendationRefusals.NotAMaterial,
-            { Length: > Most } => RecommendationRefusals.TooMany,
+            { Length: > MaxCount } => RecommendationRefusals.TooMany,
             _ when items.Any(it => string.IsNullOrWhiteSpace(it.Text)) => RecommendationRefusals.NoText,
             _ when !items.All(HasEitherServiceIdOrName) => RecommendationRefusals.NoService,
             _ when !report.UnknownServices.IsEmpty => RecommendationRefusals.NoSuchService(
@@ -344,12 +344,12 @@ internal sealed record ReportRecommendations
             return before;
         }
 
-        RecommendationHistoryEntry written = new(RecommendationStep.Written, change.At, change.Owner, listed.Hash);
+        RecommendationHistoryEntry writtenEntry = new(RecommendationStep.Written, change.At, change.Owner, listed.Hash);
         before ??= new(listed.Number, listed.Service, Entries: []);
         return before with
         {
             Service = listed.Service,
-            Entries = before.Entries.Add(written),
+            Entries = before.Entries.Add(writtenEntry),
             FirstPublicWording = change.AtDesk is true ? before.Entries.Length : before.FirstPublicWording,
         };
     }
@@ -457,8 +457,8 @@ internal sealed record ReportRecommendations
         string text
     )
     {
-        var stored = TextToStore(number, place, text);
-        return stored.Hash == entry.Hash ? stored : null;
+        var storedText = TextToStore(number, place, text);
+        return storedText.Hash == entry.Hash ? storedText : null;
     }
 
     /// <summary>The place makes the hash of each text its own, so that erasing one leaves the others.</summary>

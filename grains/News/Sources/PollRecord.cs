@@ -67,7 +67,7 @@ internal sealed record PollRecord
         return this with
         {
             Items = Items?.RemoveRange(notTaken.Select(it => it.Item.Keys[0])),
-            Dropped = [.. Dropped.Concat(dropped).Take(SourceReader.MostListed)],
+            Dropped = [.. Dropped.Concat(dropped).Take(SourceReader.MaxListed)],
         };
 
         static string CodeOf(TakenAs outcome) =>

@@ -118,12 +118,13 @@ internal sealed record SourceDocumentChanges(
                 return false;
             }
 
-            NewsText saying = new(item.Title, item.PlainBody);
+            NewsText newsText = new(item.Title, item.PlainBody);
             var text =
                 $"{Fingerprint.Normalise(item.Title)}\n{Fingerprint.Normalise(item.PlainBody)}\n{(item.PlainBody.Length == 0 ? string.Join('\n', item.PictureUrls) : "")}";
             var times = _datesByText.TryGetValue(text, out var known) ? known : _datesByText[text] = [];
             var isOne = times.Exists(it =>
-                it is not { } other || DuplicateRules.AreCloseInTime(saying, item.Published, other, isOfOneSource: true)
+                it is not { } other
+                || DuplicateRules.AreCloseInTime(newsText, item.Published, other, isOfOneSource: true)
             );
             times.Add(item.Published);
             return isOne;

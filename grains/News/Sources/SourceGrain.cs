@@ -18,7 +18,7 @@ internal sealed partial class SourceGrain(
     SourceReader reader,
     SourcePictures pictures,
     PushPlan pushes,
-    HubSubscriber hubs,
+    HubSubscriber subscriber,
     TimeProvider clock,
     ILogger<SourceGrain> log
 ) : EventSourcedGrain<Source, SourceEvent>(journal), ISourceGrain
@@ -59,11 +59,11 @@ internal sealed partial class SourceGrain(
 
     public Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation) =>
         Task.FromResult<Outcome<SourceView>>(
-            CheckVisible(by) is { } hidden ? hidden : Committed.ToView(Id, Journal.LastCommit.Version)
+            CheckVisible(by) is { } refusal ? refusal : Committed.ToView(Id, Journal.LastCommit.Version)
         );
 
     public async Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation) =>
-        CheckVisible(by) is { } hidden ? hidden : Health(Committed, await records.Read(Id, cancellation));
+        CheckVisible(by) is { } refusal ? refusal : Health(Committed, await records.Read(Id, cancellation));
 
     public async Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation)
     {
@@ -92,7 +92,7 @@ internal sealed partial class SourceGrain(
         // The poller knows that it is due, perhaps from a record of another activation.
         await Journal.ReadNewEvents(cancellation);
         var wait = (await records.Read(Id, cancellation)).Next - clock.Now();
-        var isFromWrongClock = wait > PollSchedule.Longest + ClockWatch.Tolerance;
+        var isFromWrongClock = wait > PollSchedule.MaxInterval + ClockWatch.Tolerance;
         if (Committed.IsPolled && (wait <= TimeSpan.Zero || isFromWrongClock))
         {
             await StartOrJoinPoll().WaitAsync(cancellation);
@@ -115,13 +115,13 @@ internal sealed partial class SourceGrain(
                 var now = clock.Now();
                 if (
                     !Committed.IsPolled
-                    || pushes.SubscriptionAfterHubCallback(Id, record.Push, question, now) is not { } push
+                    || pushes.SubscriptionAfterHubCallback(Id, record.Push, question, now) is not { } subscription
                 )
                 {
                     return false;
                 }
 
-                var answered = record with { Push = push };
+                var answered = record with { Push = subscription };
                 if (await records.TryWrite(Id, Journal, Journal.LastCommit.Version, answered, now, cancellation))
                 {
                     return true;
@@ -136,8 +136,8 @@ internal sealed partial class SourceGrain(
     {
         DeactivateSoonIfUnknown();
         return Committed.IsPolled
-            && (await records.Read(Id, cancellation)).Push is { } push
-            && pushes.IsValidToken(Id, push, token);
+            && (await records.Read(Id, cancellation)).Push is { } subscription
+            && pushes.IsValidToken(Id, subscription, token);
     }
 
     public async Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation)
@@ -146,14 +146,14 @@ internal sealed partial class SourceGrain(
         await Journal.ReadNewEvents(cancellation);
         if (
             !Committed.IsPolled
-            || (await records.Read(Id, cancellation)).Push is not { } push
-            || !pushes.IsValidToken(Id, push, delivery.Token)
+            || (await records.Read(Id, cancellation)).Push is not { } subscription
+            || !pushes.IsValidToken(Id, subscription, delivery.Token)
         )
         {
             return Heard.Unasked;
         }
 
-        if (await pushes.VerifyAndDecompress(Id, push, delivery, cancellation) is not { } document)
+        if (await pushes.VerifyAndDecompress(Id, subscription, delivery, cancellation) is not { } document)
         {
             return Heard.NotSigned;
         }
@@ -263,26 +263,26 @@ internal sealed partial class SourceGrain(
         var version = Journal.LastCommit.Version;
         var before = await records.Read(Id, CancellationToken.None);
         var centre = await GrainFactory.Centre(state.Centre).Get(CancellationToken.None);
-        var reading = await read(before, centre.Value?.Profile.Name ?? state.Centre.Value, clock.Now());
-        if (isPushed && reading.Attempt.FailureCode is not null)
+        var result = await read(before, centre.Value?.Profile.Name ?? state.Centre.Value, clock.Now());
+        if (isPushed && result.Attempt.FailureCode is not null)
         {
             return false; // a faulty delivery of a hub says nothing about the source
         }
 
         var intake = GrainFactory.Intake(state.Centre);
-        var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.NewOrChangedItems.Length);
+        var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(result.NewOrChangedItems.Length);
         var items = await pictures.Add(
             state.Centre,
             new Uri(state.Settings!.Address),
-            reading.NewOrChangedItems,
-            reading.PictureUrlsByKey
+            result.NewOrChangedItems,
+            result.PictureUrlsByKey
         );
         foreach (var item in items)
         {
             var takenAs = await intake.Take(
                 item with
                 {
-                    SourceMoved = reading.NextPollRecord.Moved,
+                    SourceMoved = result.NextPollRecord.Moved,
                 },
                 CancellationToken.None
             );
@@ -292,17 +292,17 @@ internal sealed partial class SourceGrain(
         await intake.LookForTwins(CancellationToken.None);
         var taken = outcomes.Count(it => it.As == TakenAs.New);
         var revised = outcomes.Count(it => it.As == TakenAs.Revision);
-        var after = reading.NextPollRecord;
-        if (!reading.NewOrChangedItems.IsEmpty)
+        var after = result.NextPollRecord;
+        if (!result.NewOrChangedItems.IsEmpty)
         {
             after = after.WithImportResults(outcomes) with { ItemsSeen = before.ItemsSeen + taken, ItemsNew = taken };
         }
 
         FailurePoint.TriggerIfSelected("before-poll-recorded");
-        if (await RecordWithPollState(after, reading, isPushed, taken + revised, version))
+        if (await RecordWithPollState(after, result, isPushed, taken + revised, version))
         {
-            await RecordHealthAndMoveEvents(reading.Attempt);
-            Polled(Id, reading.Attempt.FailureCode ?? "ok", reading.NewOrChangedItems.Length, taken);
+            await RecordHealthAndMoveEvents(result.Attempt);
+            Polled(Id, result.Attempt.FailureCode ?? "ok", result.NewOrChangedItems.Length, taken);
         }
 
         return true;
@@ -314,29 +314,33 @@ internal sealed partial class SourceGrain(
     /// </summary>
     private async Task<bool> RecordWithPollState(
         PollRecord after,
-        SourcePollResult reading,
+        SourcePollResult result,
         bool isPushed,
         int found,
         long version
     )
     {
-        var (push, asked, isWritten) = await _recording.RunAfterEarlierWork(async () =>
+        var (subscription, askedRecord, isWritten) = await _recording.RunAfterEarlierWork(async () =>
         {
             var now = clock.Now();
-            var known = (await records.Read(Id, CancellationToken.None)).Push;
-            var next = reading.Attempt.FailureCode is null
-                ? pushes.SubscriptionForNextRequest(known, reading.NamedHub, Id, now)
-                : known;
+            var knownRecord = (await records.Read(Id, CancellationToken.None)).Push;
+            var next = result.Attempt.FailureCode is null
+                ? pushes.SubscriptionForNextRequest(knownRecord, result.NamedHub, Id, now)
+                : knownRecord;
             next = next is null ? null : next with { IsProven = isPushed || (next.IsProven && found == 0) };
             var record = after with { Push = next, Next = PushPlan.NextPollTime(after.Next, next, now) };
-            return (next, known, await records.TryWrite(Id, Journal, version, record, now, CancellationToken.None));
+            return (
+                next,
+                knownRecord,
+                await records.TryWrite(Id, Journal, version, record, now, CancellationToken.None)
+            );
         });
-        if (isWritten && push is not null && push.Asked != asked?.Asked)
+        if (isWritten && subscription is not null && subscription.Asked != askedRecord?.Asked)
         {
-            await hubs.RequestSubscription(
-                push.Offer,
-                pushes.CallbackUrlOf(Id, push),
-                pushes.DecryptSecret(Id, push)!,
+            await subscriber.RequestSubscription(
+                subscription.Offer,
+                pushes.CallbackUrlOf(Id, subscription),
+                pushes.DecryptSecret(Id, subscription)!,
                 CancellationToken.None
             );
         }

@@ -16,7 +16,7 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     : ISingleton
 {
     /// <summary>In bytes, the same as for uploads.</summary>
-    private const int Largest = 15 * 1024 * 1024;
+    private const int MaxBytes = 15 * 1024 * 1024;
 
     /// <summary>In pixels. Narrower pictures are icons or logos.</summary>
     private const int MinWidth = 300;
@@ -101,7 +101,7 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     {
         const string Accept = "image/jpeg, image/png, image/webp, image/gif";
         var fetched = await fetcher.Fetch(
-            new FetchRequest(address, ETag: null, LastModified: null, Accept) { MaxBytes = Largest },
+            new FetchRequest(address, ETag: null, LastModified: null, Accept) { MaxBytes = MaxBytes },
             deadline
         );
         return fetched is FetchResult.Content content ? await encode!(content.Body.ToArray(), deadline) : [];

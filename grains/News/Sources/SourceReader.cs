@@ -15,7 +15,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         "application/atom+xml, application/rss+xml, application/feed+json, application/rdf+xml;q=0.9, application/xml;q=0.8, application/json;q=0.7, text/xml;q=0.7, */*;q=0.1";
 
     /// <summary>The maximum number of listed flaws and dropped items.</summary>
-    public const int MostListed = 50;
+    public const int MaxListed = 50;
 
     /// <summary>The number of publication times that are kept to compute the usual interval.</summary>
     private const int TimesKept = 50;
@@ -36,9 +36,9 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         CancellationToken cancellation
     )
     {
-        var known = DropValidatorsIfUrlChanged(settings, before);
+        var knownRecord = DropValidatorsIfUrlChanged(settings, before);
         var result = await fetcher.Fetch(
-            new FetchRequest(new Uri(settings.Address), known.ETag, known.LastModified, Accept),
+            new FetchRequest(new Uri(settings.Address), knownRecord.ETag, knownRecord.LastModified, Accept),
             cancellation
         );
         diagnostics.CountOutboundCall(
@@ -52,10 +52,10 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         );
         return result switch
         {
-            FetchResult.Content content => ParseContent(id, settings, centre, known, content, now),
+            FetchResult.Content content => ParseContent(id, settings, centre, knownRecord, content, now),
             FetchResult.NotModified unchanged => SuccessfulPollResult(
                 id,
-                known with
+                knownRecord with
                 {
                     Attempted = now,
                     Succeeded = now,
@@ -67,7 +67,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 []
             ) with
             {
-                NamedHub = known.Push?.Offer,
+                NamedHub = knownRecord.Push?.Offer,
             },
             FetchResult.Gone => new(
                 new PollOutcome(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
@@ -82,7 +82,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             ),
             FetchResult.Failed failed => FailedPollResult(
                 id,
-                known,
+                knownRecord,
                 failed.Failure.Code,
                 failed.Failure.Detail,
                 failed.RetryAfter,
@@ -109,19 +109,19 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         DateTimeOffset now
     )
     {
-        var known = DropValidatorsIfUrlChanged(settings, before);
+        var knownRecord = DropValidatorsIfUrlChanged(settings, before);
         FetchResult.Content content = new(
             body,
             contentType,
-            known.ETag,
-            known.LastModified,
+            knownRecord.ETag,
+            knownRecord.LastModified,
             new Uri(settings.Address),
             LinkHeaderTargets: [],
             MovedTo: null,
             FreshFor: null
         );
-        var reading = ParseContent(id, settings, centre, known, content, now, isWhole: false);
-        return reading with { NamedHub = before.Push?.Offer };
+        var result = ParseContent(id, settings, centre, knownRecord, content, now, isWhole: false);
+        return result with { NamedHub = before.Push?.Offer };
     }
 
     /// <summary>Parses and cleans a response.</summary>
@@ -140,7 +140,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         bool isWhole = true
     )
     {
-        var offer = FindAdvertisedHub(content, null);
+        var advertisedHub = FindAdvertisedHub(content, null);
         var digest = Convert.ToHexStringLower(SHA256.HashData(content.Body.Span));
         var hasMoved = before.Address is not null && before.Address != settings.Address;
         var after = before with
@@ -157,7 +157,10 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         };
         if (digest == before.Digest)
         {
-            return SuccessfulPollResult(id, after, content, now, []) with { NamedHub = offer ?? before.Push?.Offer };
+            return SuccessfulPollResult(id, after, content, now, []) with
+            {
+                NamedHub = advertisedHub ?? before.Push?.Offer,
+            };
         }
 
         var document = FeedReader.Read(content.Body, content.ContentType, content.FinalAddress, now, settings.Language);
@@ -193,8 +196,8 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         {
             Format = FormatAndVersionOf(document),
             Rhythm = document.PollingLimits,
-            Flaws = [.. flaws.Take(MostListed)],
-            Dropped = [.. dropped.Take(MostListed)],
+            Flaws = [.. flaws.Take(MaxListed)],
+            Dropped = [.. dropped.Take(MaxListed)],
             Items = items.DigestsByKey,
         };
         var dates = clean.Items.Select(it => it.Published).OfType<DateTimeOffset>();

@@ -8,14 +8,14 @@ internal sealed class SourceRemovals : IRemovals<Source, SourceEvent>
     private const string Stopped = "stopped";
     private const string Removed = "removed";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Source, SourceEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<Source, SourceEvent> transition) =>
         [
             .. Removal.ForFlagChange(
                 Stopped,
-                change.Before.State == SourceState.Stopped,
-                change.After.State == SourceState.Stopped
+                transition.Before.State == SourceState.Stopped,
+                transition.After.State == SourceState.Stopped
             ),
-            .. change.Events.OfType<SourceRemoved>().Select(_ => new Removal(Removed)),
+            .. transition.Events.OfType<SourceRemoved>().Select(_ => new Removal(Removed)),
         ];
 
     public Decision<SourceEvent> DecideRepeatedRemoval(Source state, Removal removal, RemovalContext context)

@@ -7,7 +7,7 @@ namespace NetworkBackend.Updates;
 internal sealed class ActiveUpdates : ISingleton
 {
     /// <summary>Far more than are in use at the same time.</summary>
-    public const int Most = 2000;
+    public const int MaxCount = 2000;
 
     private readonly LinkedList<Action> _byUse = new();
     private readonly Lock _gate = new();
@@ -23,7 +23,7 @@ internal sealed class ActiveUpdates : ISingleton
         {
             activation.List?.Remove(activation);
             _byUse.AddFirst(activation);
-            if (_byUse.Count > Most)
+            if (_byUse.Count > MaxCount)
             {
                 deactivate = _byUse.Last!.Value;
                 _byUse.RemoveLast();
@@ -44,7 +44,7 @@ internal sealed class ActiveUpdates : ISingleton
 }
 
 /// <summary>One activation among the <see cref="ActiveUpdates"/>.</summary>
-internal sealed class ActiveUpdate(ActiveUpdates all, IGrainContext context) : IScoped, IDisposable
+internal sealed class ActiveUpdate(ActiveUpdates activeUpdates, IGrainContext context) : IScoped, IDisposable
 {
     private readonly LinkedListNode<Action> _node = new(() =>
         context.Deactivate(
@@ -52,7 +52,7 @@ internal sealed class ActiveUpdate(ActiveUpdates all, IGrainContext context) : I
         )
     );
 
-    public void MarkUsedAndEvictOldest() => all.MarkUsedAndEvictOldest(_node);
+    public void MarkUsedAndEvictOldest() => activeUpdates.MarkUsedAndEvictOldest(_node);
 
-    public void Dispose() => all.Remove(_node);
+    public void Dispose() => activeUpdates.Remove(_node);
 }

@@ -4,16 +4,18 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>Decides how an announcement follows its source. Pure. It returns events, and so cannot refuse.</summary>
-/// <param name="wanted">What the source asks for.</param>
+/// <param name="wantedAnnouncement">What the source asks for.</param>
 /// <param name="sourceTexts">The texts that the source has written so far. Any other is an edit by staff.</param>
 internal sealed class AnnouncementDecision(
-    Announcement wanted,
+    Announcement wantedAnnouncement,
     ImmutableArray<TextHash> sourceTexts,
     DateTimeOffset now
 )
 {
     /// <summary>The reason, in case the announcement is withdrawn.</summary>
-    private readonly StoredText _reason = StoredTextFactory.FromBody(wanted.Reason ?? "Nettverket har tatt ut saken.");
+    private readonly StoredText _reason = StoredTextFactory.FromBody(
+        wantedAnnouncement.Reason ?? "Nettverket har tatt ut saken."
+    );
 
     public ImmutableArray<UpdateEvent> Decide(Update update)
     {
@@ -51,29 +53,41 @@ internal sealed class AnnouncementDecision(
 
     private IEnumerable<UpdateEvent> CreationEvents(Update update)
     {
-        if (update.State != UpdateState.Unknown || wanted.State is not (UpdateState.Draft or UpdateState.Published))
+        if (
+            update.State != UpdateState.Unknown
+            || wantedAnnouncement.State is not (UpdateState.Draft or UpdateState.Published)
+        )
         {
             yield break;
         }
 
         var content = ContentWithMergedLabels(update) with { Texts = [WantedTextHashFor(update)] };
-        var isOfMember = wanted.Members.Contains(wanted.Owner);
+        var isOfMember = wantedAnnouncement.Members.Contains(wantedAnnouncement.Owner);
         if (!isOfMember || !content.Networks.IsEmpty)
         {
-            var published = wanted.FirstPublished?.ToUniversalTime();
-            yield return new UpdateDrafted(wanted.Owner, content, published, now, OfMember: isOfMember ? true : null);
+            var published = wantedAnnouncement.FirstPublished?.ToUniversalTime();
+            yield return new UpdateDrafted(
+                wantedAnnouncement.Owner,
+                content,
+                published,
+                now,
+                OfMember: isOfMember ? true : null
+            );
         }
     }
 
     private IEnumerable<UpdateEvent> NetworkRemovalEvents(Update update) =>
         update
-            .Hashes.Networks.Intersect(wanted.RemovedFrom)
+            .Hashes.Networks.Intersect(wantedAnnouncement.RemovedFrom)
             .Select(it => new UpdateNetworkRemoved(it, CommentHash: null));
 
     private IEnumerable<UpdateEvent> WithdrawalEvents(Update update)
     {
         var needsNetwork = update.IsOfMember || update.IsForMembers;
-        if (wanted.State == UpdateState.Withdrawn || (needsNetwork && ContentWithMergedLabels(update).Networks.IsEmpty))
+        if (
+            wantedAnnouncement.State == UpdateState.Withdrawn
+            || (needsNetwork && ContentWithMergedLabels(update).Networks.IsEmpty)
+        )
         {
             yield return new UpdateWithdrawn(_reason.Hash, now, AtSource: true);
         }
@@ -94,14 +108,20 @@ internal sealed class AnnouncementDecision(
 
     private IEnumerable<UpdateEvent> ConsentEvents(Update update)
     {
-        foreach (var party in wanted.Left.Except(wanted.Parties).Intersect(update.Others.AcceptedOrInvitedIds))
+        foreach (
+            var party in wantedAnnouncement
+                .Left.Except(wantedAnnouncement.Parties)
+                .Intersect(update.Others.AcceptedOrInvitedIds)
+        )
         {
             yield return new ConsentGiven(party, ConsentState.Withdrawn);
         }
 
-        var parties = wanted.Parties.Remove(update.Owner);
+        var parties = wantedAnnouncement.Parties.Remove(update.Owner);
         foreach (
-            var unasked in parties.Where(it => update.Others.ConsentOf(it) is null).GroupBy(wanted.Members.Contains)
+            var unasked in parties
+                .Where(it => update.Others.ConsentOf(it) is null)
+                .GroupBy(wantedAnnouncement.Members.Contains)
         )
         {
             yield return new CentresInvited([.. unasked], AreMembers: unasked.Key ? true : null);
@@ -109,7 +129,10 @@ internal sealed class AnnouncementDecision(
 
         foreach (var party in parties.Except(update.AcceptedCentres))
         {
-            if (wanted.Joined.Contains(party) || update.Others.ConsentOf(party) is null or ConsentState.Invited)
+            if (
+                wantedAnnouncement.Joined.Contains(party)
+                || update.Others.ConsentOf(party) is null or ConsentState.Invited
+            )
             {
                 yield return new ConsentGiven(party, ConsentState.Accepted);
             }
@@ -118,7 +141,10 @@ internal sealed class AnnouncementDecision(
 
     private IEnumerable<UpdateEvent> PublicationEvents(Update update)
     {
-        if (wanted.State == UpdateState.Published && update.State is UpdateState.Draft or UpdateState.Inviting)
+        if (
+            wantedAnnouncement.State == UpdateState.Published
+            && update.State is UpdateState.Draft or UpdateState.Inviting
+        )
         {
             yield return new UpdatePublished(update.FirstPublished ?? now);
         }
@@ -127,8 +153,8 @@ internal sealed class AnnouncementDecision(
     private ContentHashes ContentWithMergedLabels(Update update)
     {
         SourceLabels current = new(update.Hashes.Topics, update.Hashes.Tags, update.Hashes.Networks);
-        var labels = wanted.Labels.Union(current.Except(wanted.Dropped));
-        var networks = labels.Networks.Except(update.RemovedFrom).Except(wanted.RemovedFrom);
+        var labels = wantedAnnouncement.Labels.Union(current.Except(wantedAnnouncement.Dropped));
+        var networks = labels.Networks.Except(update.RemovedFrom).Except(wantedAnnouncement.RemovedFrom);
         if (update.IsForMembers)
         {
             // Staff chose who may read it.
@@ -146,20 +172,21 @@ internal sealed class AnnouncementDecision(
     private ImmutableArray<TextHash> WantedTextHashes(Update update)
     {
         // An edit can repeat the words that are erased.
-        if (wanted.ReplacesEdits || wanted.ErasesEarlier)
+        if (wantedAnnouncement.ReplacesEdits || wantedAnnouncement.ErasesEarlier)
         {
             return [WantedTextHashFor(update)];
         }
 
         var unedited = update
             .UnredactedTexts.Intersect(sourceTexts)
-            .FirstOrDefault(it => it.Language == wanted.Text.Language);
+            .FirstOrDefault(it => it.Language == wantedAnnouncement.Text.Language);
         return unedited is null
             ? update.Hashes.Texts
             : update.Hashes.Texts.Replace(unedited, WantedTextHashFor(update));
     }
 
-    private TextHash WantedTextHashFor(Update update) => new(wanted.Text.Language, WantedTextToStore(update).Hash);
+    private TextHash WantedTextHashFor(Update update) =>
+        new(wantedAnnouncement.Text.Language, WantedTextToStore(update).Hash);
 
     /// <summary>
     /// A source can return to what an erased revision said, such as its first date. That hash stays erased, also in
@@ -167,8 +194,8 @@ internal sealed class AnnouncementDecision(
     /// </summary>
     private StoredText WantedTextToStore(Update update)
     {
-        var title = string.Concat(wanted.Text.Title.Select(it => char.IsControl(it) ? ' ' : it));
-        var body = wanted.Text.Body;
+        var title = string.Concat(wantedAnnouncement.Text.Title.Select(it => char.IsControl(it) ? ' ' : it));
+        var body = wantedAnnouncement.Text.Body;
         while (update.IsRedacted(StoredTextFactory.Hash(title, body)))
         {
             body += "\n";

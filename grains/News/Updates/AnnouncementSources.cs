@@ -37,14 +37,14 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
             return new(activity, Consultation: null);
         }
 
-        return ConsultationId.TryFrom(source, out var text) ? new(Activity: null, text) : null;
+        return ConsultationId.TryFrom(source, out var jointTextId) ? new(Activity: null, jointTextId) : null;
     }
 
     public static Announced? ReadAnnouncedItem(IRow row)
     {
-        if (row.IdOrNull<ConsultationId>("announced_text") is { } text)
+        if (row.IdOrNull<ConsultationId>("announced_text") is { } jointTextId)
         {
-            return new(Activity: null, text) { Kind = row.ReadEnum<JointTextKind>("announced_kind") };
+            return new(Activity: null, jointTextId) { Kind = row.ReadEnum<JointTextKind>("announced_kind") };
         }
 
         var activity = row.IdOrNull<ActivityId>("announced_activity");

@@ -4,21 +4,21 @@ namespace NetworkBackend.Updates;
 internal static class PictureConflicts
 {
     /// <summary>The pictures that the program wants; null if that is ambiguous.</summary>
-    /// <param name="sent">What it sent.</param>
-    /// <param name="stored">The current content.</param>
+    /// <param name="sentPictures">What it sent.</param>
+    /// <param name="storedContent">The current content.</param>
     /// <param name="earlier">
     /// The contents that it may have read instead. In a repeated request, the field that was left alone is the one
     /// that differs from the current content, so obeying it would undo the change.
     /// </param>
     public static ImmutableArray<UpdatePicture>? ResolveWantedPictures(
-        ConflictingPictures sent,
-        UpdateContent stored,
+        ConflictingPictures sentPictures,
+        UpdateContent storedContent,
         IReadOnlyList<ContentHashes> earlier
     )
     {
-        var list = stored.WithPictures(sent.All).Pictures;
-        var isListAsStored = list.SequenceEqual(stored.Pictures);
-        if (sent.Lead is not { } lead)
+        var list = storedContent.WithPictures(sentPictures.All).Pictures;
+        var isListAsStored = list.SequenceEqual(storedContent.Pictures);
+        if (sentPictures.Lead is not { } lead)
         {
             return isListAsStored ? [.. list.Skip(1)] : null;
         }
@@ -26,11 +26,11 @@ internal static class PictureConflicts
         if (isListAsStored)
         {
             var wasLead = earlier.Any(it => it.Picture == lead);
-            return wasLead ? null : stored.WithLead(lead).Pictures;
+            return wasLead ? null : storedContent.WithLead(lead).Pictures;
         }
 
-        var removed = earlier.SelectMany(it => it.PictureIds()).Except(stored.Pictures.Select(it => it.Id));
+        var removed = earlier.SelectMany(it => it.PictureIds()).Except(storedContent.Pictures.Select(it => it.Id));
         var bringsBack = list.IntersectBy(removed, it => it.Id).Any();
-        return lead == stored.Picture && !bringsBack ? list : null;
+        return lead == storedContent.Picture && !bringsBack ? list : null;
     }
 }

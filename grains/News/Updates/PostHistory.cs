@@ -157,21 +157,21 @@ internal sealed record PostHistory
         var before = PostLabelOrAttachment.AllOf(Update.Hashes);
         var after = PostLabelOrAttachment.AllOf(contentHashes);
         var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
-        var written = this with { WriterByPart = WriterByPart.SetItems(added) };
+        var history = this with { WriterByPart = WriterByPart.SetItems(added) };
         return by switch
         {
-            PostWriter.Staff => written with
+            PostWriter.Staff => history with
             {
                 IsEditedByStaff = IsEditedByStaff || !contentHashes.DiffersOnlyInLabels(Update.Hashes),
                 RemovedByStaff = RemovedByStaff.Union(before).Except(after),
             },
-            PostWriter.Export => written with
+            PostWriter.Export => history with
             {
                 PicturesFromExports = PicturesFromExports.Union(
                     contentHashes.PictureIds().Except(Update.Hashes.PictureIds())
                 ),
             },
-            _ => written,
+            _ => history,
         };
     }
 }

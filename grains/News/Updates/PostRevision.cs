@@ -7,16 +7,16 @@ namespace NetworkBackend.Updates;
 internal sealed class PostRevision
 {
     private readonly PostWriter _by;
-    private readonly UpdateContent _stored;
+    private readonly UpdateContent _storedContent;
 
-    public PostRevision(PostHistory history, UpdateContent stored, PostWriter by)
+    public PostRevision(PostHistory history, UpdateContent storedContent, PostWriter by)
     {
         _by = by;
-        _stored = stored;
+        _storedContent = storedContent;
         History = history;
         if (by > history.TextWrittenBy)
         {
-            WriterTakeoverEvent = new(by, [.. stored.Media.Select(HashOf)]);
+            WriterTakeoverEvent = new(by, [.. storedContent.Media.Select(HashOf)]);
             History = history.With(WriterTakeoverEvent);
         }
     }
@@ -30,17 +30,22 @@ internal sealed class PostRevision
     private bool IsCurrentTextWriter => _by == History.TextWrittenBy;
 
     /// <summary>Adds to a change what others gave the update, and leaves out the labels that staff removed.</summary>
-    public UpdateChange MergeWithOtherWritersParts(UpdateChange sent) =>
-        sent with
+    public UpdateChange MergeWithOtherWritersParts(UpdateChange sentChange) =>
+        sentChange with
         {
-            Texts = IsCurrentTextWriter ? sent.Texts : null,
-            Then = IsCurrentTextWriter ? sent.Then : null,
-            Topics = MergeLabels(PostLabelOrAttachment.Topic, sent.Topics, _stored.Topics),
-            Tags = MergeLabels(PostLabelOrAttachment.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
-            Networks = MergeLabels(PostLabelOrAttachment.Network, sent.Networks, _stored.Networks),
-            Files = MergeFiles(sent.Files ?? []),
-            Pictures = MergePictures(sent.Pictures ?? []),
-            Media = sent.Media is { } media ? MergeMedia(media) : null,
+            Texts = IsCurrentTextWriter ? sentChange.Texts : null,
+            Then = IsCurrentTextWriter ? sentChange.Then : null,
+            Topics = MergeLabels(PostLabelOrAttachment.Topic, sentChange.Topics, _storedContent.Topics),
+            Tags = MergeLabels(
+                PostLabelOrAttachment.Tag,
+                sentChange.Tags,
+                _storedContent.Tags,
+                UpdateContentLimits.TagsItems
+            ),
+            Networks = MergeLabels(PostLabelOrAttachment.Network, sentChange.Networks, _storedContent.Networks),
+            Files = MergeFiles(sentChange.Files ?? []),
+            Pictures = MergePictures(sentChange.Pictures ?? []),
+            Media = sentChange.Media is { } media ? MergeMedia(media) : null,
         };
 
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
@@ -52,7 +57,7 @@ internal sealed class PostRevision
         string kind,
         ImmutableArray<T>? sent,
         ImmutableArray<T> stored,
-        int most = int.MaxValue
+        int maxCount = int.MaxValue
     )
     {
         if (sent is null)
@@ -62,7 +67,7 @@ internal sealed class PostRevision
 
         var kept = stored.Where(it => IsAddedByOthers(kind, $"{it}")).ToList();
         var wanted = sent.Value.Where(it => !History.RemovedByStaff.Contains(new PostLabelOrAttachment(kind, $"{it}")));
-        ImmutableArray<T> labels = [.. kept.Union(wanted).Take(most)];
+        ImmutableArray<T> labels = [.. kept.Union(wanted).Take(maxCount)];
 
         // Two writers would otherwise take turns at sorting them.
         var isUnchanged = (kept.Count > 0 || _by == PostWriter.Export) && labels.ToHashSet().SetEquals(stored);
@@ -70,33 +75,35 @@ internal sealed class PostRevision
     }
 
     /// <summary>An import only adds files, because it may run without the uploads folder.</summary>
-    private ImmutableArray<FileId> MergeFiles(ImmutableArray<FileId> sent)
+    private ImmutableArray<FileId> MergeFiles(ImmutableArray<FileId> sentFiles)
     {
-        var stored = _stored.Files.Select(it => it.Id);
+        var storedFiles = _storedContent.Files.Select(it => it.Id);
         if (_by == PostWriter.Export)
         {
-            return [.. stored.Union(sent)];
+            return [.. storedFiles.Union(sentFiles)];
         }
 
-        return [.. sent.Union(stored.Where(it => IsAddedByOthers(PostLabelOrAttachment.File, it.Value)))];
+        return [.. sentFiles.Union(storedFiles.Where(it => IsAddedByOthers(PostLabelOrAttachment.File, it.Value)))];
     }
 
-    private ImmutableArray<UpdatePicture> MergePictures(ImmutableArray<UpdatePicture> sent)
+    private ImmutableArray<UpdatePicture> MergePictures(ImmutableArray<UpdatePicture> sentPictures)
     {
-        var kept = _stored.Pictures.Where(it => IsAddedByOthers(PostLabelOrAttachment.Picture, it.Id.Value));
+        var keptPictures = _storedContent.Pictures.Where(it =>
+            IsAddedByOthers(PostLabelOrAttachment.Picture, it.Id.Value)
+        );
         if (!IsCurrentTextWriter)
         {
-            return [.. kept.UnionBy(sent, it => it.Id).Take(UpdatePicture.Most)];
+            return [.. keptPictures.UnionBy(sentPictures, it => it.Id).Take(UpdatePicture.Most)];
         }
 
-        var further = kept.ExceptBy(sent.Select(it => it.Id), it => it.Id);
-        return [.. sent, .. further.Take(UpdatePicture.Most - sent.Length)];
+        var further = keptPictures.ExceptBy(sentPictures.Select(it => it.Id), it => it.Id);
+        return [.. sentPictures, .. further.Take(UpdatePicture.Most - sentPictures.Length)];
     }
 
-    private ImmutableArray<MediaLink> MergeMedia(ImmutableArray<MediaLink> sent)
+    private ImmutableArray<MediaLink> MergeMedia(ImmutableArray<MediaLink> sentLinks)
     {
-        var kept = _stored.Media.Where(it => History.InheritedMediaLinkHashes.Contains(HashOf(it)));
-        var further = kept.ExceptBy(sent.Select(it => it.Url), it => it.Url);
-        return [.. sent, .. further.Take(MediaLink.Most - sent.Length)];
+        var keptLinks = _storedContent.Media.Where(it => History.InheritedMediaLinkHashes.Contains(HashOf(it)));
+        var further = keptLinks.ExceptBy(sentLinks.Select(it => it.Url), it => it.Url);
+        return [.. sentLinks, .. further.Take(MediaLink.Most - sentLinks.Length)];
     }
 }

@@ -14,12 +14,12 @@ namespace NetworkBackend.Updates;
 internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUpdateQueries
 {
     /// <summary>Shorter beginnings of words would match too much.</summary>
-    private const int ShortestBeginning = 3;
+    private const int MinPrefixLength = 3;
 
     /// <summary>
     /// Each word takes time, and a long pasted text would exceed what a database accepts as one condition.
     /// </summary>
-    private const int MostWords = 10;
+    private const int MaxWords = 10;
 
     /// <summary>The current texts of the update <c>u</c> that are not erased.</summary>
     private const string Texts =
@@ -49,13 +49,13 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         CancellationToken cancellation
     )
     {
-        ImmutableArray<SearchCriterion> wanted = filter.Words is null
+        ImmutableArray<SearchCriterion> criteria = filter.Words is null
             ? []
-            : [.. SearchCriterion.ParseQuery(filter.Words).Take(MostWords)];
-        return !by.MayReadFor(filter.Centre) || !by.MayReadUpdates() || (filter.Words is not null && wanted.IsEmpty)
+            : [.. SearchCriterion.ParseQuery(filter.Words).Take(MaxWords)];
+        return !by.MayReadFor(filter.Centre) || !by.MayReadUpdates() || (filter.Words is not null && criteria.IsEmpty)
             ? []
             : await readModel.Query(
-                BuildQuery(filter, wanted, before, limit),
+                BuildQuery(filter, criteria, before, limit),
                 row => ReadStaffUpdate(row, by),
                 cancellation
             );
@@ -63,7 +63,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
 
     private static Statement BuildQuery(
         StaffUpdateFilter filter,
-        ImmutableArray<SearchCriterion> wanted,
+        ImmutableArray<SearchCriterion> criteria,
         UpdateCursor? before,
         int limit
     )
@@ -93,14 +93,14 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             // Staff would take an announcement for its source. A search still finds the headline of a joint text.
             where.Add(Conditions.WithoutIndex("u.announced_activity IS NULL"));
             where.Add(
-                wanted.IsEmpty ? Conditions.WithoutIndex("u.announced_text IS NULL OR u.state = 'deleted'") : null
+                criteria.IsEmpty ? Conditions.WithoutIndex("u.announced_text IS NULL OR u.state = 'deleted'") : null
             );
         }
 
         var matchesCurrent = "TRUE";
-        if (!wanted.IsEmpty)
+        if (!criteria.IsEmpty)
         {
-            var fits = string.Join(" AND ", wanted.Select(it => Fits(ClauseForAnyForm(it))));
+            var fits = string.Join(" AND ", criteria.Select(it => Fits(ClauseForAnyForm(it))));
             var places = new[] { Texts, Captions, Byline }.Select(it => $"EXISTS (SELECT 1 FROM {it} AND {fits})");
             matchesCurrent = $"({string.Join(" OR ", places)})";
             where.Add($"({matchesCurrent} OR EXISTS (SELECT 1 FROM {AllVersions} AND {fits}))");
@@ -127,7 +127,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             clause switch
             {
                 Clause.Term term => Has($"{term.Text} "),
-                Clause.TermPrefix beginning => Has(beginning.Text),
+                Clause.TermPrefix prefix => Has(prefix.Text),
                 Clause.Phrase phrase => Has($"{string.Join(' ', phrase.Terms)} "),
                 Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(Fits))})",
                 Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(Fits))})",
@@ -138,10 +138,10 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         string Has(string terms) => $"(' ' || c.terms || ' ') LIKE {where.AddParameter($"% {terms}%")}";
     }
 
-    private static Clause ClauseForAnyForm(SearchCriterion wanted)
+    private static Clause ClauseForAnyForm(SearchCriterion wantedCriterion)
     {
-        var word = wanted.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere);
-        return wanted.Words is [{ Length: >= ShortestBeginning } typed]
+        var word = wantedCriterion.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere);
+        return wantedCriterion.Words is [{ Length: >= MinPrefixLength } typed]
             ? new Clause.Any([word, new Clause.TermPrefix(SearchTerms.EncodeTerm(SearchTerms.Anywhere, typed))])
             : word;
     }

@@ -199,15 +199,15 @@ internal sealed partial record Update
     /// <summary>Invites those who declined once more. A decline holds for as long as the text is the same.</summary>
     public Decision<UpdateEvent> ReinviteDeclined(UpdateViewer viewer, ImmutableArray<OrganisationId> organisations)
     {
-        ImmutableArray<OrganisationId> asked = [.. organisations.Except(Others.AcceptedOrInvitedIds)];
-        var members = asked.RemoveRange(Others.Where(it => !it.IsMember).Select(it => it.Id));
+        ImmutableArray<OrganisationId> askedIds = [.. organisations.Except(Others.AcceptedOrInvitedIds)];
+        var members = askedIds.RemoveRange(Others.Where(it => !it.IsMember).Select(it => it.Id));
         return CheckEditorOfOwner(viewer) switch
         {
             { } refusal => refusal,
-            _ when asked.IsEmpty => Decision.AlreadySo,
+            _ when askedIds.IsEmpty => Decision.AlreadySo,
             _ when IsPublishedOrScheduled && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
-            _ when asked.Except(DeclinedEarlierText).Any() => UpdateRefusals.CannotAskAgain,
-            _ => InvitationEvents(asked.RemoveRange(members), members).ToImmutableArray(),
+            _ when askedIds.Except(DeclinedEarlierText).Any() => UpdateRefusals.CannotAskAgain,
+            _ => InvitationEvents(askedIds.RemoveRange(members), members).ToImmutableArray(),
         };
     }
 
@@ -271,7 +271,7 @@ internal sealed partial record Update
     /// <summary>The update with other content, and what that means for those who accepted the previous one.</summary>
     private Update WithContent(ContentHashes hashes, UpdateChangeKind? kind)
     {
-        var written = this with
+        var writtenUpdate = this with
         {
             Hashes = hashes,
             Writings = Writings + 1,
@@ -279,15 +279,15 @@ internal sealed partial record Update
         };
         if (kind == UpdateChangeKind.Automatic || hashes.HasSameVisibleContent(Hashes))
         {
-            return written;
+            return writtenUpdate;
         }
 
         var isNew = kind == UpdateChangeKind.NewContent;
-        return written with
+        return writtenUpdate with
         {
-            LastChange = written.Writings,
+            LastChange = writtenUpdate.Writings,
             DeclinedEarlierText = [.. Others.Select(it => it.Id).Except(Others.AcceptedOrInvitedIds)],
-            LastNewContent = isNew ? written.Writings : LastNewContent,
+            LastNewContent = isNew ? writtenUpdate.Writings : LastNewContent,
             Unconfirmed = [.. ConsentingCentres.Select(it => LastConsentOf(it) with { IsRead = false })],
             Others = isNew ? [.. Others.Select(ReinviteIfAccepted)] : Others,
         };

@@ -41,7 +41,7 @@ internal sealed partial record Update
         }
 
         UpdateChangeKind? kind = change.Kind == UpdateChangeKind.Correction || Others.IsEmpty ? null : change.Kind;
-        UpdateEvent[] written = hashes.Equals(Hashes) ? [] : [CreateContentEvent(hashes, now, kind)];
+        UpdateEvent[] writtenEvents = hashes.Equals(Hashes) ? [] : [CreateContentEvent(hashes, now, kind)];
         UpdateEvent[] erased =
             replaced is null || replaced.AttachmentHashes.IsEmpty
                 ? []
@@ -56,7 +56,7 @@ internal sealed partial record Update
                         Files: replaced.Files
                     ),
                 ];
-        ImmutableArray<UpdateEvent> events = [.. written, .. invited, .. erased];
+        ImmutableArray<UpdateEvent> events = [.. writtenEvents, .. invited, .. erased];
         var changesAcceptedText = AcceptedCentres.Any() && !hashes.HasSameVisibleContent(Hashes);
         return State switch
         {

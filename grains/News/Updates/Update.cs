@@ -288,7 +288,7 @@ internal sealed partial record Update
     private Refusal? CheckEditorOfOwner(UpdateViewer viewer) =>
         CheckVisible(viewer) switch
         {
-            { } hidden => hidden,
+            { } refusal => refusal,
             _ when viewer.By.MayEditFor(Owner) => null,
             _ when viewer.By.Organisation == Owner => CommonRefusals.NotAnEditor,
             _ => UpdateRefusals.NotTheOwner,

@@ -72,7 +72,7 @@ internal sealed record ContentHashes(
         this switch
         {
             { Gallery: { IsDefault: false } gallery } => gallery,
-            { Picture: { } only } => [new(only, Hash: null)],
+            { Picture: { } onlyPicture } => [new(onlyPicture, Hash: null)],
             _ => [],
         };
 

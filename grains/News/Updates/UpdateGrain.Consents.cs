@@ -55,9 +55,9 @@ internal sealed partial class UpdateGrain
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         var update = Committed;
-        if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var accepted = update.Unconfirmed.FirstOrDefault(it => it.Centre == centre);

@@ -150,24 +150,26 @@ internal sealed partial class UpdateGrain
             return refusal;
         }
 
-        var own = draft.Content;
+        var ownContent = draft.Content;
         var original = found.Value!.Content;
         var open = await GrainFactory.NetworkQueries.OpenToNews(draft.Owner, cancellation);
         var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
-        var pictures = own.Pictures.IsEmpty ? original.Pictures.ExceptBy(deleted, it => it.Id) : own.Pictures;
+        var pictures = ownContent.Pictures.IsEmpty
+            ? original.Pictures.ExceptBy(deleted, it => it.Id)
+            : ownContent.Pictures;
         var files = await lookup.FindFiles(draft.Owner, [.. original.Files.Select(it => it.Id)], cancellation);
         var content = original.WithPictures(pictures) with
         {
-            Texts = own.Texts.IsEmpty ? original.Texts : own.Texts,
-            Topics = own.Topics.IsEmpty ? original.Topics : own.Topics,
-            Tags = own.Tags.IsEmpty ? original.Tags : own.Tags,
-            Networks = own.Networks.IsEmpty ? [.. original.Networks.Intersect(open)] : own.Networks,
-            Audience = own.Audience == Audience.Public ? original.Audience : own.Audience,
-            Byline = own.Byline ?? original.Byline,
-            Media = own.Media.IsEmpty ? original.Media : own.Media,
-            OriginalUrl = own.OriginalUrl,
-            OriginalDate = own.OriginalDate,
-            Material = own.Material ?? original.Material,
+            Texts = ownContent.Texts.IsEmpty ? original.Texts : ownContent.Texts,
+            Topics = ownContent.Topics.IsEmpty ? original.Topics : ownContent.Topics,
+            Tags = ownContent.Tags.IsEmpty ? original.Tags : ownContent.Tags,
+            Networks = ownContent.Networks.IsEmpty ? [.. original.Networks.Intersect(open)] : ownContent.Networks,
+            Audience = ownContent.Audience == Audience.Public ? original.Audience : ownContent.Audience,
+            Byline = ownContent.Byline ?? original.Byline,
+            Media = ownContent.Media.IsEmpty ? original.Media : ownContent.Media,
+            OriginalUrl = ownContent.OriginalUrl,
+            OriginalDate = ownContent.OriginalDate,
+            Material = ownContent.Material ?? original.Material,
         };
         return draft with
         {

@@ -137,8 +137,8 @@ internal sealed partial class UpdateGrain
     {
         var all = await history.ListWritings(cancellation);
         var writings = all.RemoveAll(it => revision is not null && it.Revision != revision);
-        var shown = writings.SelectMany(it => it.Said.PictureIds()).Distinct();
-        var pictures = await GrainFactory.PictureQueries.Find([.. shown], cancellation);
+        var shownPictures = writings.SelectMany(it => it.Said.PictureIds()).Distinct();
+        var pictures = await GrainFactory.PictureQueries.Find([.. shownPictures], cancellation);
         return [.. update.RedactionsOfEarlierContent(writings, pictures.Select(it => it.Id), reasonHash, Clock.Now())];
     }
 

@@ -20,15 +20,15 @@ internal sealed partial class UpdateGrain
         }
 
         // Releases before 0.7.0 stored a text as it was sent, so it can have been erased in either form.
-        var sent = post;
-        post = WithAbsoluteLinks(sent);
-        var texts = post.Draft.Content.Texts.AddRange(sent.Draft.Content.Texts);
+        var sentPost = post;
+        post = WithAbsoluteLinks(sentPost);
+        var texts = post.Draft.Content.Texts.AddRange(sentPost.Draft.Content.Texts);
         await BlockReimportOfRemovedPost(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
-        for (var attempt = 0; attempt < OptimisticWrite.MostAttempts; attempt++)
+        for (var attempt = 0; attempt < OptimisticWrite.MaxAttempts; attempt++)
         {
             await Journal.WaitForCommitsInFlight(cancellation);
             var outcome = Exists
-                ? await TryCorrectFromPost(command, post, sent, cancellation)
+                ? await TryCorrectFromPost(command, post, sentPost, cancellation)
                 : await TryCreateFromPost(command, post, cancellation);
             if (outcome is not null)
             {
@@ -42,8 +42,8 @@ internal sealed partial class UpdateGrain
     public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
-        var past = await lookup.LoadPostHistory(Id, cancellation);
-        if (past.Update.UnredactedTexts.IsEmpty)
+        var history = await lookup.LoadPostHistory(Id, cancellation);
+        if (history.Update.UnredactedTexts.IsEmpty)
         {
             // The id can contain the erased title.
             return;
@@ -54,7 +54,7 @@ internal sealed partial class UpdateGrain
         Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
         var outcome = await Record(
             command,
-            it => it.AssignExternalId(past, identity.Hash, derived),
+            it => it.AssignExternalId(history, identity.Hash, derived),
             extras,
             cancellation
         );
@@ -71,13 +71,13 @@ internal sealed partial class UpdateGrain
     )
     {
         await Journal.WaitForCommitsInFlight(cancellation);
-        var past = await lookup.LoadPostHistory(Id, cancellation);
-        if (Update.CheckExportMayOverwrite(past) is { } refusal)
+        var history = await lookup.LoadPostHistory(Id, cancellation);
+        if (Update.CheckExportMayOverwrite(history) is { } refusal)
         {
             return refusal;
         }
 
-        return (await TryReviseFromPost(command, change, past, PostWriter.Export, cancellation)).Outcome;
+        return (await TryReviseFromPost(command, change, history, PostWriter.Export, cancellation)).Outcome;
     }
 
     public Task Suppress(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation)
@@ -177,18 +177,18 @@ internal sealed partial class UpdateGrain
     private async Task<Outcome<ExternalUpdate>?> TryCorrectFromPost(
         Command command,
         ExternalPost post,
-        ExternalPost sent,
+        ExternalPost sentPost,
         CancellationToken cancellation
     )
     {
         var version = Journal.LastCommit.Version;
-        var past = await lookup.LoadPostHistory(Id, cancellation);
-        var before = past.Update;
-        var isHeldBack = !post.Draft.Publish && !past.AcceptsChangesFromDraftPost;
+        var history = await lookup.LoadPostHistory(Id, cancellation);
+        var before = history.Update;
+        var isHeldBack = !post.Draft.Publish && !history.AcceptsChangesFromDraftPost;
         if (
             before.ShouldIgnoreMirroredPost(post)
-            || before.ShouldIgnoreMirroredPost(sent)
-            || !past.CanBeOverwrittenByMirror
+            || before.ShouldIgnoreMirroredPost(sentPost)
+            || !history.CanBeOverwrittenByMirror
             || isHeldBack
         )
         {
@@ -200,7 +200,7 @@ internal sealed partial class UpdateGrain
         var (revised, isOutdated) = await TryReviseFromPost(
             command,
             before.ChangeNeededToMatchPost(post),
-            past,
+            history,
             PostWriter.Mirror,
             cancellation
         );
@@ -211,20 +211,20 @@ internal sealed partial class UpdateGrain
     private async Task<WriteAttempt<UpdateView>> TryReviseFromPost(
         Command command,
         UpdateChange change,
-        PostHistory past,
+        PostHistory postHistory,
         PostWriter by,
         CancellationToken cancellation
     )
     {
         // A file that was deleted, or of which another version is sent, cannot be kept.
-        var stored = await history.CurrentContent(cancellation);
-        var files = await lookup.FindFiles(past.Update.Owner, past.Update.Hashes.AllFiles, cancellation);
-        var sent = await lookup.FindFiles(past.Update.Owner, change.Files ?? [], cancellation);
-        files = files.RemoveAll(file => sent.Any(it => it.Address == file.Address && it.Id != file.Id));
+        var storedContent = await history.CurrentContent(cancellation);
+        var files = await lookup.FindFiles(postHistory.Update.Owner, postHistory.Update.Hashes.AllFiles, cancellation);
+        var sentFiles = await lookup.FindFiles(postHistory.Update.Owner, change.Files ?? [], cancellation);
+        files = files.RemoveAll(file => sentFiles.Any(it => it.Address == file.Address && it.Id != file.Id));
         return await TryRevise(
             command,
             change,
-            new PostRevision(past, stored with { Files = files }, by),
+            new PostRevision(postHistory, storedContent with { Files = files }, by),
             cancellation
         );
     }

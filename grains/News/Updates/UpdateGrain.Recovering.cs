@@ -15,7 +15,7 @@ internal sealed partial class UpdateGrain
     /// </summary>
     private async Task BlockReimportOfRemovedPost(
         OrganisationId owner,
-        ImmutableArray<UpdateText> sent,
+        ImmutableArray<UpdateText> sentTexts,
         SourceId? source,
         string? externalId,
         CancellationToken cancellation
@@ -26,7 +26,7 @@ internal sealed partial class UpdateGrain
             return;
         }
 
-        var hashes = sent.ToTextHashes().Select(it => it.Hash);
+        var hashes = sentTexts.ToTextHashes().Select(it => it.Hash);
         UpdateWithdrawn withdrawn = new(RemovalContext.PlaceholderReason.Hash, Clock.Now());
         if (
             !await lost.WasRemovedOrErased(

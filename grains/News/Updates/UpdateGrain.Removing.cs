@@ -31,11 +31,11 @@ internal sealed partial class UpdateGrain
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
     private Task<Outcome<UpdateView>> WithdrawForErasure(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = StoredTextFactory.FromBody(reason);
-        var extras = AppendExtras.None with { Texts = [stored] };
+        var storedText = StoredTextFactory.FromBody(reason);
+        var extras = AppendExtras.None with { Texts = [storedText] };
         return RecordAndView(
             command,
-            (it, viewer) => it.WithdrawForErasure(viewer, reason, stored.Hash, Clock.Now()),
+            (it, viewer) => it.WithdrawForErasure(viewer, reason, storedText.Hash, Clock.Now()),
             extras,
             cancellation
         );
@@ -43,12 +43,12 @@ internal sealed partial class UpdateGrain
 
     private async Task EraseDeletedDraft(Update update, CancellationToken cancellation)
     {
-        var stored = StoredTextFactory.FromBody(NotRestored);
-        var extras = AppendExtras.None with { Texts = [stored] };
+        var storedText = StoredTextFactory.FromBody(NotRestored);
+        var extras = AppendExtras.None with { Texts = [storedText] };
         Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
         var outcome = await RecordAndView(
             command,
-            (it, _) => it.WithdrawForErasureWhenDue(NotRestored, stored.Hash, Clock.Now()),
+            (it, _) => it.WithdrawForErasureWhenDue(NotRestored, storedText.Hash, Clock.Now()),
             extras,
             cancellation
         );

@@ -94,16 +94,20 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        if (change.Conflicting is not { } sent)
+        if (change.Conflicting is not { } sentPictures)
         {
             return change;
         }
 
         // A draft keeps its revision when it is edited, and is published with it.
-        var hasReadCurrent = before.Revision > 1 && sent.Revision == before.Revision;
+        var hasReadCurrent = before.Revision > 1 && sentPictures.Revision == before.Revision;
         var earlier = hasReadCurrent ? [] : await history.ListWritings(cancellation);
-        var stored = await history.CurrentContent(cancellation);
-        var pictures = PictureConflicts.ResolveWantedPictures(sent, stored, [.. earlier.Select(it => it.Said)]);
+        var storedContent = await history.CurrentContent(cancellation);
+        var pictures = PictureConflicts.ResolveWantedPictures(
+            sentPictures,
+            storedContent,
+            [.. earlier.Select(it => it.Said)]
+        );
         change = change with { Pictures = pictures, Picture = null, HasNoPicture = false };
         return pictures is null ? change : change with { Conflicting = null };
     }

@@ -49,8 +49,8 @@ internal sealed partial class UpdateGrain(
         await Journal.WaitForCommitsInFlight(cancellation);
         var viewer = await LoadViewer(by, cancellation);
         var durable = Journal.LastCommit;
-        return CheckVisible(viewer) is { } hidden
-            ? hidden
+        return CheckVisible(viewer) is { } refusal
+            ? refusal
             : await history.LoadViewForCaller(Id, durable, by, cancellation);
     }
 
@@ -62,9 +62,9 @@ internal sealed partial class UpdateGrain(
     )
     {
         await Journal.WaitForCommitsInFlight(cancellation);
-        if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         var lastHidden = Committed.OldestRevisionReadableBy(by) - 1;
@@ -76,9 +76,9 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
-        if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
         {
-            return hidden;
+            return refusal;
         }
 
         if (!Committed.IsRevisionVisibleTo(by, number))
@@ -160,16 +160,16 @@ internal sealed partial class UpdateGrain(
 
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = StoredTextFactory.FromBody(reason);
+        var storedText = StoredTextFactory.FromBody(reason);
         if (Committed.State == UpdateState.Withdrawn)
         {
-            return CorrectWithdrawalReason(command, stored, cancellation);
+            return CorrectWithdrawalReason(command, storedText, cancellation);
         }
 
-        var extras = AppendExtras.None with { Texts = [stored] };
+        var extras = AppendExtras.None with { Texts = [storedText] };
         return RecordAndView(
             command,
-            (it, viewer) => it.Withdraw(viewer, reason, stored.Hash, Clock.Now()),
+            (it, viewer) => it.Withdraw(viewer, reason, storedText.Hash, Clock.Now()),
             extras,
             cancellation
         );
@@ -199,8 +199,8 @@ internal sealed partial class UpdateGrain(
         // Before the texts: a deleted draft is due until these are gone, so a crash leaves no comment behind.
         if (outcome.Succeeded && !(await history.CommentHashesOf(null, cancellation)).IsEmpty)
         {
-            var step = command with { Id = $"{command.Id}:comments", Expected = null };
-            outcome = await RedactComments(step, (OrganisationId?)null, cancellation);
+            var stepCommand = command with { Id = $"{command.Id}:comments", Expected = null };
+            outcome = await RedactComments(stepCommand, (OrganisationId?)null, cancellation);
         }
 
         if (outcome.Succeeded)
@@ -213,12 +213,12 @@ internal sealed partial class UpdateGrain(
         var lastRevision = outcome.Succeeded ? outcome.Value.Revision : 0;
         for (var revision = lastRevision; outcome.Succeeded && revision > 0; revision--)
         {
-            var step = command with
+            var stepCommand = command with
             {
                 Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{revision}"),
                 Expected = null,
             };
-            outcome = await Redact(step, new RedactionRequest(revision, [], reason), cancellation);
+            outcome = await Redact(stepCommand, new RedactionRequest(revision, [], reason), cancellation);
         }
 
         return outcome;
@@ -234,7 +234,7 @@ internal sealed partial class UpdateGrain(
             externalId: null,
             cancellation
         );
-        var (hashes, stored) = UpdateTexts.ToHashesAndTexts(
+        var (hashes, storedTexts) = UpdateTexts.ToHashesAndTexts(
             new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture)
             {
                 Media = news.Media,
@@ -246,7 +246,7 @@ internal sealed partial class UpdateGrain(
             command,
             (it, _) => it.Import(news, from, hashes, Clock.Now()),
             new AppendExtras(
-                [.. stored, .. link is null ? [] : ImmutableArray.Create(link)],
+                [.. storedTexts, .. link is null ? [] : ImmutableArray.Create(link)],
                 [],
                 SkipsEmptyCommand: true
             ),

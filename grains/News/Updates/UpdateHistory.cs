@@ -12,7 +12,7 @@ internal sealed class UpdateHistory(
     AnnouncementSources sources
 ) : IScoped
 {
-    private const int MostChanges = 50;
+    private const int MaxChanges = 50;
 
     /// <summary>The update as a caller may see it.</summary>
     public async Task<UpdateView> LoadViewForCaller(
@@ -38,7 +38,7 @@ internal sealed class UpdateHistory(
         TextReaderWithRedactedEvicted().ReadContent(journal.Stream, journal.LastCommit.State.Hashes, cancellation);
 
     /// <summary>Caches texts that will probably be needed next, except redacted ones.</summary>
-    public void CacheTexts(ImmutableArray<StoredText> stored) => texts.AddToCache(stored);
+    public void CacheTexts(ImmutableArray<StoredText> storedTexts) => texts.AddToCache(storedTexts);
 
     /// <summary>Revisions after a number, oldest first.</summary>
     public async Task<ImmutableArray<RevisionSummary>> ListRevisions(
@@ -83,13 +83,13 @@ internal sealed class UpdateHistory(
         var content = await TextReaderWithRedactedEvicted().ReadContent(journal.Stream, state.Hashes, cancellation);
 
         // Tags stay in the event log, and can have the very name that was erased.
-        var shown = redacted.IsEmpty ? content : content with { Tags = [] };
+        var shownContent = redacted.IsEmpty ? content : content with { Tags = [] };
         return new UpdateRevision(
             number,
             writer.At,
             state.HasInsiderAccess(by) ? writer.Person : null,
             writer.Organisation,
-            shown,
+            shownContent,
             redacted
         );
     }
@@ -201,19 +201,19 @@ internal sealed class UpdateHistory(
     )
     {
         var versions = await log.VersionsWrittenByAnnouncedItem(id, cancellation);
-        List<TextHash> written = [];
+        List<TextHash> writtenHashes = [];
         var before = Update.None;
         await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
             if (versions.Contains(recorded.Version))
             {
-                written.AddRange(after.Hashes.Texts.Except(before.Hashes.Texts));
+                writtenHashes.AddRange(after.Hashes.Texts.Except(before.Hashes.Texts));
             }
 
             before = after;
         }
 
-        return [.. written];
+        return [.. writtenHashes];
     }
 
     /// <summary>The content of a writing; the current one if there is none with that number.</summary>
@@ -273,7 +273,7 @@ internal sealed class UpdateHistory(
                 );
             }
 
-            if (changes.Count > MostChanges)
+            if (changes.Count > MaxChanges)
             {
                 changes.Dequeue();
             }

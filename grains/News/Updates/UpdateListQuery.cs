@@ -11,7 +11,7 @@ internal sealed class UpdateListQuery
 {
     private const string Public = "u.state = 'published' AND u.audience = 'public'";
 
-    private const int MostMerged = 100;
+    private const int MaxMergedLabels = 100;
 
     private readonly Conditions _where = new();
 
@@ -32,7 +32,7 @@ internal sealed class UpdateListQuery
                 ("party", visible == VisibleUpdateScope.OfParty ? by.Organisation!.Value.Value : null)
             ),
         ];
-        var first = labels.FirstOrDefault(it => it.LabelValues.Length <= MostMerged);
+        var first = labels.FirstOrDefault(it => it.LabelValues.Length <= MaxMergedLabels);
         var (dated, id) = first is null ? ("u.dated", "u.id") : ("l.dated", "l.update_id");
         string[] sources = first is null
             ? ["update_row u WHERE"]
@@ -202,7 +202,9 @@ internal sealed class UpdateListQuery
     /// </summary>
     private void RestrictToCentreNewsOrOwn(OrganisationId? caller)
     {
-        var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.AddParameter(own.Value)})" : "";
+        var orParty = caller is { } ownOrganisation
+            ? $"OR (b.kind = 'party' AND b.value = {_where.AddParameter(ownOrganisation.Value)})"
+            : "";
         // With EXISTS, PostgreSQL would read every member to build a hash table.
         _where.Add(
             $"""

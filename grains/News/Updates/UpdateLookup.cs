@@ -131,8 +131,8 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         CancellationToken cancellation
     )
     {
-        var found = ids.IsEmpty ? [] : await grains.FileQueries.OfOwner(owner, ids, cancellation);
-        return [.. ids.Distinct().Select(id => found.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
+        var files = ids.IsEmpty ? [] : await grains.FileQueries.OfOwner(owner, ids, cancellation);
+        return [.. ids.Distinct().Select(id => files.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
     }
 
     /// <summary>Looks up the caller's membership, if it makes a difference.</summary>

@@ -24,16 +24,16 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     /// <summary>The steps by which staff take a whole update away.</summary>
     public static ImmutableArray<string> WithdrawalAndDeletionSteps { get; } = [Withdrawn, Deleted];
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Update, UpdateEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Update, UpdateEvent> transition)
     {
         // The server changes an announcement when its activity changes, and does so again when that change is repeated.
-        if (change.By == Caller.System)
+        if (transition.By == Caller.System)
         {
             return [];
         }
 
-        var before = change.Before;
-        var after = change.After;
+        var before = transition.Before;
+        var after = transition.After;
         return
         [
             .. Removal.ForLostSubjects(RemovedNetworks.Step, after.RemovedFrom, before.RemovedFrom),

@@ -49,9 +49,9 @@ internal sealed record Centre
     /// The database adds one rule: a new centre cannot have the id of a member
     /// (<see cref="Organisations.ReserveIdStatement"/>).
     /// </remarks>
-    public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sent, CentreContext context)
+    public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sentProfile, CentreContext context)
     {
-        var profile = FillOmittedFields(sent);
+        var profile = FillOmittedFields(sentProfile);
         return Profile switch
         {
             _ when CheckPictureIsOwn(context.IsPictureUnknownOrNotOwned) is { } refusal => refusal,
@@ -171,16 +171,16 @@ internal sealed record Centre
     /// Fills omitted fields from the stored profile. Empty contact details or an empty picture id remove the stored
     /// value.
     /// </summary>
-    private CentreProfile FillOmittedFields(CentreProfile sent)
+    private CentreProfile FillOmittedFields(CentreProfile sentProfile)
     {
-        var contact = sent.Contact ?? Profile?.Contact;
-        var picture = sent.Picture ?? Profile?.Picture;
-        return CentreProfileFields.All.KeepOmitted(sent, Profile) with
+        var contact = sentProfile.Contact ?? Profile?.Contact;
+        var picture = sentProfile.Picture ?? Profile?.Picture;
+        return CentreProfileFields.All.KeepOmitted(sentProfile, Profile) with
         {
             Contact = contact == CentreContact.None ? null : contact,
             Picture = picture is { Value.Length: > 0 } ? picture : null,
-            Logo = Logos.ResolveLogo(sent.Logo, Profile?.Logo),
-            Language = sent.Language ?? Profile?.Language,
+            Logo = Logos.ResolveLogo(sentProfile.Logo, Profile?.Logo),
+            Language = sentProfile.Language ?? Profile?.Language,
         };
     }
 }

@@ -34,12 +34,13 @@ internal sealed class CentreGrain(
         CancellationToken cancellation
     )
     {
-        var stored = Committed.Profile?.Contact ?? CentreContact.None;
-        var shown = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact ?? CentreContact.None;
+        var storedContact = Committed.Profile?.Contact ?? CentreContact.None;
+        var shownContact = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact
+            ?? CentreContact.None;
         var (contact, forHours) = HoursContact.SplitEditIntoProfileAndHours(
             profile.Contact ?? CentreContact.None,
-            shown,
-            stored
+            shownContact,
+            storedContact
         );
         var saved = await WriteProfile(
             command,

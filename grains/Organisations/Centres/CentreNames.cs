@@ -22,9 +22,9 @@ internal static class CentreNames
             CancellationToken cancellation
         )
         {
-            OrganisationId[] all = [.. organisations.Distinct()];
-            var names = await grains.NamesOf(all, cancellation);
-            return all.Zip(names).ToImmutableDictionary(it => it.First, it => it.Second);
+            OrganisationId[] allIds = [.. organisations.Distinct()];
+            var names = await grains.NamesOf(allIds, cancellation);
+            return allIds.Zip(names).ToImmutableDictionary(it => it.First, it => it.Second);
         }
 
         private async Task<string?> NameOfCentre(OrganisationId centre, CancellationToken cancellation) =>
@@ -40,12 +40,12 @@ internal static class CentreNames
 
     /// <summary>Limits the number of concurrent calls, because the list can have any length.</summary>
     private static async Task<ImmutableArray<string>> LookUpInBatches(
-        IEnumerable<OrganisationId> all,
+        IEnumerable<OrganisationId> allIds,
         Func<OrganisationId, Task<string>> name
     )
     {
         var names = ImmutableArray.CreateBuilder<string>();
-        foreach (var batch in all.Chunk(MaxConcurrentCalls))
+        foreach (var batch in allIds.Chunk(MaxConcurrentCalls))
         {
             names.AddRange(await Task.WhenAll(batch.Select(name)));
         }

@@ -8,12 +8,16 @@ internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
     private const string ClosedDown = "closed-down";
     private const string SucceededBy = "succeeded-by";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Centre, CentreEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<Centre, CentreEvent> transition) =>
         [
-            .. Removal.ForFlagChange(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null),
+            .. Removal.ForFlagChange(
+                ClosedDown,
+                transition.Before.Closing is not null,
+                transition.After.Closing is not null
+            ),
             .. Removal.RemovalsAndReversalsBetween(
-                RemovalsForNamedSuccessor(change.Before),
-                RemovalsForNamedSuccessor(change.After)
+                RemovalsForNamedSuccessor(transition.Before),
+                RemovalsForNamedSuccessor(transition.After)
             ),
         ];
 

@@ -23,19 +23,19 @@ internal static class ClosedCentres
         CancellationToken cancellation
     )
     {
-        ImmutableArray<OrganisationId> named =
+        ImmutableArray<OrganisationId> namedIds =
         [
             .. organisations.Where(it => !string.IsNullOrEmpty(it.Value)).Distinct(),
         ];
-        return named switch
+        return namedIds switch
         {
             _ when by is { IsOperator: true, Key: null, Person: null } => [],
             [] => [],
 
             // The usual case needs no round trip to the database. For many, one query is cheaper than activating them
             // all.
-            { Length: <= MaxGrainCalls } => await SelectClosedCentres(grains, named, cancellation),
-            _ => await grains.CentreQueries.Closed(named, cancellation),
+            { Length: <= MaxGrainCalls } => await SelectClosedCentres(grains, namedIds, cancellation),
+            _ => await grains.CentreQueries.Closed(namedIds, cancellation),
         };
     }
 

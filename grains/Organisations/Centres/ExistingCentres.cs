@@ -19,9 +19,15 @@ internal sealed class ExistingCentres(IReadModel readModel) : ISingleton
         if (!ids.All(_known.ContainsKey))
         {
             var query = Statements.WithInList("SELECT id FROM centre_row WHERE id IN", ids.Select(it => it.Value));
-            foreach (var found in await readModel.Query(query, row => new OrganisationId(row.Text("id")), cancellation))
+            foreach (
+                var organisation in await readModel.Query(
+                    query,
+                    row => new OrganisationId(row.Text("id")),
+                    cancellation
+                )
+            )
             {
-                _known[found] = true;
+                _known[organisation] = true;
             }
         }
 

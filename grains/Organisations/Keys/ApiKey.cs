@@ -43,7 +43,7 @@ internal sealed record KeyRevoked(DateTimeOffset At) : KeyEvent;
 internal sealed record ApiKey
 {
     /// <summary>The maximum lifetime of an unused sign-in link.</summary>
-    public static readonly TimeSpan LongestLink = TimeSpan.FromDays(7);
+    public static readonly TimeSpan MaxLinkLifetime = TimeSpan.FromDays(7);
 
     /// <summary>
     /// The lifetime of a session. Long enough for people who work a few days a month, short enough for a lost phone.
@@ -89,7 +89,7 @@ internal sealed record ApiKey
             _ when request.Role == Role.None => KeyRefusals.NoRole,
             _ when string.IsNullOrWhiteSpace(request.Label) => KeyRefusals.NoLabel,
             _ when request.Expires <= now => KeyRefusals.Expired,
-            _ when request.Purpose == KeyPurpose.SignInLink && request.Expires > now + LongestLink =>
+            _ when request.Purpose == KeyPurpose.SignInLink && request.Expires > now + MaxLinkLifetime =>
                 KeyRefusals.LinkTooLong,
             _ when request is { Purpose: KeyPurpose.SignInLink, Scopes.IsDefaultOrEmpty: false } =>
                 KeyRefusals.LinkWithScopes,
@@ -104,7 +104,7 @@ internal sealed record ApiKey
             _ when request.Purpose == KeyPurpose.SignInLink => new KeyIssued(
                 WithoutLabel(request) with
                 {
-                    Expires = request.Expires ?? now + LongestLink,
+                    Expires = request.Expires ?? now + MaxLinkLifetime,
                 },
                 hash,
                 now

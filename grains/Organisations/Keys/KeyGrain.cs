@@ -23,7 +23,7 @@ internal sealed class KeyGrain(
     IJournal<ApiKey, KeyEvent> journal,
     IReadModel readModel,
     IKeySecrets secrets,
-    KeyUsage use,
+    KeyUsage usage,
     TimeProvider clock
 ) : EventSourcedGrain<ApiKey, KeyEvent>(journal), IKeyGrain
 {
@@ -274,7 +274,7 @@ internal sealed class KeyGrain(
         var outcome = key.Authenticate(Id, presented, access?.Role, clock.GetUtcNow());
         if (outcome.Succeeded)
         {
-            _ = use.RecordUse(Id); // in the background; never throws
+            _ = usage.RecordUse(Id); // in the background; never throws
         }
 
         return outcome.Select(it => it with { Generation = access?.Generation });

@@ -8,10 +8,10 @@ internal sealed class KeyRemovals : IRemovals<ApiKey, KeyEvent>
     private const string Revoked = "revoked";
     private const string Replaced = "replaced";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<ApiKey, KeyEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<ApiKey, KeyEvent> transition) =>
         [
-            .. change.Events.OfType<KeyRevoked>().Select(_ => new Removal(Revoked)),
-            .. change
+            .. transition.Events.OfType<KeyRevoked>().Select(_ => new Removal(Revoked)),
+            .. transition
                 .Events.OfType<KeyRotated>()
                 .Select(it => new Removal(Replaced, $"{it.Successor},{it.Until.ToUnixTimeSeconds()}")),
         ];

@@ -11,19 +11,19 @@ internal sealed partial class KeyUsage(IEventStore store, TimeProvider clock, IL
     private static readonly TimeSpan grain = TimeSpan.FromHours(1);
 
     // One entry for each key used since the process started, so never more than there are key grains.
-    private readonly ConcurrentDictionary<KeyId, DateTimeOffset> written = new();
+    private readonly ConcurrentDictionary<KeyId, DateTimeOffset> _written = new();
 
     /// <summary>Records a use of the key. Never throws, because authentication must not fail because of it.</summary>
     public async Task RecordUse(KeyId key)
     {
         var now = clock.Now();
         DateTimeOffset hour = new(now.Ticks - (now.Ticks % grain.Ticks), TimeSpan.Zero);
-        if (written.TryGetValue(key, out var last) && last == hour)
+        if (_written.TryGetValue(key, out var last) && last == hour)
         {
             return;
         }
 
-        written[key] = hour;
+        _written[key] = hour;
         try
         {
             var use = Statement.Of(
@@ -33,7 +33,7 @@ internal sealed partial class KeyUsage(IEventStore store, TimeProvider clock, IL
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            written.TryRemove(key, out _);
+            _written.TryRemove(key, out _);
             NotWritten(e);
         }
     }

@@ -4,23 +4,23 @@ namespace NetworkBackend.Keys;
 [GrainType("sign-in-attempt")]
 internal sealed class SignInAttemptGrain(TimeProvider clock) : Grain, ISignInAttemptGrain
 {
-    private static readonly TimeSpan longest = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan maxLifetime = TimeSpan.FromMinutes(5);
 
-    private string? asked;
-    private long since;
+    private string? _asked;
+    private long _since;
 
     public Task Begin(string asked, CancellationToken cancellation)
     {
-        this.asked = asked;
-        since = clock.GetTimestamp();
-        DelayDeactivation(longest);
+        _asked = asked;
+        _since = clock.GetTimestamp();
+        DelayDeactivation(maxLifetime);
         return Task.CompletedTask;
     }
 
     public Task<string?> End(CancellationToken cancellation)
     {
-        var answer = clock.GetElapsedTime(since) < longest ? asked : null;
-        asked = null;
+        var answer = clock.GetElapsedTime(_since) < maxLifetime ? _asked : null;
+        _asked = null;
         DeactivateOnIdle();
         return Task.FromResult(answer);
     }

@@ -41,11 +41,11 @@ internal sealed record Member
     /// <remarks>
     /// The database adds two rules: the id and the organisation number are unique (<see cref="MemberRows"/>).
     /// </remarks>
-    public Decision<MemberEvent> Put(Caller by, OrganisationId id, MemberProfile sent, MemberContext context)
+    public Decision<MemberEvent> Put(Caller by, OrganisationId id, MemberProfile sentProfile, MemberContext context)
     {
-        var profile = MemberProfileFields.All.KeepOmitted(sent, Profile) with
+        var profile = MemberProfileFields.All.KeepOmitted(sentProfile, Profile) with
         {
-            Logo = Logos.ResolveLogo(sent.Logo, Profile?.Logo),
+            Logo = Logos.ResolveLogo(sentProfile.Logo, Profile?.Logo),
         };
         var hasMunicipalityDates = profile.MunicipalityFrom is not null || profile.MunicipalityTo is not null;
         return Profile switch

@@ -14,10 +14,10 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
     private const string Declined = "invitation-declined";
     private const string Coordinator = "coordinator";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Membership, MembershipEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Membership, MembershipEvent> transition)
     {
-        var before = change.Before;
-        var after = change.After;
+        var before = transition.Before;
+        var after = transition.After;
 
         // A new invitation alone does not give a membership back.
         if (after.State != before.State && after.State is MembershipState.Left or MembershipState.Active)
@@ -25,17 +25,17 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
             yield return new(Ended) { IsReversed = after.State == MembershipState.Active };
         }
 
-        if (change.Events is [YesRecorded recorded])
+        if (transition.Events is [YesRecorded recorded])
         {
             yield return new(YesTakenBack) { IsReversed = recorded.TakesPart };
         }
 
         // Only joining reverses the decline of an invitation.
-        if (change.Events is [MemberLeft { IsDeclined: true }])
+        if (transition.Events is [MemberLeft { IsDeclined: true }])
         {
             yield return new(Declined);
         }
-        else if (after.HasDeclined && change.Events is [.., MembershipAgreed])
+        else if (after.HasDeclined && transition.Events is [.., MembershipAgreed])
         {
             yield return new(Declined) { IsReversed = true };
         }

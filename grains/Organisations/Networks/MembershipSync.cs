@@ -68,8 +68,8 @@ internal sealed record MembershipSync
 
     private static Refusal? CheckDuplicates(ImmutableArray<SyncEntry> entries)
     {
-        HashSet<OrganisationId> seen = [];
-        return CheckEachEntry(entries, MembershipRefusals.ListedTwice, it => !seen.Add(it.Member));
+        HashSet<OrganisationId> seenIds = [];
+        return CheckEachEntry(entries, MembershipRefusals.ListedTwice, it => !seenIds.Add(it.Member));
     }
 
     private static Refusal? CheckOrganisationsExist(

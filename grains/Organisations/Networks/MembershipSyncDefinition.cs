@@ -28,7 +28,7 @@ internal sealed class MembershipSyncDefinition : IAggregateDefinition<Membership
     }
 
     /// <summary>Empty, because the changes appear in the history of each membership.</summary>
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<MembershipSync, SyncEvent> applied) => [];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<MembershipSync, SyncEvent> applied) => [];
 }

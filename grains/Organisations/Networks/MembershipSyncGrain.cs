@@ -58,8 +58,8 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
     {
         List<SyncedMember> results = [];
         var others = entries.Where(it => it.Member != command.By.Organisation);
-        SyncEntry[] own = [.. entries.Where(it => it.Member == command.By.Organisation)];
-        foreach (var batch in others.Chunk(MaxConcurrentCalls).Append(own))
+        SyncEntry[] ownEntries = [.. entries.Where(it => it.Member == command.By.Organisation)];
+        foreach (var batch in others.Chunk(MaxConcurrentCalls).Append(ownEntries))
         {
             results.AddRange(await Task.WhenAll(batch.Select(it => ApplyToMemberships(command, it, cancellation))));
         }

@@ -33,14 +33,14 @@ internal sealed record Network
     /// Creates the network or replaces its profile. Omitted purpose, contact, logo and <c>MembersPublish</c> stay
     /// unchanged.
     /// </summary>
-    public Decision<NetworkEvent> Put(Caller by, NetworkProfile sent, NetworkContext context)
+    public Decision<NetworkEvent> Put(Caller by, NetworkProfile sentProfile, NetworkContext context)
     {
-        var membersPublish = sent.MembersPublish ?? Profile?.MembersPublish;
-        var profile = NetworkProfileFields.All.KeepOmitted(sent, Profile) with
+        var membersPublish = sentProfile.MembersPublish ?? Profile?.MembersPublish;
+        var profile = NetworkProfileFields.All.KeepOmitted(sentProfile, Profile) with
         {
             // False is stored as null, as in earlier releases, so that sending their profile back changes nothing.
             MembersPublish = membersPublish is true ? true : null,
-            Logo = Logos.ResolveLogo(sent.Logo, Profile?.Logo),
+            Logo = Logos.ResolveLogo(sentProfile.Logo, Profile?.Logo),
         };
         return Profile switch
         {

@@ -57,7 +57,11 @@ internal sealed class NetworkGrain(
 
     private async Task<NetworkContext> LoadContext(Caller by, NetworkProfile profile, CancellationToken cancellation)
     {
-        var closed = await GrainFactory.ClosedAmong(by.Organisation is { } own ? [own] : [], by, cancellation);
+        var closed = await GrainFactory.ClosedAmong(
+            by.Organisation is { } ownOrganisation ? [ownOrganisation] : [],
+            by,
+            cancellation
+        );
         var storedLogo = Committed.Profile?.Logo;
         return new(
             Today: Oslo.DayOf(clock.GetUtcNow()),

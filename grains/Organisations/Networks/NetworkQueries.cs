@@ -56,14 +56,14 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         MembershipFilter any = new(State: null, Role: null) { SeenBy = by };
-        var found = await ListMemberships(
+        var memberships = await ListMemberships(
             network,
             any,
             new Conditions(("member =", member.Value)),
             limit: 1,
             cancellation
         );
-        return found is [var membership] ? membership : MembershipRefusals.NotFound;
+        return memberships is [var membership] ? membership : MembershipRefusals.NotFound;
     }
 
     public Task<ImmutableArray<Participant>> Participants(
@@ -300,8 +300,10 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         var by = filter.SeenBy ?? Caller.System;
-        var own = by.Role >= Role.Reader ? by.Organisation : null;
-        var seesAll = by.IsOperator || (own is not null && await Coordinates(network, own.Value, cancellation));
+        var ownOrganisation = by.Role >= Role.Reader ? by.Organisation : null;
+        var seesAll =
+            by.IsOperator
+            || (ownOrganisation is not null && await Coordinates(network, ownOrganisation.Value, cancellation));
         where.AddIfGiven("network =", network.Value);
         if (seesAll || filter.State == MembershipState.Active)
         {
@@ -310,7 +312,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         }
         else
         {
-            FilterForOutsider(where, filter, own);
+            FilterForOutsider(where, filter, ownOrganisation);
         }
 
         var query = where.ToStatement(
@@ -325,15 +327,15 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         {
             OrganisationId member = new(row.Text("member"));
             var membership = JournalJson.Read<Membership>(row.Text("membership"));
-            var shown = seesAll || member == own ? membership : membership.AsSeenByOutsiders();
-            return shown.ToView(network, member, row.Long("version"));
+            var shownMembership = seesAll || member == ownOrganisation ? membership : membership.AsSeenByOutsiders();
+            return shownMembership.ToView(network, member, row.Long("version"));
         }
     }
 
     /// <summary>Filters by the state and role that are shown. The stored ones would give an application away.</summary>
-    private static void FilterForOutsider(Conditions where, MembershipFilter filter, OrganisationId? own)
+    private static void FilterForOutsider(Conditions where, MembershipFilter filter, OrganisationId? ownOrganisation)
     {
-        var isShownAsStored = $"state = 'active' OR member = {where.AddParameter(own?.Value ?? "")}";
+        var isShownAsStored = $"state = 'active' OR member = {where.AddParameter(ownOrganisation?.Value ?? "")}";
         where.Add($"({isShownAsStored} OR took_part)");
         where.AddIfGiven($"CASE WHEN {isShownAsStored} THEN state ELSE 'left' END =", filter.State?.LowerCaseName());
         if (filter.Role is { } role)

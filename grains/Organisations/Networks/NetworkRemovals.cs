@@ -7,8 +7,8 @@ internal sealed class NetworkRemovals : IRemovals<Network, NetworkEvent>
 {
     private const string CentresOnly = "centres-only";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Network, NetworkEvent> change) =>
-        Removal.ForFlagChange(CentresOnly, IsForCentresOnly(change.Before), IsForCentresOnly(change.After));
+    public IEnumerable<Removal> RemovalsIn(Transition<Network, NetworkEvent> transition) =>
+        Removal.ForFlagChange(CentresOnly, IsForCentresOnly(transition.Before), IsForCentresOnly(transition.After));
 
     public Decision<NetworkEvent> DecideRepeatedRemoval(Network state, Removal removal, RemovalContext context) =>
         removal.ActionCode switch

@@ -15,22 +15,22 @@ internal static class RemovedNetworks
     /// <summary>The kind of step that a restore repeats.</summary>
     public const string Step = "removed-by-network";
 
-    public static bool HasNetwork(this ImmutableArray<RemovedNetwork> all, NetworkId? network) =>
-        all.Any(it => it.Network == network);
+    public static bool HasNetwork(this ImmutableArray<RemovedNetwork> allNetworks, NetworkId? network) =>
+        allNetworks.Any(it => it.Network == network);
 
-    public static IEnumerable<string> ReasonHashes(this IEnumerable<RemovedNetwork> all) =>
-        all.Select(it => it.ReasonHash).OfType<string>();
+    public static IEnumerable<string> ReasonHashes(this IEnumerable<RemovedNetwork> allNetworks) =>
+        allNetworks.Select(it => it.ReasonHash).OfType<string>();
 
     public static ImmutableArray<RemovedNetwork> WithReasonErasedFor(
-        this ImmutableArray<RemovedNetwork> all,
+        this ImmutableArray<RemovedNetwork> allNetworks,
         NetworkId network
-    ) => [.. all.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
+    ) => [.. allNetworks.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
 
     /// <summary>
     /// Records that the owner has read a reason, and erases it: it may name somebody, and has done its job.
     /// </summary>
     public static Decision<TEvent> AcknowledgeAndEraseReason<TEvent>(
-        this ImmutableArray<RemovedNetwork> all,
+        this ImmutableArray<RemovedNetwork> allNetworks,
         NetworkId network,
         string stream,
         TEvent acknowledged
@@ -38,7 +38,7 @@ internal static class RemovedNetworks
     {
         var erasure = ErasedTexts.DeleteReplacedStatements(
             stream,
-            all.Where(it => it.Network == network).ReasonHashes()
+            allNetworks.Where(it => it.Network == network).ReasonHashes()
         );
         if (erasure.IsEmpty)
         {
@@ -55,20 +55,20 @@ internal static class RemovedNetworks
 
     /// <summary>The rows of the owner's tasks. They follow an item that gets another owner.</summary>
     public static IEnumerable<Statement> OwnerTaskRows(
-        this ImmutableArray<RemovedNetwork> all,
+        this ImmutableArray<RemovedNetwork> allNetworks,
         string stream,
         string item,
         OrganisationId ownerBefore,
         OrganisationId owner
     )
     {
-        if (all.IsEmpty)
+        if (allNetworks.IsEmpty)
         {
             yield break;
         }
 
         yield return Statement.Of($"DELETE FROM network_removal WHERE owner = {ownerBefore.Value} AND item = {item}");
-        foreach (var (network, hash) in all.Where(it => it.ReasonHash is not null))
+        foreach (var (network, hash) in allNetworks.Where(it => it.ReasonHash is not null))
         {
             yield return Statement.Of(
                 $"""

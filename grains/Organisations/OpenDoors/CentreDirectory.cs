@@ -15,31 +15,32 @@ internal interface ICentreDirectorySource
 /// <summary>
 /// The centres that are not closed for good. Immutable, apart from the opening statuses that it caches. Thread-safe.
 /// </summary>
-/// <param name="houses">The centres.</param>
+/// <param name="centresWithHours">The centres.</param>
 /// <param name="walkInsAt">What the agenda has at each centre for the rest of a day.</param>
 internal sealed class CentreDirectory(
-    IEnumerable<CentreWithHours> houses,
+    IEnumerable<CentreWithHours> centresWithHours,
     Func<DateTimeOffset, ILookup<OrganisationId, WalkInItem>> walkInsAt
 )
 {
     private const int DaysKept = 7;
 
     /// <summary>For the coming week. For a Sunday, each page asks all centres without finding one open.</summary>
-    private readonly ConcurrentDictionary<(OrganisationId Centre, DateOnly Day), ImmutableArray<Opening>> hours = new();
+    private readonly ConcurrentDictionary<(OrganisationId Centre, DateOnly Day), ImmutableArray<Opening>> _hours =
+        new();
 
-    private OpenCentres? street;
+    private OpenCentres? _openCentres;
 
     public FrozenDictionary<OrganisationId, CentreWithHours> CentresById { get; } =
-        houses.ToFrozenDictionary(it => it.Id);
+        centresWithHours.ToFrozenDictionary(it => it.Id);
 
     /// <summary>
     /// The opening statuses of all centres at a moment. They are computed again only when one of them changes.
     /// </summary>
     public OpenCentres OpenCentresAt(DateTimeOffset now)
     {
-        if (street is { } known && known.IsValidAt(now))
+        if (_openCentres is { } cachedCentres && cachedCentres.IsValidAt(now))
         {
-            return known;
+            return cachedCentres;
         }
 
         OpenCentres computed = new(
@@ -47,7 +48,7 @@ internal sealed class CentreDirectory(
             now,
             walkInsAt(now)
         );
-        street = computed;
+        _openCentres = computed;
         return computed;
     }
 
@@ -57,7 +58,7 @@ internal sealed class CentreDirectory(
         var isKept = day.DayNumber - Oslo.DayOf(now).DayNumber is >= 0 and < DaysKept;
         foreach (var centre in centres.Where(CentresById.ContainsKey))
         {
-            var openings = isKept ? hours.GetOrAdd((centre, day), WalkInHoursOf) : WalkInHoursOf((centre, day));
+            var openings = isKept ? _hours.GetOrAdd((centre, day), WalkInHoursOf) : WalkInHoursOf((centre, day));
             var left = openings.RemoveAll(it => it.Closes <= now);
             if (!left.IsEmpty)
             {

@@ -8,15 +8,15 @@ namespace NetworkBackend.OpenDoors;
 /// </summary>
 internal static class CentreOpeningStatus
 {
-    /// <param name="house">The centre.</param>
+    /// <param name="centre">The centre.</param>
     /// <param name="items">
     /// The centre's walk-in items for the rest of the day: public offerings and activities that need no sign-up or
     /// call, have the state <c>on</c> in the agenda, and have not ended.
     /// </param>
     /// <param name="now">The moment.</param>
-    public static Door ComputeAt(CentreWithHours house, IEnumerable<WalkInItem> items, DateTimeOffset now)
+    public static Door ComputeAt(CentreWithHours centre, IEnumerable<WalkInItem> items, DateTimeOffset now)
     {
-        var door = StatusFromHours(house, now);
+        var door = StatusFromHours(centre, now);
         if (door.State == DoorState.Open || WalkInItemToShow(items, now) is not { } item)
         {
             return door;
@@ -32,24 +32,24 @@ internal static class CentreOpeningStatus
         };
     }
 
-    private static Door StatusFromHours(CentreWithHours house, DateTimeOffset now)
+    private static Door StatusFromHours(CentreWithHours centre, DateTimeOffset now)
     {
-        var (state, opening, next, changesAt) = OpeningDays.StateAt(house.Hours, now);
+        var (state, opening, next, changesAt) = OpeningDays.StateAt(centre.Hours, now);
         Door door = new(
-            house.Id,
+            centre.Id,
             state,
             opening,
             next,
             changesAt,
-            house.Town,
-            house.Address,
-            house.Telephone,
+            centre.Town,
+            centre.Address,
+            centre.Telephone,
             Distance: null
         )
         {
-            StepFree = house.Hours?.StepFree ?? StepFreeEntrance.NotStated,
+            StepFree = centre.Hours?.StepFree ?? StepFreeEntrance.NotStated,
         };
-        if (state != DoorState.RingFirst || OpeningDays.CurrentOrNextOpening(house.Hours, now) is not { } staffed)
+        if (state != DoorState.RingFirst || OpeningDays.CurrentOrNextOpening(centre.Hours, now) is not { } staffed)
         {
             return door;
         }

@@ -6,7 +6,7 @@ namespace NetworkBackend.OpenDoors;
 
 /// <summary>Answers which centres are open, and where people can go.</summary>
 [GrainType("door-queries"), StatelessWorker, Reentrant]
-internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource copy) : Grain, IDoorQueries
+internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource directorySource) : Grain, IDoorQueries
 {
     public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) =>
         (await OpenCentresAt(now, cancellation)).StatusesInDisplayOrder;
@@ -26,16 +26,16 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource c
 
     public async Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
     {
-        var sources = await copy.CurrentDirectory(cancellation);
-        var street = sources.OpenCentresAt(now);
-        if (street.StatusesOf([centre]).FirstOrDefault() is not { } door)
+        var directory = await directorySource.CurrentDirectory(cancellation);
+        var openCentres = directory.OpenCentresAt(now);
+        if (openCentres.StatusesOf([centre]).FirstOrDefault() is not { } door)
         {
             return null;
         }
 
         var today = Oslo.DayOf(now);
-        var house = sources.CentresById[centre];
-        CentreDoors doors = house.Hours is { } hours
+        var centreWithHours = directory.CentresById[centre];
+        CentreDoors doors = centreWithHours.Hours is { } hours
             ? new(
                 door,
                 OpeningDays.HoursForSevenDaysFrom(hours, today),
@@ -44,7 +44,7 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource c
                 hours.Checked
             )
             : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
-        return doors with { Answering = street.TelephoneOfNearestOpenCentre(house) };
+        return doors with { Answering = openCentres.TelephoneOfNearestOpenCentre(centreWithHours) };
     }
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
@@ -62,7 +62,7 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource c
         CancellationToken cancellation
     )
     {
-        var directory = await copy.CurrentDirectory(cancellation);
+        var directory = await directorySource.CurrentDirectory(cancellation);
         return [.. days.SelectMany(day => directory.CentresOpenOn(day, centres, now).Take(mostOfADay))];
     }
 
@@ -86,8 +86,8 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource c
     }
 
     public async Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation) =>
-        OpeningForecasts.Compute((await copy.CurrentDirectory(cancellation)).CentresById.Values, now);
+        OpeningForecasts.Compute((await directorySource.CurrentDirectory(cancellation)).CentresById.Values, now);
 
     private async Task<OpenCentres> OpenCentresAt(DateTimeOffset now, CancellationToken cancellation) =>
-        (await copy.CurrentDirectory(cancellation)).OpenCentresAt(now);
+        (await directorySource.CurrentDirectory(cancellation)).OpenCentresAt(now);
 }

@@ -31,33 +31,37 @@ namespace NetworkBackend.OpenDoors;
 internal static class HoursContact
 {
     /// <summary>The contact details that people see.</summary>
-    public static CentreContact ShownContact(CentreHours? stored, CentreContact? profile) =>
+    public static CentreContact ShownContact(CentreHours? storedHours, CentreContact? profile) =>
         (profile ?? CentreContact.None) with
         {
-            Telephone = stored?.Telephone ?? profile?.Telephone,
-            Address = stored?.Address ?? profile?.Address,
+            Telephone = storedHours?.Telephone ?? profile?.Telephone,
+            Address = storedHours?.Address ?? profile?.Address,
         };
 
     /// <summary>What hours that were sent change: nothing that is left out, or sent back as it is shown.</summary>
-    public static ContactChange ContactChangeInSentHours(CentreHours sent, CentreContact shown) =>
+    public static ContactChange ContactChangeInSentHours(CentreHours sentHours, CentreContact shownContact) =>
         new(
-            IsGivenAndDifferent(sent.Telephone, shown.Telephone ?? "") ? sent.Telephone : null,
-            IsGivenAndDifferent(sent.Address, shown.Address ?? "") ? sent.Address : null
+            IsGivenAndDifferent(sentHours.Telephone, shownContact.Telephone ?? "") ? sentHours.Telephone : null,
+            IsGivenAndDifferent(sentHours.Address, shownContact.Address ?? "") ? sentHours.Address : null
         );
 
     /// <summary>
     /// What the profile stores after somebody edited what was shown, and which values of the hours' own that replaces.
     /// </summary>
     public static (CentreContact Profile, ContactChange Hours) SplitEditIntoProfileAndHours(
-        CentreContact typed,
-        CentreContact shown,
-        CentreContact stored
+        CentreContact typedContact,
+        CentreContact shownContact,
+        CentreContact storedContact
     )
     {
-        var telephone = SplitEditIntoProfileAndHours(typed.Telephone, shown.Telephone, stored.Telephone);
-        var address = SplitEditIntoProfileAndHours(typed.Address, shown.Address, stored.Address);
+        var telephone = SplitEditIntoProfileAndHours(
+            typedContact.Telephone,
+            shownContact.Telephone,
+            storedContact.Telephone
+        );
+        var address = SplitEditIntoProfileAndHours(typedContact.Address, shownContact.Address, storedContact.Address);
         return (
-            typed with
+            typedContact with
             {
                 Telephone = telephone.Profile,
                 Address = address.Profile,
@@ -67,21 +71,21 @@ internal static class HoursContact
     }
 
     /// <summary>What the profile has where the hours have something else; null if they agree.</summary>
-    public static CentreContact? ProfileContactWhereHoursDiffer(CentreHours stored, CentreContact? profile)
+    public static CentreContact? ProfileContactWhereHoursDiffer(CentreHours storedHours, CentreContact? profile)
     {
         CentreContact other = new(
-            Telephone: ProfileValueIfDifferent(profile?.Telephone, stored.Telephone),
-            Address: ProfileValueIfDifferent(profile?.Address, stored.Address)
+            Telephone: ProfileValueIfDifferent(profile?.Telephone, storedHours.Telephone),
+            Address: ProfileValueIfDifferent(profile?.Address, storedHours.Address)
         );
         return other == CentreContact.None ? null : other;
     }
 
     /// <summary>The same hours without their own value of what the profile has anew.</summary>
-    public static CentreHours WithoutReplacedContact(this CentreHours stored, ContactChanged changed) =>
-        stored with
+    public static CentreHours WithoutReplacedContact(this CentreHours storedHours, ContactChanged changed) =>
+        storedHours with
         {
-            Telephone = changed.Telephone ? null : stored.Telephone,
-            Address = changed.Address ? null : stored.Address,
+            Telephone = changed.Telephone ? null : storedHours.Telephone,
+            Address = changed.Address ? null : storedHours.Address,
         };
 
     /// <summary>The notification of a change that the centre has made.</summary>

@@ -39,9 +39,9 @@ internal sealed class HoursGrain(
             };
         }
 
-        var stored = await LoadStoredHours(cancellation);
-        hours = CentreHoursFields.All.KeepOmitted(hours, stored);
-        HoursContext context = new(hours, stored);
+        var storedHours = await LoadStoredHours(cancellation);
+        hours = CentreHoursFields.All.KeepOmitted(hours, storedHours);
+        HoursContext context = new(hours, storedHours);
         var texts = HoursTexts.ToStoredTexts(hours);
         var hashed = HoursTexts.WithTextsReplacedByHashes(hours);
         var contact = await ChangeProfileContact(
@@ -169,12 +169,12 @@ internal sealed class HoursGrain(
     /// </summary>
     private async Task<Outcome<ContactChanged>?> ChangeProfileContact(
         Command command,
-        CentreHours sent,
+        CentreHours sentHours,
         Func<OpeningHours, Decision<HoursEvent>> decide,
         CancellationToken cancellation
     )
     {
-        if (sent is { Telephone: null, Address: null })
+        if (sentHours is { Telephone: null, Address: null })
         {
             return null;
         }
@@ -182,7 +182,7 @@ internal sealed class HoursGrain(
         await Journal.ReadNewEvents(cancellation);
         var (state, version) = Journal.LastCommit;
         var change = HoursContact.ContactChangeInSentHours(
-            sent,
+            sentHours,
             HoursContact.ShownContact(state.Hours, await LoadProfileContact(cancellation))
         );
         if (change == ContactChange.None || await store.FindCommand(command.Id, cancellation) is not null)
@@ -220,13 +220,13 @@ internal sealed class HoursGrain(
     {
         var hours = await HoursTexts.ReadWithTexts(store, Journal.Stream, current.State.Hours!, cancellation);
         var profile = await LoadProfileContact(cancellation);
-        var shown = HoursContact.ShownContact(hours, profile);
+        var shownContact = HoursContact.ShownContact(hours, profile);
         return new(
             current.Version,
             hours with
             {
-                Telephone = shown.Telephone,
-                Address = shown.Address,
+                Telephone = shownContact.Telephone,
+                Address = shownContact.Address,
             },
             Seasons.FindUnansweredSeasonQuestion(hours, Today),
             OpeningDays.AreHoursDueForCheck(hours, Today),

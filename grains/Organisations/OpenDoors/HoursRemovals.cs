@@ -6,8 +6,12 @@ namespace NetworkBackend.OpenDoors;
 /// <summary>Days on which a centre has closed.</summary>
 internal sealed class HoursRemovals : IRemovals<OpeningHours, HoursEvent>
 {
-    public IEnumerable<Removal> RemovalsIn(Transition<OpeningHours, HoursEvent> change) =>
-        ClosedDayRemovals.RemovalsBetween(change.Before.Hours!.Week, change.After.Hours!.Week, change.Today);
+    public IEnumerable<Removal> RemovalsIn(Transition<OpeningHours, HoursEvent> transition) =>
+        ClosedDayRemovals.RemovalsBetween(
+            transition.Before.Hours!.Week,
+            transition.After.Hours!.Week,
+            transition.Today
+        );
 
     public Decision<HoursEvent> DecideRepeatedRemoval(OpeningHours state, Removal removal, RemovalContext context)
     {

@@ -54,31 +54,31 @@ internal sealed class OpenCentres
         DoorState.NoVisits,
     ];
 
-    private readonly ImmutableArray<(Door Door, Place? Place)> byState;
-    private readonly FrozenDictionary<OrganisationId, int> positions;
-    private readonly CentreWithHours[] answering;
-    private readonly DateTimeOffset computed;
+    private readonly ImmutableArray<(Door Door, Place? Place)> _byState;
+    private readonly FrozenDictionary<OrganisationId, int> _positions;
+    private readonly CentreWithHours[] _answering;
+    private readonly DateTimeOffset _computed;
 
-    /// <param name="houses">The centres. Those that are equally near stay in this order.</param>
+    /// <param name="centres">The centres. Those that are equally near stay in this order.</param>
     /// <param name="now">The moment.</param>
     /// <param name="walkIns">What people can just come to at each centre for the rest of the day.</param>
     public OpenCentres(
-        IEnumerable<CentreWithHours> houses,
+        IEnumerable<CentreWithHours> centres,
         DateTimeOffset now,
         ILookup<OrganisationId, WalkInItem>? walkIns = null
     )
     {
         (CentreWithHours House, Door Door)[] doors =
         [
-            .. houses.Select(it => (it, CentreOpeningStatus.ComputeAt(it, walkIns?[it.Id] ?? [], now))),
+            .. centres.Select(it => (it, CentreOpeningStatus.ComputeAt(it, walkIns?[it.Id] ?? [], now))),
         ];
-        answering = [.. doors.Where(it => IsOpenWithRealTelephone(it.Door)).Select(it => it.House)];
+        _answering = [.. doors.Where(it => IsOpenWithRealTelephone(it.Door)).Select(it => it.House)];
         var towns = doors.ToLookup(it => it.Door.Town, StringComparer.OrdinalIgnoreCase);
         (CentreWithHours House, Door Door)[] all =
         [
             .. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door))),
         ];
-        byState =
+        _byState =
         [
             .. all.OrderByDescending(it => it.Door.CanWalkIn)
                 .ThenBy(it => order.IndexOf(it.Door.State))
@@ -93,17 +93,17 @@ internal sealed class OpenCentres
                 .ThenBy(it => it.House.Profile.Name, NorwegianAlphabet.Comparer)
                 .Select(it => it.Door),
         ];
-        positions = StatusesInDisplayOrder.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
-        computed = now;
+        _positions = StatusesInDisplayOrder.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
+        _computed = now;
         NextChangeAt = StatusesInDisplayOrder
             .Select(it => it.ChangesAt)
             .Append(Oslo.StartOfNextDay(Oslo.DayOf(now)))
             .Min();
 
-        Door WithNeighbours(CentreWithHours house, Door door) =>
+        Door WithNeighbours(CentreWithHours centre, Door door) =>
             door with
             {
-                Instead = door.Telephone is null ? TelephoneOfNearestOpenCentre(house) : null,
+                Instead = door.Telephone is null ? TelephoneOfNearestOpenCentre(centre) : null,
                 SharesTown = door.Town is not null && towns[door.Town].Count() > 1,
             };
     }
@@ -116,13 +116,13 @@ internal sealed class OpenCentres
     /// <summary>When the first centre opens or closes; midnight at the latest.</summary>
     public DateTimeOffset NextChangeAt { get; }
 
-    public bool IsValidAt(DateTimeOffset now) => computed <= now && now < NextChangeAt;
+    public bool IsValidAt(DateTimeOffset now) => _computed <= now && now < NextChangeAt;
 
     /// <summary>The opening statuses of some centres, in display order.</summary>
     public IEnumerable<Door> StatusesOf(IEnumerable<OrganisationId> centres) =>
         centres
-            .Where(positions.ContainsKey)
-            .Select(it => positions[it])
+            .Where(_positions.ContainsKey)
+            .Select(it => _positions[it])
             .Distinct()
             .Order()
             .Select(it => StatusesInDisplayOrder[it]);
@@ -142,13 +142,13 @@ internal sealed class OpenCentres
     /// <summary>
     /// All centres by their distance from a place, nearest first. Those of which nobody knows where they are come last.
     /// </summary>
-    public ImmutableArray<Door> StatusesByDistanceFrom(Place here) => NearestCentres.SortByDistanceFrom(here, byState);
+    public ImmutableArray<Door> StatusesByDistanceFrom(Place here) => NearestCentres.SortByDistanceFrom(here, _byState);
 
     /// <summary>
     /// The nearest centre that is open by its hours and has a telephone number; null if there is none.
     /// </summary>
-    public OtherTelephone? TelephoneOfNearestOpenCentre(CentreWithHours house) =>
-        answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
+    public OtherTelephone? TelephoneOfNearestOpenCentre(CentreWithHours centre) =>
+        _answering.MinBy(centre.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
 
     /// <summary>Examples have the number 00 00 00 00, which nobody answers.</summary>
     private static bool IsOpenWithRealTelephone(Door door) =>

@@ -10,56 +10,58 @@ internal static class OpeningForecasts
 
     public static DoorForecast Compute(IEnumerable<CentreWithHours> centres, DateTimeOffset now)
     {
-        CentreWithHours[] houses = [.. centres.OrderBy(it => it.Id.Value, StringComparer.Ordinal)];
+        CentreWithHours[] centresWithHours = [.. centres.OrderBy(it => it.Id.Value, StringComparer.Ordinal)];
         var today = Oslo.DayOf(now);
         return new(
-            [.. StatusesByMoment(houses, now)],
+            [.. StatusesByMoment(centresWithHours, now)],
             now + reach,
-            new OpenCentres(houses.Select(WithHoursAsCallFirst), now).StatusesInDisplayOrder,
-            [.. houses.Select(it => Compute(it, today))]
+            new OpenCentres(centresWithHours.Select(WithHoursAsCallFirst), now).StatusesInDisplayOrder,
+            [.. centresWithHours.Select(it => Compute(it, today))]
         );
     }
 
     /// <summary>
     /// An opening status that stays the same is the same object in the next moment, so that it is sent and kept once.
     /// </summary>
-    private static IEnumerable<DoorsFromMoment> StatusesByMoment(CentreWithHours[] houses, DateTimeOffset now)
+    private static IEnumerable<DoorsFromMoment> StatusesByMoment(CentreWithHours[] centres, DateTimeOffset now)
     {
         Dictionary<OrganisationId, Door> last = [];
         for (var at = now; at < now + reach; )
         {
-            OpenCentres street = new(houses, at);
-            yield return new(at, [.. street.StatusesInDisplayOrder.Select(Shared)]);
-            at = street.NextChangeAt;
+            OpenCentres openCentres = new(centres, at);
+            yield return new(at, [.. openCentres.StatusesInDisplayOrder.Select(Shared)]);
+            at = openCentres.NextChangeAt;
         }
 
         Door Shared(Door door) =>
-            last.GetValueOrDefault(door.Centre) is { } known && known == door ? known : last[door.Centre] = door;
+            last.GetValueOrDefault(door.Centre) is { } knownDoor && knownDoor == door
+                ? knownDoor
+                : last[door.Centre] = door;
     }
 
     /// <summary>Without a check, the hours name no next opening either.</summary>
-    private static CentreWithHours WithHoursAsCallFirst(CentreWithHours house)
+    private static CentreWithHours WithHoursAsCallFirst(CentreWithHours centre)
     {
-        if (house.Hours is { Visits: not Visits.NoVisits } hours)
+        if (centre.Hours is { Visits: not Visits.NoVisits } hours)
         {
-            return house with { Hours = hours with { Visits = Visits.RingFirst, Checked = null } };
+            return centre with { Hours = hours with { Visits = Visits.RingFirst, Checked = null } };
         }
 
-        return house;
+        return centre;
     }
 
-    private static CentreForecast Compute(CentreWithHours house, DateOnly today)
+    private static CentreForecast Compute(CentreWithHours centre, DateOnly today)
     {
-        var latitude = house.Location?.Latitude;
-        var longitude = house.Location?.Longitude;
-        if (house.Hours is not { } hours)
+        var latitude = centre.Location?.Latitude;
+        var longitude = centre.Location?.Longitude;
+        if (centre.Hours is not { } hours)
         {
-            return new(house.Id, Days: [], Exceptions: [], Checked: null, latitude, longitude);
+            return new(centre.Id, Days: [], Exceptions: [], Checked: null, latitude, longitude);
         }
 
         var week = OpeningDays.HoursForSevenDaysFrom(hours, today);
         return new(
-            house.Id,
+            centre.Id,
             [.. week, .. OpeningDays.HoursForSevenDaysFrom(hours, today.AddDays(week.Length))],
             OpeningDays.UpcomingExceptions(hours, today),
             hours.Checked,

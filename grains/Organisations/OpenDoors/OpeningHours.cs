@@ -73,13 +73,13 @@ internal sealed record OpeningHours
     )
     {
         var contact = context.ContactChanges;
-        var kept = contact is null ? Hours : Hours?.WithoutReplacedContact(contact);
+        var keptHours = contact is null ? Hours : Hours?.WithoutReplacedContact(contact);
         var stepFree = hours.StepFree ?? Hours?.StepFree;
         var complete = hours with
         {
             Checked = hours.Checked ?? Hours?.Checked,
-            Telephone = kept?.Telephone,
-            Address = kept?.Address,
+            Telephone = keptHours?.Telephone,
+            Address = keptHours?.Address,
             StepFree = stepFree == StepFreeEntrance.NotStated ? null : stepFree,
         };
         if (!by.MayEditFor(centre))
@@ -87,9 +87,9 @@ internal sealed record OpeningHours
             return HoursRefusals.NotAnEditor;
         }
 
-        if (complete.Week.Check() is { } wrong)
+        if (complete.Week.Check() is { } refusal)
         {
-            return wrong;
+            return refusal;
         }
 
         if (complete.Checked > today)
@@ -97,7 +97,10 @@ internal sealed record OpeningHours
             return HoursRefusals.CheckedLater;
         }
 
-        if (context.SentHours is { } sent && CentreHoursFields.All.Check(sent, context.StoredHours) is { } tooLong)
+        if (
+            context.SentHours is { } sentHours
+            && CentreHoursFields.All.Check(sentHours, context.StoredHours) is { } tooLong
+        )
         {
             return tooLong;
         }

@@ -163,10 +163,10 @@ internal sealed record Person
         Caller by,
         PersonDetails details,
         Authority authority,
-        GrantContext facts
+        GrantContext context
     ) =>
         Register(by, details)
-            .Then(events => With(events.Single()).GrantRole(by, authority.Organisation, authority.Role, facts));
+            .Then(events => With(events.Single()).GrantRole(by, authority.Organisation, authority.Role, context));
 
     /// <summary>
     /// Corrects the person's details. Leaders may do it too, because a person without an API key cannot, but not while
@@ -190,20 +190,20 @@ internal sealed record Person
     /// act nowhere else. They can make keys for their staff, so otherwise they could act as somebody else's colleague.
     /// A lower role is always possible.
     /// </summary>
-    /// <param name="facts">What the person does not know.</param>
-    public Decision<PersonEvent> GrantRole(Caller by, OrganisationId organisation, Role role, GrantContext facts) =>
+    /// <param name="context">What the person does not know.</param>
+    public Decision<PersonEvent> GrantRole(Caller by, OrganisationId organisation, Role role, GrantContext context) =>
         IsRegistered switch
         {
             _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
             false => PersonRefusals.NotFound,
             _ when !by.IsOperator
                     && role > RoleFor(organisation)
-                    && NeedsOperatorToGrantRole(organisation, facts.HasOperatorKey) => RoleFor(organisation)
+                    && NeedsOperatorToGrantRole(organisation, context.HasOperatorKey) => RoleFor(organisation)
             == Role.None
                 ? PersonRefusals.NotFound
                 : PersonRefusals.NeedsAnOperator,
             _ when IsErased => PersonRefusals.Erased,
-            _ when !facts.OrganisationExists => CentreRefusals.NotFound,
+            _ when !context.OrganisationExists => CentreRefusals.NotFound,
             _ when role is not (Role.Reader or Role.Editor or Role.Leader) => PersonRefusals.UnknownRole,
             _ when RoleFor(organisation) == role => Decision.AlreadySo,
             _ when FormerOrganisations.Contains(organisation) => ImmutableArray.Create<PersonEvent>(
@@ -339,15 +339,15 @@ internal sealed record Person
     /// <summary>
     /// The organisation and role for which the person acts. They must choose one if they act for several.
     /// </summary>
-    public Outcome<Authority> ChooseOrganisationToActFor(OrganisationId? chosen) =>
+    public Outcome<Authority> ChooseOrganisationToActFor(OrganisationId? chosenOrganisation) =>
         Authorities switch
         {
             [] => PersonRefusals.ActsForNobody,
-            [var only] when chosen is null => only,
-            _ when chosen is null => PersonRefusals.SeveralOrganisations(
+            [var onlyAuthority] when chosenOrganisation is null => onlyAuthority,
+            _ when chosenOrganisation is null => PersonRefusals.SeveralOrganisations(
                 string.Join(", ", Authorities.Select(it => it.Organisation.Value).Order(StringComparer.Ordinal))
             ),
-            _ => Authorities.FirstOrDefault(it => it.Organisation == chosen) is { } authority
+            _ => Authorities.FirstOrDefault(it => it.Organisation == chosenOrganisation) is { } authority
                 ? authority
                 : PersonRefusals.DoesNotActThere,
         };

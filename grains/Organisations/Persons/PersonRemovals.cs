@@ -18,9 +18,9 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     private const string SignedOut = "signed-out-everywhere";
     private const string DoorLinksEnded = "door-links-ended";
 
-    public IEnumerable<Removal> RemovalsIn(Transition<Person, PersonEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Person, PersonEvent> transition)
     {
-        if (change.After.IsErased)
+        if (transition.After.IsErased)
         {
             return [];
         }
@@ -29,19 +29,23 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         [
             .. Removal.ForListChange(
                 RoleRemoved,
-                RemovalSubjectsForRoles(change.Before),
-                RemovalSubjectsForRoles(change.After)
+                RemovalSubjectsForRoles(transition.Before),
+                RemovalSubjectsForRoles(transition.After)
             ),
-            .. Removal.ForLostSubjects(AddressEnded, SignInAddressIds(change.Before), SignInAddressIds(change.After)),
+            .. Removal.ForLostSubjects(
+                AddressEnded,
+                SignInAddressIds(transition.Before),
+                SignInAddressIds(transition.After)
+            ),
             // Never reversed: the identity that is linked later can be another one.
-            .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
-            .. change
+            .. transition.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
+            .. transition
                 .Events.OfType<SignInsEnded>()
                 .Select(it => new Removal(EarlierSignInsEnded, it.Organisation.Value)),
-            .. change
+            .. transition
                 .Events.OfType<SignedOutEverywhere>()
                 .Select(it => new Removal(SignedOut, $"{it.Organisation},{it.KeptSession}")),
-            .. DoorLinkRemovalsOnPromotion(change),
+            .. DoorLinkRemovalsOnPromotion(transition),
         ];
     }
 
@@ -66,9 +70,9 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         };
 
     /// <summary>A restore repeats no lowered role that was given back, but its door links must still end.</summary>
-    private static IEnumerable<Removal> DoorLinkRemovalsOnPromotion(Transition<Person, PersonEvent> change) =>
-        from authority in change.After.Authorities
-        let before = change.Before.AccessTo(authority.Organisation)
+    private static IEnumerable<Removal> DoorLinkRemovalsOnPromotion(Transition<Person, PersonEvent> transition) =>
+        from authority in transition.After.Authorities
+        let before = transition.Before.AccessTo(authority.Organisation)
         where before is { Role: < Role.Editor, Demotions: > 0 } && authority.Role >= Role.Editor
         select new Removal(DoorLinksEnded, FormattableString.Invariant($"{authority.Organisation},{before.Demotions}"));
 

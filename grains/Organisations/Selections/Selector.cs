@@ -5,7 +5,7 @@ using NetworkBackend.Places;
 namespace NetworkBackend.Selections;
 
 /// <summary>Turns a selection into criteria. Regions and places become the centres that are there now.</summary>
-internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel) : ISingleton
+internal sealed class Selector(ICentreDirectorySource directorySource, IReadModel readModel) : ISingleton
 {
     public async Task<ImmutableArray<LabelCriterion>> CriteriaFor(
         Selection selection,
@@ -32,11 +32,11 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
             ),
             cancellation
         );
-        var houses = (await copy.CurrentDirectory(cancellation)).CentresById.Values.AddRange(closed);
+        var centres = (await directorySource.CurrentDirectory(cancellation)).CentresById.Values.AddRange(closed);
         return
         [
-            .. RegionCriteria(selection, houses, await CentresInFormerRegions(selection, cancellation)),
-            .. AreaCriteria(selection, houses),
+            .. RegionCriteria(selection, centres, await CentresInFormerRegions(selection, cancellation)),
+            .. AreaCriteria(selection, centres),
         ];
     }
 
@@ -55,7 +55,7 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
     /// <summary>The criterion for the regions of a selection, if it has any.</summary>
     public static IEnumerable<LabelCriterion> RegionCriteria(
         Selection selection,
-        IEnumerable<CentreWithHours> houses,
+        IEnumerable<CentreWithHours> centres,
         IEnumerable<OrganisationId> former
     ) =>
         selection.Regions.IsEmpty
@@ -63,27 +63,27 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
             :
             [
                 CentreCriterionOf(
-                    houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id))
+                    centres.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id))
                 ),
             ];
 
     private static bool HasRegion(Selection selection, string? region) =>
         selection.Regions.Any(it => Selection.IsSameRegion(region, it));
 
-    private static IEnumerable<LabelCriterion> AreaCriteria(Selection selection, IEnumerable<CentreWithHours> houses)
+    private static IEnumerable<LabelCriterion> AreaCriteria(Selection selection, IEnumerable<CentreWithHours> centres)
     {
         if (selection.Place is { } typed)
         {
             var area = SelectedArea.FromText(typed);
-            yield return CentreCriterionOf(houses.Where(it => area is not null && area.Contains(it.Location)));
+            yield return CentreCriterionOf(centres.Where(it => area is not null && area.Contains(it.Location)));
         }
 
         if (SelectedArea.FromCounties(selection.Counties) is { } counties)
         {
-            yield return CentreCriterionOf(houses.Where(it => counties.Contains(it.Location)));
+            yield return CentreCriterionOf(centres.Where(it => counties.Contains(it.Location)));
         }
     }
 
-    private static LabelCriterion CentreCriterionOf(IEnumerable<CentreWithHours> houses) =>
-        new(LabelCriterion.Centre, [.. houses.Select(it => it.Id.Value)]);
+    private static LabelCriterion CentreCriterionOf(IEnumerable<CentreWithHours> centres) =>
+        new(LabelCriterion.Centre, [.. centres.Select(it => it.Id.Value)]);
 }

@@ -51,15 +51,15 @@ internal sealed class AuditQueries(
             before,
             limit + 1
         );
-        var found = await details.AddDetailsTo(
+        var entries = await details.AddDetailsTo(
             await readModel.Query(query.EventPageQuery, ReadAuditEntry, cancellation),
             cancellation
         );
-        found = await AuditVisibility.HideOthersUnpublishedTexts(GrainFactory, by, found, cancellation);
-        return found.Length > limit
-            ? new AuditPage(found[..limit], found[limit - 1].Position)
+        entries = await AuditVisibility.HideOthersUnpublishedTexts(GrainFactory, by, entries, cancellation);
+        return entries.Length > limit
+            ? new AuditPage(entries[..limit], entries[limit - 1].Position)
             : new AuditPage(
-                found,
+                entries,
                 query.FilterMatchesAllScannedEvents ? null : await ContinuationPosition(query, cancellation)
             );
     }
@@ -82,15 +82,15 @@ internal sealed class AuditQueries(
             return AuditRefusals.NoStream;
         }
 
-        var found = await verification.Verify(name, place, cancellation);
-        if (found.Broken is { Stream: { } broken })
+        var slice = await verification.Verify(name, place, cancellation);
+        if (slice.Broken is { Stream: { } broken })
         {
-            found = found with { Broken = found.Broken with { Stream = ResourceOfStream(broken) } };
+            slice = slice with { Broken = slice.Broken with { Stream = ResourceOfStream(broken) } };
         }
 
-        return found with
+        return slice with
         {
-            From = found.From is { } from ? ResourceOfStream(from) : null,
+            From = slice.From is { } from ? ResourceOfStream(from) : null,
         };
     }
 
@@ -139,10 +139,10 @@ internal sealed class AuditQueries(
             return (0, long.MaxValue);
         }
 
-        JournalPositionFinder times = new(readModel);
+        JournalPositionFinder positionFinder = new(readModel);
         return (
-            filter.From is { } from ? await times.PositionBefore(from, cancellation) : 0,
-            filter.To is { } to ? await times.PositionAfter(to, cancellation) : long.MaxValue
+            filter.From is { } from ? await positionFinder.PositionBefore(from, cancellation) : 0,
+            filter.To is { } to ? await positionFinder.PositionAfter(to, cancellation) : long.MaxValue
         );
     }
 
@@ -196,7 +196,7 @@ internal sealed class AuditQueries(
 /// </summary>
 internal sealed class JournalPositionFinder(IReadModel readModel)
 {
-    private static readonly TimeSpan Difference = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan difference = TimeSpan.FromMinutes(1);
 
     /// <summary>A position before all events at or after a time.</summary>
     public async Task<long> PositionBefore(DateTimeOffset time, CancellationToken cancellation) =>
@@ -230,8 +230,8 @@ internal sealed class JournalPositionFinder(IReadModel readModel)
     }
 
     private static DateTimeOffset SubtractClockSkew(DateTimeOffset time) =>
-        time - DateTimeOffset.MinValue > Difference ? time - Difference : DateTimeOffset.MinValue;
+        time - DateTimeOffset.MinValue > difference ? time - difference : DateTimeOffset.MinValue;
 
     private static DateTimeOffset AddClockSkew(DateTimeOffset time) =>
-        DateTimeOffset.MaxValue - time > Difference ? time + Difference : DateTimeOffset.MaxValue;
+        DateTimeOffset.MaxValue - time > difference ? time + difference : DateTimeOffset.MaxValue;
 }

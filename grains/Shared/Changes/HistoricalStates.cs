@@ -38,7 +38,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
     /// The maximum number of resources in a part of an export. A client that loses its connection has to repeat at most
     /// one part.
     /// </summary>
-    private const int MostInPart = 1000;
+    private const int MaxResourcesPerPart = 1000;
 
     /// <summary>The size of a part, in characters, after which it ends.</summary>
     private const int Enough = 256 * 1024;
@@ -152,7 +152,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
         var size = 0;
         await foreach (var past in ReadStatesAtPosition(range, cancellation))
         {
-            if (read == MostInPart || size >= Enough)
+            if (read == MaxResourcesPerPart || size >= Enough)
             {
                 return new(items.ToImmutable(), last, IsEnd: false);
             }

@@ -19,7 +19,7 @@ internal sealed class PublicVersionGrain(
 ) : Grain, IPublicVersionGrain
 {
     /// <summary>A lease counts from the start of one call, and has to last until the end of the next.</summary>
-    private static readonly TimeSpan longestPoll = IPublicVersionGrain.Lease / 3;
+    private static readonly TimeSpan maxPollTime = IPublicVersionGrain.Lease / 3;
 
     private readonly GatewayLeases _leases = new(IPublicVersionGrain.Lease, clock);
     private PublicVersion _version = new(Guid.NewGuid(), Position: 0);
@@ -59,7 +59,7 @@ internal sealed class PublicVersionGrain(
         {
             diagnostics.AdjustWaitingLongPollCount(1);
             await _changed
-                .Task.WaitAsync(longestPoll, clock, cancellation)
+                .Task.WaitAsync(maxPollTime, clock, cancellation)
                 .ConfigureAwait(
                     ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing
                 );

@@ -10,7 +10,7 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
     /// <summary>
     /// By then, a grain that only gateways can reach has found the commit, and all earlier leases are over.
     /// </summary>
-    private static readonly TimeSpan longestWait = IPublicVersionGrain.PollInterval + IPublicVersionGrain.Lease;
+    private static readonly TimeSpan maxWait = IPublicVersionGrain.PollInterval + IPublicVersionGrain.Lease;
 
     private readonly Lock _gate = new();
     private long _committed;
@@ -23,7 +23,7 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
         var started = clock.GetTimestamp();
         while (StartOrJoinAnnouncement(position) is { } call)
         {
-            var left = longestWait - clock.GetElapsedTime(started);
+            var left = maxWait - clock.GetElapsedTime(started);
             if (left <= TimeSpan.Zero)
             {
                 return;
@@ -63,12 +63,12 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
         var started = clock.GetTimestamp();
         try
         {
-            await grains.PublicVersion.Announce(position, CancellationToken.None).WaitAsync(longestWait, clock);
+            await grains.PublicVersion.Announce(position, CancellationToken.None).WaitAsync(maxWait, clock);
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
             NotAnnounced(failure.GetType().Name);
-            var left = longestWait - clock.GetElapsedTime(started);
+            var left = maxWait - clock.GetElapsedTime(started);
             await Task.Delay(left > TimeSpan.Zero ? left : TimeSpan.Zero, clock); // until all leases have expired
         }
 

@@ -12,25 +12,25 @@ namespace NetworkBackend.Shared.Journals;
 internal static class EventJson<TEvent>
     where TEvent : class
 {
-    private static readonly FrozenDictionary<string, Type> Types = typeof(TEvent)
+    private static readonly FrozenDictionary<string, Type> types = typeof(TEvent)
         .GetCustomAttributes<JsonDerivedTypeAttribute>()
         .ToFrozenDictionary(it => (string)it.TypeDiscriminator!, it => it.DerivedType);
 
-    private static readonly FrozenDictionary<Type, string> Names = Types.ToFrozenDictionary(
+    private static readonly FrozenDictionary<Type, string> names = types.ToFrozenDictionary(
         it => it.Value,
         it => it.Key
     );
 
     /// <summary>False for an event of a newer version.</summary>
-    public static bool Knows(string name) => Types.ContainsKey(name);
+    public static bool Knows(string name) => types.ContainsKey(name);
 
-    public static string NameOf(TEvent change) => Names[change.GetType()];
+    public static string NameOf(TEvent change) => names[change.GetType()];
 
     public static string Write(TEvent change) =>
         JsonSerializer.Serialize(change, change.GetType(), JournalJson.Options);
 
     public static TEvent Read(string name, string payload) =>
-        Types.TryGetValue(name, out var type)
+        types.TryGetValue(name, out var type)
             ? (TEvent)JsonSerializer.Deserialize(payload, type, JournalJson.Options)!
             : throw new JsonException($"the journal has an event '{name}' that this version does not know");
 }

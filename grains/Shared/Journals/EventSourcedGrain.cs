@@ -15,7 +15,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     private const int ErasureAttempts = 5;
 
     private static readonly TimeSpan leaveDelay = TimeSpan.FromSeconds(1);
-    private IGrainTimer? leaving;
+    private IGrainTimer? _leaving;
 
     protected IJournal<TState, TEvent> Journal => journal;
 
@@ -39,11 +39,11 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         CancellationToken cancellation
     )
     {
-        var stored = StoredTextFactory.FromBody(reason);
-        if (await journal.RepeatedErasureEvents(hashes, stored, cancellation) is { IsEmpty: false } events)
+        var storedText = StoredTextFactory.FromBody(reason);
+        if (await journal.RepeatedErasureEvents(hashes, storedText, cancellation) is { IsEmpty: false } events)
         {
             var task = RemovalLog.RewriteTaskStatements(journal, hashes);
-            var extras = AppendExtras.None with { Texts = [stored], ErasesTexts = true, ExtraStatements = task };
+            var extras = AppendExtras.None with { Texts = [storedText], ErasesTexts = true, ExtraStatements = task };
             await Record(command, _ => events, extras, cancellation);
         }
     }
@@ -90,8 +90,8 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     {
         if (!Exists)
         {
-            leaving?.Dispose();
-            leaving = this.RegisterGrainTimer(
+            _leaving?.Dispose();
+            _leaving = this.RegisterGrainTimer(
                 DeactivateIfUnknown,
                 new GrainTimerCreationOptions { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan }
             );

@@ -33,7 +33,7 @@ internal static class FailurePoint
     /// <summary>The selected place and action.</summary>
     internal sealed class PlannedFailure(string name, string action, int number)
     {
-        private int visits;
+        private int _visits;
 
         public string Name => name;
 
@@ -61,7 +61,7 @@ internal static class FailurePoint
         {
             switch (action)
             {
-                case "kill" when Interlocked.Increment(ref visits) == number:
+                case "kill" when Interlocked.Increment(ref _visits) == number:
                     using (var self = Process.GetCurrentProcess())
                     {
                         self.Kill();

@@ -46,7 +46,7 @@ internal interface IAggregateDefinition<TState, TEvent>
     TState With(TState state, TEvent change);
 
     /// <summary>The read model's rows for an event.</summary>
-    ImmutableArray<Statement> ReadModelRows(AppliedEvent<TState, TEvent> happened);
+    ImmutableArray<Statement> ReadModelRows(AppliedEvent<TState, TEvent> applied);
 
     /// <summary>
     /// The events that list texts which a restore has erased again. The type of those that do ends in <c>.redacted</c>.
@@ -63,7 +63,7 @@ internal interface IAggregateDefinition<TState, TEvent>
     TEvent WithoutSensitiveFields(TEvent change) => change;
 
     /// <summary>The organisations whose own resources the event changes. It appears in their audit logs.</summary>
-    IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<TState, TEvent> happened);
+    IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<TState, TEvent> applied);
 
     /// <summary>False if a command is answered at once. Cached responses then lack it for up to a second.</summary>
     bool ShouldWaitForGatewayCaches(Caller by, ImmutableArray<TEvent> changes) => true;

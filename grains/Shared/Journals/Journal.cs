@@ -20,7 +20,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
     /// <summary>
     /// Shorter streams have no snapshot, see <see cref="IAggregateDefinition{TState, TEvent}.EventsBetweenSnapshots"/>.
     /// </summary>
-    private const int ShortestWithSnapshot = 100;
+    private const int MinEventsForSnapshot = 100;
 
     private readonly IEventStore _store;
     private readonly IAggregateDefinition<TState, TEvent> _definition;
@@ -257,7 +257,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
                 extras,
                 cancellation
             ),
-            AppendResult.ConstraintViolated broken => CommonRefusals.ConstraintViolation(broken.ConstraintName),
+            AppendResult.ConstraintViolated violation => CommonRefusals.ConstraintViolation(violation.ConstraintName),
             _ => null,
         };
     }
@@ -399,7 +399,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         // A text that no event names would stay forever: nobody could see or redact it.
         texts = texts.RemoveAll(text => !events.Any(it => it.Payload.Contains(text.Hash, StringComparison.Ordinal)));
         var message = changes.IsDefaultOrEmpty ? null : _definition.OutboxMessageFor(before.State, state);
-        var follows = before.Version > LastCommit.Version ? _last : null;
+        var predecessor = before.Version > LastCommit.Version ? _last : null;
         return new(
             Stream: Stream,
             ExpectedVersion: before.Version,
@@ -410,7 +410,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             CommandToRemember: new(command.Id, command.Fingerprint),
             By: command.By,
             At: at,
-            PrecedingAppend: follows
+            PrecedingAppend: predecessor
         )
         {
             SharedEvents = decision.SharedEvents?.Invoke(version, at) ?? [],
@@ -451,12 +451,12 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         var epoch = _epoch;
         await _lastAppend; // and every append before it
         var state = LastCommit;
-        var limit = state.Version == 0 ? ShortestWithSnapshot : PageSize;
+        var limit = state.Version == 0 ? MinEventsForSnapshot : PageSize;
         for (var isMore = true; isMore; limit = PageSize)
         {
             var page = await _store.Read(Stream, state.Version, limit, CancellationToken.None);
             isMore = page.Length == limit;
-            var snapshot = isMore && limit == ShortestWithSnapshot ? await _snapshots.Read() : null;
+            var snapshot = isMore && limit == MinEventsForSnapshot ? await _snapshots.Read() : null;
             state = snapshot ?? page.Aggregate(state, ApplyRecordedEvent);
         }
 

@@ -20,13 +20,16 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
     /// <summary>The state as of the newest snapshot; null if there is none that can be read.</summary>
     public async Task<Versioned<TState>?> Read()
     {
-        if (await store.Read() is not { State: { } json } saved || saved.Form != definition.SnapshotFormatVersion)
+        if (
+            await store.Read() is not { State: { } json } savedSnapshot
+            || savedSnapshot.Form != definition.SnapshotFormatVersion
+        )
         {
             return null;
         }
 
-        _savedVersion = saved.Version;
-        return new(JournalJson.Read<TState>(json), saved.Version);
+        _savedVersion = savedSnapshot.Version;
+        return new(JournalJson.Read<TState>(json), savedSnapshot.Version);
     }
 
     /// <summary>

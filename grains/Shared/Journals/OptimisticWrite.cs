@@ -7,7 +7,7 @@ namespace NetworkBackend.Shared.Journals;
 /// </summary>
 internal static class OptimisticWrite
 {
-    public const int MostAttempts = 5;
+    public const int MaxAttempts = 5;
 
     /// <summary>Returns the first outcome that is not a refusal of outdated work, or else the last refusal.</summary>
     public static async Task<Outcome<T>> RetryWhileOutdated<T>(Func<Task<WriteAttempt<T>>> prepareAndRecord)
@@ -15,7 +15,7 @@ internal static class OptimisticWrite
         for (var attempt = 1; ; attempt++)
         {
             var (outcome, isOutdated) = await prepareAndRecord();
-            if (outcome.Succeeded || !isOutdated || attempt == MostAttempts)
+            if (outcome.Succeeded || !isOutdated || attempt == MaxAttempts)
             {
                 return outcome;
             }

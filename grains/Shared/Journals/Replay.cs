@@ -40,14 +40,14 @@ internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent
             var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
             var before = _state;
             _state = definition.With(before, change);
-            AppliedEvent<TState, TEvent> happened = new(id, change, before, _state, recorded.Version, recorded.At)
+            AppliedEvent<TState, TEvent> applied = new(id, change, before, _state, recorded.Version, recorded.At)
             {
                 ServerCommandId = recorded.Organisation is null ? recorded.CommandId : null,
             };
             return
             [
-                .. definition.ReadModelRows(happened),
-                .. AuditRows.InsertStatements(definition.AffectedOrganisations(happened), recorded.Organisation),
+                .. definition.ReadModelRows(applied),
+                .. AuditRows.InsertStatements(definition.AffectedOrganisations(applied), recorded.Organisation),
             ];
         }
     }

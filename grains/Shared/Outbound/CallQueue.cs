@@ -19,11 +19,11 @@ internal sealed class CallQueue(int places, TimeSpan timeout, TimeSpan? moment =
         Slot slot = new(_free);
         try
         {
-            using var within = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-            within.CancelAfter(timeout);
+            using var timeLimit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            timeLimit.CancelAfter(timeout);
             using CancellationTokenSource slow = new(moment ?? Timeout.InfiniteTimeSpan);
             using var leaving = slow.Token.Register(slot.ReleaseOnce);
-            return await call(within.Token);
+            return await call(timeLimit.Token);
         }
         finally
         {

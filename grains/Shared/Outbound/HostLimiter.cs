@@ -100,7 +100,7 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
         public long? NextRequestAt { get; set; }
     }
 
-    private sealed class Slot(HostLimiter gate, string name, Host host) : IDisposable
+    private sealed class Slot(HostLimiter limiter, string name, Host host) : IDisposable
     {
         private bool _isOver;
 
@@ -110,7 +110,7 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
             {
                 _isOver = true;
                 host.FreeSlots.Release();
-                gate.ReleaseHost(name, host);
+                limiter.ReleaseHost(name, host);
             }
         }
     }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Outbound;
 internal static class HttpStatusMeaning
 {
     /// <summary>The maximum pause, whatever a server asks for.</summary>
-    public static readonly TimeSpan LongestRest = TimeSpan.FromDays(1);
+    public static readonly TimeSpan MaxPause = TimeSpan.FromDays(1);
 
     /// <summary>
     /// The pause that a server asks for with <c>Retry-After</c> (RFC 9110, 10.2.3); null if it is missing or in the
@@ -28,7 +28,7 @@ internal static class HttpStatusMeaning
             return null;
         }
 
-        return time < LongestRest ? time : LongestRest;
+        return time < MaxPause ? time : MaxPause;
     }
 
     /// <summary>True if the other server or the network caused the exception, not this server.</summary>

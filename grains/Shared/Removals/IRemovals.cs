@@ -7,7 +7,7 @@ namespace NetworkBackend.Shared.Removals;
 internal interface IRemovals<TState, TEvent>
 {
     /// <summary>The steps that a command takes or reverses. Not called for the command that creates the item.</summary>
-    IEnumerable<Removal> RemovalsIn(Transition<TState, TEvent> change);
+    IEnumerable<Removal> RemovalsIn(Transition<TState, TEvent> transition);
 
     /// <summary>Takes a step again. The state can be any earlier one, in which there may be nothing to take.</summary>
     Decision<TEvent> DecideRepeatedRemoval(TState state, Removal removal, RemovalContext context);

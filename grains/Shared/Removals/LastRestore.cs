@@ -8,7 +8,7 @@ namespace NetworkBackend.Shared.Removals;
 internal sealed class LastRestore
 {
     /// <summary>For this long, reminders warn of what staff have not checked.</summary>
-    public static readonly TimeSpan LongestDoubt = TimeSpan.FromDays(7);
+    public static readonly TimeSpan MaxDoubtPeriod = TimeSpan.FromDays(7);
 
     /// <summary>Null if the database was never restored.</summary>
     public LostPeriod? PeriodLost { get; set; }

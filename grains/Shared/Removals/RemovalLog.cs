@@ -188,7 +188,7 @@ internal sealed class RemovalLog<TState, TEvent>(
     private async Task<Func<TState, IEnumerable<Removal>>> LoadEditRemovalsFunction(
         IJournal<TState, TEvent> journal,
         IEditedTexts<TState, TEvent> concept,
-        ImmutableArray<StoredText> written,
+        ImmutableArray<StoredText> writtenTexts,
         CancellationToken cancellation
     )
     {
@@ -204,7 +204,7 @@ internal sealed class RemovalLog<TState, TEvent>(
             [.. versions.SelectMany(concept.TextHashesOf)],
             cancellation
         );
-        var all = stored.SetItems(written.Select(it => KeyValuePair.Create(it.Hash, it)));
+        var all = stored.SetItems(writtenTexts.Select(it => KeyValuePair.Create(it.Hash, it)));
         return after =>
         {
             var left = concept.FieldTextsOf(after, all, Today).ToArray();

@@ -18,7 +18,7 @@ internal sealed record SearchCriterion(
     private const string Quotes = "\"“”„«»";
 
     /// <summary>The minimum length of a prefix. One letter would match a tenth of all words.</summary>
-    private const int ShortestBeginning = 2;
+    private const int MinPrefixLength = 2;
 
     /// <summary>
     /// Parses a search query; empty if it has no words. A prefix that is too short is treated as a word.
@@ -92,7 +92,7 @@ internal sealed record SearchCriterion(
     private static SearchCriterion FromWord(FoundWord word, string text, ImmutableArray<SearchCriterion> parts)
     {
         var isBeginning =
-            word.Word.Length >= ShortestBeginning
+            word.Word.Length >= MinPrefixLength
             && word.Start + word.Length < text.Length
             && text[word.Start + word.Length] == '*';
         return new([word.Word], isBeginning ? [] : [.. WordForms.ForQueryWord(word.Word)], isBeginning, parts);

@@ -20,7 +20,7 @@ internal sealed record SearchDocument
     private const long Undated = 8_000_000_000_000;
 
     /// <summary>What a document's terms may take in PostgreSQL's index, with some room for its labels.</summary>
-    private const int MostBytes = 1_000_000;
+    private const int MaxBytes = 1_000_000;
 
     private static readonly DateTimeOffset epoch = new(2000, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
@@ -97,7 +97,7 @@ internal sealed record SearchDocument
     /// bytes for each character here.
     /// </summary>
     private int MaxTermLengthPerFile =>
-        (MostBytes - (SearchTerms.MostBytes * Texts.Length)) / 2 / Math.Max(1, Files.Length);
+        (MaxBytes - (SearchTerms.MaxBytes * Texts.Length)) / 2 / Math.Max(1, Files.Length);
 
     private Statement InsertStatement(string stream, string id)
     {

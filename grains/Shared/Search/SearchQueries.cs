@@ -45,8 +45,8 @@ internal sealed class SearchQueries(
         CancellationToken cancellation
     )
     {
-        var wanted = SearchCriterion.ParseQuery(selection.Words ?? "");
-        if (wanted.IsEmpty)
+        var criteria = SearchCriterion.ParseQuery(selection.Words ?? "");
+        if (criteria.IsEmpty)
         {
             return [];
         }
@@ -58,7 +58,7 @@ internal sealed class SearchQueries(
             excluded = excluded.Add(new Clause.Term(SearchLabelTerms.WithoutCentreTerm));
         }
 
-        var tiers = SearchTiers.ClausePerTier(wanted);
+        var tiers = SearchTiers.ClausePerTier(criteria);
         List<FoundRow> rows = [];
         for (var tier = after?.Tier ?? 0; tier < tiers.Length && rows.Count < limit; tier++)
         {
@@ -79,7 +79,7 @@ internal sealed class SearchQueries(
         }
 
         var texts = await LoadStoredTexts(rows, cancellation);
-        Snippets snippets = new(wanted);
+        Snippets snippets = new(criteria);
         var hits = rows.Select(it => ToSearchResult(it, texts, snippets, selection.Language));
         return await warnings.AddWarningsTo([.. hits], cancellation);
     }

@@ -51,13 +51,13 @@ internal static class SearchTerms
     /// The maximum length of the terms of one text. PostgreSQL allows 1 MB of distinct terms for a document, and an
     /// update has up to five texts. Even a book is shorter.
     /// </summary>
-    public const int MostBytes = 180_000;
+    public const int MaxBytes = 180_000;
 
     /// <summary>
     /// The cache limit. Few words make up most of each text, and splitting compounds is expensive. Numbers are not
     /// cached, because most occur once.
     /// </summary>
-    private const int MostForms = 10_000;
+    private const int MaxForms = 10_000;
 
     private static readonly ConcurrentDictionary<string, ImmutableArray<string>> forms = new(StringComparer.Ordinal);
 
@@ -117,7 +117,7 @@ internal static class SearchTerms
     private static ImmutableArray<string> ComputeAndCacheForms(string word)
     {
         // Only when a word is added: counting the entries locks the whole dictionary.
-        if (forms.Count > MostForms)
+        if (forms.Count > MaxForms)
         {
             forms.Clear();
         }
@@ -156,7 +156,7 @@ internal static class SearchTerms
         private void Add(string term)
         {
             var bytes = _known.Contains(term) ? 2 : term.Length + 8;
-            if (_bytes + bytes <= MostBytes)
+            if (_bytes + bytes <= MaxBytes)
             {
                 _known.Add(term);
                 _bytes += bytes;

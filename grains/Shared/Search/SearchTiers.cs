@@ -12,17 +12,17 @@ namespace NetworkBackend.Shared.Search;
 internal static class SearchTiers
 {
     /// <summary>The query for each tier, best first; null for a tier without results.</summary>
-    public static ImmutableArray<Clause?> ClausePerTier(ImmutableArray<SearchCriterion> wanted)
+    public static ImmutableArray<Clause?> ClausePerTier(ImmutableArray<SearchCriterion> criteria)
     {
-        var standsInTitle = AllOf(wanted.Select(it => it.ExactClause(SearchTerms.InTitle)));
-        var stands = AllOf(wanted.Select(it => it.ExactClause(SearchTerms.Anywhere)));
-        if (wanted.All(it => it.Forms.IsEmpty))
+        var standsInTitle = AllOf(criteria.Select(it => it.ExactClause(SearchTerms.InTitle)));
+        var stands = AllOf(criteria.Select(it => it.ExactClause(SearchTerms.Anywhere)));
+        if (criteria.All(it => it.Forms.IsEmpty))
         {
             return [standsInTitle, null, new Clause.Except(stands, standsInTitle), null];
         }
 
-        var inTitle = AllOf(wanted.Select(it => it.AnyFormClause(SearchTerms.InTitle, SearchTerms.FormInTitle)));
-        var somewhere = AllOf(wanted.Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)));
+        var inTitle = AllOf(criteria.Select(it => it.AnyFormClause(SearchTerms.InTitle, SearchTerms.FormInTitle)));
+        var somewhere = AllOf(criteria.Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)));
         return
         [
             standsInTitle,

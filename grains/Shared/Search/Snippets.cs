@@ -5,9 +5,9 @@ using NetworkBackend.Shared.Search.Words;
 namespace NetworkBackend.Shared.Search;
 
 /// <summary>Highlights matches in texts and selects snippets. One instance per search.</summary>
-internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
+internal sealed class Snippets(ImmutableArray<SearchCriterion> criteria)
 {
-    private const int LongestSnippet = 240;
+    private const int MaxSnippetLength = 240;
 
     /// <summary>The number of characters shown before the first match.</summary>
     private const int Lead = 60;
@@ -16,17 +16,17 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     /// The maximum number of characters to search, some twenty pages. If the matches come later, the snippet is the
     /// beginning of the text.
     /// </summary>
-    private const int MostRead = 50_000;
+    private const int MaxSearchedLength = 50_000;
 
     /// <summary>The maximum number of matches to compare for the best snippet.</summary>
-    private const int MostCompared = 200;
+    private const int MaxComparedMatches = 200;
 
     private readonly Dictionary<string, int> _fits = new(StringComparer.Ordinal);
 
     /// <summary>The search terms that are no phrases, each with its index and its plain spellings.</summary>
     private readonly (SearchCriterion Term, int Index, string[] Spellings)[] _singles =
     [
-        .. wanted
+        .. criteria
             .Index()
             .Where(it => it.Item.Words.Length == 1)
             .Select(it => (it.Item, it.Index, WordForms.PlainSpellings(it.Item.Words[0]).ToArray())),
@@ -43,7 +43,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     {
         // First, because it can shorten the text.
         text = text.ReplaceLineEndings(" ");
-        var matches = FindMatches(text).Take(MostCompared).ToImmutableArray();
+        var matches = FindMatches(text).Take(MaxComparedMatches).ToImmutableArray();
         var best = matches
             .Select((first, i) => (first.Mark.Start, Count: CountTermsInSnippet(matches, i)))
             .OrderByDescending(it => it.Count)
@@ -63,7 +63,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     /// </summary>
     private static int CountTermsInSnippet(ImmutableArray<(TextMark Mark, int Fits)> matches, int first)
     {
-        var end = matches[first].Mark.Start + LongestSnippet - Lead;
+        var end = matches[first].Mark.Start + MaxSnippetLength - Lead;
         HashSet<int> fits = [];
         for (var i = first; i < matches.Length && matches[i].Mark.Start < end; i++)
         {
@@ -80,20 +80,20 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
 
     private static (int From, int To) SnippetRangeAround(string text, int around)
     {
-        if (text.Length <= LongestSnippet)
+        if (text.Length <= MaxSnippetLength)
         {
             return (0, text.Length);
         }
 
         var from = around <= Lead ? 0 : FirstWordStart(text, around - Lead, around);
-        var last = Math.Min(text.Length, from + LongestSnippet);
+        var last = Math.Min(text.Length, from + MaxSnippetLength);
         if (last == text.Length)
         {
             return (from, last);
         }
 
         var blank = text.LastIndexOf(' ', last, last - from);
-        return (from, blank > from + (LongestSnippet / 2) ? blank : GraphemeBoundaryBefore(text, last));
+        return (from, blank > from + (MaxSnippetLength / 2) ? blank : GraphemeBoundaryBefore(text, last));
     }
 
     /// <summary>The first start of a word within a range; without one, a boundary between graphemes.</summary>
@@ -127,7 +127,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     /// <summary>The matching words, with the index of the search term that each matches.</summary>
     private IEnumerable<(TextMark Mark, int Fits)> FindMatches(string text)
     {
-        FoundWord[] words = [.. SearchWords.Split(text.Length > MostRead ? text[..MostRead] : text)];
+        FoundWord[] words = [.. SearchWords.Split(text.Length > MaxSearchedLength ? text[..MaxSearchedLength] : text)];
         var end = 0;
         for (var i = 0; i < words.Length; i++)
         {
@@ -146,9 +146,9 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     /// </summary>
     private (int Fits, int Count) FindMatchingTermIndex(FoundWord[] words, int at)
     {
-        for (var i = 0; i < wanted.Length; i++)
+        for (var i = 0; i < criteria.Length; i++)
         {
-            if (wanted[i].Words is { Length: > 1 } phrase && IsPhraseAt(phrase, words, at))
+            if (criteria[i].Words is { Length: > 1 } phrase && IsPhraseAt(phrase, words, at))
             {
                 return (i, phrase.Length);
             }

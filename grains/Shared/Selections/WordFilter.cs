@@ -12,10 +12,10 @@ namespace NetworkBackend.Selections;
 internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string words)
 {
     private const int FirstBatch = 200;
-    private const int LargestBatch = 5000;
+    private const int MaxBatchSize = 5000;
     private const int IdsAtOnce = 500;
 
-    private readonly Clause.All match = new([
+    private readonly Clause.All _match = new([
         .. SearchCriterion
             .ParseQuery(words)
             .Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)),
@@ -25,9 +25,9 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     public async Task<HashSet<string>> MatchingIdsAmong(IEnumerable<string> ids, CancellationToken cancellation)
     {
         HashSet<string> found = [];
-        foreach (var some in match.Clauses.IsEmpty ? [] : ids.Chunk(IdsAtOnce))
+        foreach (var some in _match.Clauses.IsEmpty ? [] : ids.Chunk(IdsAtOnce))
         {
-            found.UnionWith(await index.MatchingIdsAmong(match, kind, some, cancellation));
+            found.UnionWith(await index.MatchingIdsAmong(_match, kind, some, cancellation));
         }
 
         return found;
@@ -53,9 +53,9 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
         // Nearly all documents are updates, so their label would only cost time.
         Clause[] ofKind = kind == ThingKind.Update ? [] : [new Clause.Term(SearchLabelTerms.KindTerm(kind))];
         var labels = criteria.Select(it => new Clause.Any([.. LabelTermsOf(it).Select(term => new Clause.Term(term))]));
-        Clause.All clause = new([match, .. ofKind, .. labels.Where(it => !it.Clauses.IsEmpty)]);
+        Clause.All clause = new([_match, .. ofKind, .. labels.Where(it => !it.Clauses.IsEmpty)]);
         SearchRange range = new(long.MaxValue, from, to);
-        for (var size = FirstBatch; !match.Clauses.IsEmpty; size = Math.Min(size * 4, LargestBatch))
+        for (var size = FirstBatch; !_match.Clauses.IsEmpty; size = Math.Min(size * 4, MaxBatchSize))
         {
             var rows = await index.Find(
                 clause,

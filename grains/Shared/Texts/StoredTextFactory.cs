@@ -11,10 +11,10 @@ namespace NetworkBackend.Shared.Texts;
 internal static partial class StoredTextFactory
 {
     private const int SummaryLength = 280;
-    private const int LongestTitle = 300;
+    private const int MaxTitleLength = 300;
 
     /// <summary>Summaries ignore text after this many characters, unless words may be struck out.</summary>
-    private const int MostSummarised = 4000;
+    private const int MaxSummarisedLength = 4000;
 
     public static StoredText ToStored(string title, string body) =>
         new(Hash(title, body), title, Summarise(body), body);
@@ -27,7 +27,7 @@ internal static partial class StoredTextFactory
     {
         var plain = ToPlainText(body);
         var summary =
-            body.Length > MostSummarised || UnpunctuatedLinePattern().IsMatch(body) || MayHaveStruckOutWords(body)
+            body.Length > MaxSummarisedLength || UnpunctuatedLinePattern().IsMatch(body) || MayHaveStruckOutWords(body)
                 ? Summarise(body)
                 : TruncateSummary(plain);
         return new(Hash(title, body), title, summary, body)
@@ -56,7 +56,9 @@ internal static partial class StoredTextFactory
 
     /// <summary>A title of the maximum length, cut between characters as readers see them.</summary>
     public static string TruncateTitle(string heading) =>
-        heading.Length <= LongestTitle ? heading : $"{heading[..GraphemeBoundaryBefore(heading, LongestTitle - 1)]}…";
+        heading.Length <= MaxTitleLength
+            ? heading
+            : $"{heading[..GraphemeBoundaryBefore(heading, MaxTitleLength - 1)]}…";
 
     /// <summary>
     /// The beginning of a text as plain text: at most 280 characters, cut between words if possible, and never within a
@@ -65,8 +67,8 @@ internal static partial class StoredTextFactory
     public static string Summarise(string body)
     {
         // A cut could remove the mark that closes struck-out words, which would then show.
-        var shouldCut = body.Length > MostSummarised && !MayHaveStruckOutWords(body);
-        var beginning = shouldCut ? body[..GraphemeBoundaryBefore(body, MostSummarised)] : body;
+        var shouldCut = body.Length > MaxSummarisedLength && !MayHaveStruckOutWords(body);
+        var beginning = shouldCut ? body[..GraphemeBoundaryBefore(body, MaxSummarisedLength)] : body;
         var punctuated = UnpunctuatedLinePattern().Replace(beginning, "$0.");
         return TruncateSummary(ToExcerptText(punctuated));
     }

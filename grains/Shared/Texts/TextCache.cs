@@ -6,13 +6,13 @@ namespace NetworkBackend.Shared.Texts;
 /// </summary>
 internal sealed class TextCache(IEventStore store)
 {
-    private const int MostKept = 10;
+    private const int MaxCachedTexts = 10;
 
     /// <summary>More texts at once are a page of a list, which is seldom read twice.</summary>
-    private const int MostAtOnce = 5;
+    private const int MaxTextsAtOnce = 5;
 
     /// <summary>The maximum length to keep. Submitted files are longer, and seldom read twice.</summary>
-    private const int LongestKept = 200_000;
+    private const int MaxCachedLength = 200_000;
 
     private readonly OrderedDictionary<string, StoredText> _kept = new(StringComparer.Ordinal);
     private ImmutableHashSet<string> _erased = [];
@@ -29,7 +29,7 @@ internal sealed class TextCache(IEventStore store)
         if (missing.Length > 0)
         {
             var read = await store.ReadTexts(stream, missing, cancellation);
-            AddToCache(missing.Length > MostAtOnce ? [] : read.Values);
+            AddToCache(missing.Length > MaxTextsAtOnce ? [] : read.Values);
             texts = texts.SetItems(read);
         }
 
@@ -39,12 +39,12 @@ internal sealed class TextCache(IEventStore store)
     /// <summary>Keeps texts that will probably be needed next.</summary>
     public void AddToCache(IEnumerable<StoredText> texts)
     {
-        foreach (var text in texts.Where(it => it.Body.Length <= LongestKept && !_erased.Contains(it.Hash)))
+        foreach (var text in texts.Where(it => it.Body.Length <= MaxCachedLength && !_erased.Contains(it.Hash)))
         {
             _kept[text.Hash] = text;
         }
 
-        while (_kept.Count > MostKept)
+        while (_kept.Count > MaxCachedTexts)
         {
             _kept.RemoveAt(0);
         }

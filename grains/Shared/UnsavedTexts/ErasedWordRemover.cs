@@ -12,7 +12,7 @@ internal sealed partial class ErasedWordRemover
 {
     public const string Gap = "[…]";
 
-    private const int ShortestNumber = 5;
+    private const int MinNumberLength = 5;
 
     private readonly HashSet<string> _remaining;
     private readonly Func<string, bool> _hasMark;
@@ -116,7 +116,7 @@ internal sealed partial class ErasedWordRemover
     private static bool IsCapitalised(string word) => char.IsUpper(word[0]);
 
     private static bool IsAddressOrNumber(string word) =>
-        word.Contains('@', StringComparison.Ordinal) || (word.Length >= ShortestNumber && word.All(char.IsAsciiDigit));
+        word.Contains('@', StringComparison.Ordinal) || (word.Length >= MinNumberLength && word.All(char.IsAsciiDigit));
 
     private static string[] WordsOf(string text) => [.. WordPattern().Matches(text).Select(it => it.Value)];
 

@@ -22,8 +22,8 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         CancellationToken cancellation
     )
     {
-        var stored = await StreamTexts.ReadUnerasedTexts(readModel, stream, cancellation);
-        var byErasure = stored
+        var storedTexts = await StreamTexts.ReadUnerasedTexts(readModel, stream, cancellation);
+        var byErasure = storedTexts
             .Concat(extras.Texts)
             .ToLookup(text => extras.ExtraStatements.Any(it => it.ErasesTextWithHash?.Invoke(text.Hash) == true));
         if (!byErasure.Contains(true))

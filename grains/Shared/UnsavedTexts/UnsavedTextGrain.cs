@@ -260,7 +260,7 @@ internal sealed class UnsavedTextGrain(
         ContinuedText? continued
     )
     {
-        if (continued is not { } shown)
+        if (continued is not { } shownText)
         {
             return [];
         }
@@ -268,7 +268,7 @@ internal sealed class UnsavedTextGrain(
         return
         [
             Statement.Of(
-                $"DELETE FROM unsaved_text WHERE owner = {owner} AND form = {form} AND number = {shown.Number} AND version = {shown.Version} AND NOT ended"
+                $"DELETE FROM unsaved_text WHERE owner = {owner} AND form = {form} AND number = {shownText.Number} AND version = {shownText.Version} AND NOT ended"
             ),
         ];
     }

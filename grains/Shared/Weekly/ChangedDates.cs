@@ -28,14 +28,14 @@ internal static class ChangedDates
     {
         var day = times.ScheduleOn(date);
         var earlier = day.Times.IsEmpty ? null : day.Exception;
-        var all = day
+        var allDays = day
             .Times.Append(time)
             .DistinctBy(it => (it.Starts, it.Ends))
             .Select(it => it == time ? it : it with { Overnight = it.LooksLikeSlip });
         return new(
             date,
             null,
-            [.. all.OrderBy(it => it.Starts)],
+            [.. allDays.OrderBy(it => it.Starts)],
             Reason: earlier?.Reason,
             DespiteClosing: earlier?.DespiteClosing ?? false
         );
@@ -47,15 +47,15 @@ internal static class ChangedDates
         || !times.ScheduleOn(date).Times.IsEmpty
         || times.Exceptions.Any(it => it.IsClosing && (it.Date, it.Last) == (date, date));
 
-    private static bool OutlivesItsSeries(WeeklyException date, WeeklyTimes before, WeeklyTimes after)
+    private static bool OutlivesItsSeries(WeeklyException exception, WeeklyTimes before, WeeklyTimes after)
     {
-        var day = date.Date;
-        var stored = before.Exceptions.FirstOrDefault(it =>
-            (it.Date, it.Last) == (day, day) && it.Times.SequenceEqual(date.Times)
+        var day = exception.Date;
+        var storedException = before.Exceptions.FirstOrDefault(it =>
+            (it.Date, it.Last) == (day, day) && it.Times.SequenceEqual(exception.Times)
         );
         if (
-            stored is null
-            || date is not { OnClosedDays: null, OpensClosedDays: true, Times.IsEmpty: false }
+            storedException is null
+            || exception is not { OnClosedDays: null, OpensClosedDays: true, Times.IsEmpty: false }
             || !after.UsualTimesOn(day).IsEmpty
         )
         {
@@ -63,7 +63,7 @@ internal static class ChangedDates
         }
 
         // The first case is the same change once more.
-        return !stored.OpensClosedDays
+        return !storedException.OpensClosedDays
             || !before.UsualTimesOn(day).IsEmpty
             || (before.AppliesOn(day) && !after.AppliesOn(day));
     }

@@ -11,7 +11,7 @@ internal static class ClosedDayRemovals
     public const string Kind = "days-closed";
 
     /// <summary>An exception cannot be longer.</summary>
-    private const int LongestRun = 366;
+    private const int MaxConsecutiveDays = 366;
 
     public static IEnumerable<Removal> RemovalsBetween(WeeklyTimes before, WeeklyTimes after, DateOnly today) =>
         before.Exceptions.SequenceEqual(after.Exceptions)
@@ -48,7 +48,7 @@ internal static class ClosedDayRemovals
         [
             .. days.Index()
                 .GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item)
-                .SelectMany(run => run.Chunk(LongestRun)),
+                .SelectMany(run => run.Chunk(MaxConsecutiveDays)),
         ];
 
     private static IEnumerable<DateOnly> DaysBetween(DateOnly first, DateOnly last) =>

@@ -4,14 +4,14 @@ namespace NetworkBackend.Weekly;
 internal static class WeeklyRules
 {
     /// <summary>Every time that returns has a date within so many days.</summary>
-    private const int Furthest = 366;
+    private const int MaxDaysToNextDate = 366;
 
-    private const int LongestException = 366;
+    private const int MaxExceptionDays = 366;
 
     /// <summary>The calendar ends before anything could be computed from a later day.</summary>
-    private static readonly DateOnly latest = DateOnly.MaxValue.AddDays(-Furthest);
+    private static readonly DateOnly latest = DateOnly.MaxValue.AddDays(-MaxDaysToNextDate);
 
-    private static readonly DateOnly earliest = DateOnly.MinValue.AddDays(2 * Furthest);
+    private static readonly DateOnly earliest = DateOnly.MinValue.AddDays(2 * MaxDaysToNextDate);
 
     /// <summary>What is wrong with the times, naming the element; null if nothing is.</summary>
     public static Refusal? Check(this WeeklyTimes times)
@@ -23,17 +23,17 @@ internal static class WeeklyRules
 
         foreach (var (index, time) in times.Times.Index())
         {
-            if (Check(times, time) is { } wrong)
+            if (Check(times, time) is { } refusal)
             {
-                return wrong with { Elements = [index] };
+                return refusal with { Elements = [index] };
             }
         }
 
         foreach (var (index, exception) in times.Exceptions.Index())
         {
-            if (Check(exception, times.Exceptions.Take(index)) is { } wrong)
+            if (Check(exception, times.Exceptions.Take(index)) is { } refusal)
             {
-                return wrong with { Elements = [index] };
+                return refusal with { Elements = [index] };
             }
         }
 
@@ -54,7 +54,7 @@ internal static class WeeklyRules
     private static Refusal? Check(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>
         exception switch
         {
-            _ when exception.Last.DayNumber - exception.Date.DayNumber is < 0 or > LongestException =>
+            _ when exception.Last.DayNumber - exception.Date.DayNumber is < 0 or > MaxExceptionDays =>
                 WeeklyRefusals.ExceptionDays,
             _ when exception.Last > latest => WeeklyRefusals.ExceptionDays,
             _ when exception.Times.Any(IsLikelyTypo) => WeeklyRefusals.ExceptionEndsTooEarly,
@@ -69,8 +69,11 @@ internal static class WeeklyRules
     private static bool HasAnyOccurrence(WeeklyTimes times)
     {
         // Without a first day, any year will do.
-        var first = times.From ?? times.Until?.AddDays(-Furthest) ?? new DateOnly(2026, 1, 1);
-        var last = times.Until is { } until && until < first.AddDays(Furthest) ? until : first.AddDays(Furthest);
+        var first = times.From ?? times.Until?.AddDays(-MaxDaysToNextDate) ?? new DateOnly(2026, 1, 1);
+        var last =
+            times.Until is { } until && until < first.AddDays(MaxDaysToNextDate)
+                ? until
+                : first.AddDays(MaxDaysToNextDate);
         return times.ScheduledDaysBetween(first, last).Any();
     }
 }

@@ -8,8 +8,8 @@ internal sealed class Diagonals(int width, int height)
 {
     private readonly int[] _reached = new int[width + height + 3];
     private readonly int _zero = height + 1;
-    private int _least;
-    private int _most;
+    private int _minDiagonal;
+    private int _maxDiagonal;
 
     public int Lowest { get; private set; }
 
@@ -25,8 +25,8 @@ internal sealed class Diagonals(int width, int height)
 
     public void BeginSearch(EditGraphBox box, int diagonal, int reached)
     {
-        _least = box.Left - box.Bottom;
-        _most = box.Right - box.Top;
+        _minDiagonal = box.Left - box.Bottom;
+        _maxDiagonal = box.Right - box.Top;
         Lowest = Highest = diagonal;
         this[diagonal] = reached;
     }
@@ -38,7 +38,7 @@ internal sealed class Diagonals(int width, int height)
     /// <param name="nothing">The value of a diagonal that the search has not reached.</param>
     public void WidenRange(int nothing)
     {
-        if (Lowest > _least)
+        if (Lowest > _minDiagonal)
         {
             this[--Lowest - 1] = nothing;
         }
@@ -47,7 +47,7 @@ internal sealed class Diagonals(int width, int height)
             Lowest++;
         }
 
-        if (Highest < _most)
+        if (Highest < _maxDiagonal)
         {
             this[++Highest + 1] = nothing;
         }

@@ -10,7 +10,7 @@ internal sealed class EditScript(int[] before, int[] after)
     // The maximum number of elements to compare, which takes a fraction of a second.
     private const int Budget = 16_000_000;
 
-    private readonly int _mostSteps = Math.Clamp(Budget / (before.Length + after.Length + 1), 64, 1024);
+    private readonly int _maxSteps = Math.Clamp(Budget / (before.Length + after.Length + 1), 64, 1024);
     private readonly Diagonals _forward = new(before.Length, after.Length);
     private readonly Diagonals _backward = new(before.Length, after.Length);
     private readonly Stack<EditGraphBox> _open = [];
@@ -22,9 +22,9 @@ internal sealed class EditScript(int[] before, int[] after)
     public bool[] Added { get; } = new bool[after.Length];
 
     /// <summary>Compares a part of one sequence with a part of the other.</summary>
-    public void MarkDifferencesIn(EditGraphBox whole)
+    public void MarkDifferencesIn(EditGraphBox wholeBox)
     {
-        _open.Push(whole);
+        _open.Push(wholeBox);
         while (_open.TryPop(out var box))
         {
             box = TrimCommonEnds(box);
@@ -66,7 +66,7 @@ internal sealed class EditScript(int[] before, int[] after)
         _forward.BeginSearch(box, box.Left - box.Top, box.Left);
         _backward.BeginSearch(box, box.Right - box.Bottom, box.Right);
         var isOdd = ((box.Width - box.Height) & 1) != 0;
-        for (var steps = 1; steps <= _mostSteps; steps++)
+        for (var steps = 1; steps <= _maxSteps; steps++)
         {
             if (StepForward(box, isOdd) is { } met)
             {

@@ -10,7 +10,7 @@ namespace NetworkBackend.Shared.Texts;
 internal static class ParagraphAmendments
 {
     /// <summary>Each open amendment is read and merged whenever a party opens the text's page.</summary>
-    private const int MostChanges = 200;
+    private const int MaxChanges = 200;
 
     /// <summary>The amendments in the text's order; none if only the empty lines between paragraphs differ.</summary>
     /// <remarks>An edit beyond the limit above stays one amendment.</remarks>
@@ -19,7 +19,7 @@ internal static class ParagraphAmendments
     {
         var changes = ParagraphDifference.ChangesBetween(before, after.Text);
         var text = BlockText.Of(ParagraphDifference.WithFinalEmptyLine(before));
-        var groups = changes.Count > MostChanges ? [changes] : GroupDependentChanges(text, changes);
+        var groups = changes.Count > MaxChanges ? [changes] : GroupDependentChanges(text, changes);
         return [.. groups.Select(it => ToAmendment(text, it)).OfType<Replacement>()];
     }
 

@@ -4,7 +4,7 @@ namespace NetworkBackend.Shared.Texts;
 internal sealed class ParagraphChange
 {
     /// <summary>More sentences than this are a rewrite, in which no moved ones are looked for by similarity.</summary>
-    private const int MostComparedSentences = 200;
+    private const int MaxComparedSentences = 200;
 
     private readonly List<WordSet> _lost;
     private readonly List<WordSet> _gained;
@@ -19,8 +19,8 @@ internal sealed class ParagraphChange
         _removed = [.. oldSentences.Except(newSentences)];
         _written = [.. newSentences.Except(oldSentences)];
 
-        var removedWords = _removed.Take(MostComparedSentences).Select(WordSet.Of).ToList();
-        var writtenWords = _written.Take(MostComparedSentences).Select(WordSet.Of).ToList();
+        var removedWords = _removed.Take(MaxComparedSentences).Select(WordSet.Of).ToList();
+        var writtenWords = _written.Take(MaxComparedSentences).Select(WordSet.Of).ToList();
         _lost = removedWords.FindAll(it => !writtenWords.Exists(it.Resembles));
         _gained = writtenWords.FindAll(it => !removedWords.Exists(it.Resembles));
     }

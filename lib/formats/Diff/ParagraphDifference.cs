@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Texts;
 internal static class ParagraphDifference
 {
     /// <summary>In a changed passage with more pairs of paragraphs than this, none are paired by their words.</summary>
-    private const int MostPairs = 40_000;
+    private const int MaxPairs = 40_000;
 
     /// <summary>The changes in order. Their ranges refer to the first text <see cref="WithFinalEmptyLine"/>.</summary>
     public static List<ParagraphChange> ChangesBetween(string before, string after)
@@ -17,7 +17,7 @@ internal static class ParagraphDifference
         return
         [
             .. RangesAroundPairs(new EditGraphBox(0, old.Count, 0, written.Count), unchanged)
-                .SelectMany(passage => SplitIntoParagraphPairs(passage, old, written))
+                .SelectMany(box => SplitIntoParagraphPairs(box, old, written))
                 .Select(it => new ParagraphChange(
                     old[..it.Left].Sum(paragraph => paragraph.Length),
                     string.Concat(old[it.Left..it.Right]),
@@ -63,11 +63,11 @@ internal static class ParagraphDifference
     }
 
     /// <summary>The passages before, between and after pairs of paragraphs.</summary>
-    private static IEnumerable<EditGraphBox> RangesAroundPairs(EditGraphBox whole, List<(int Old, int New)> pairs)
+    private static IEnumerable<EditGraphBox> RangesAroundPairs(EditGraphBox wholeBox, List<(int Old, int New)> pairs)
     {
-        var left = whole.Left;
-        var top = whole.Top;
-        foreach (var (right, bottom) in pairs.Append((whole.Right, whole.Bottom)))
+        var left = wholeBox.Left;
+        var top = wholeBox.Top;
+        foreach (var (right, bottom) in pairs.Append((wholeBox.Right, wholeBox.Bottom)))
         {
             if (right > left || bottom > top)
             {
@@ -81,39 +81,39 @@ internal static class ParagraphDifference
 
     /// <summary>Pairs similar paragraphs, and between them those that have kept their number and place.</summary>
     private static IEnumerable<EditGraphBox> SplitIntoParagraphPairs(
-        EditGraphBox passage,
+        EditGraphBox box,
         List<string> old,
         List<string> written
     )
     {
-        var similar = SimilarPairs(passage, old, written);
-        var others = RangesAroundPairs(passage, similar).SelectMany(PairByPlace);
+        var similar = SimilarPairs(box, old, written);
+        var others = RangesAroundPairs(box, similar).SelectMany(PairByPlace);
         return similar.Select(it => BoxOfPair(it.Old, it.New)).Concat(others).OrderBy(it => (it.Left, it.Top));
     }
 
-    private static IEnumerable<EditGraphBox> PairByPlace(EditGraphBox passage) =>
-        passage.Width == passage.Height
-            ? Enumerable.Range(0, passage.Width).Select(it => BoxOfPair(passage.Left + it, passage.Top + it))
-            : [passage];
+    private static IEnumerable<EditGraphBox> PairByPlace(EditGraphBox box) =>
+        box.Width == box.Height
+            ? Enumerable.Range(0, box.Width).Select(it => BoxOfPair(box.Left + it, box.Top + it))
+            : [box];
 
     private static EditGraphBox BoxOfPair(int old, int written) => new(old, old + 1, written, written + 1);
 
     /// <summary>Takes the most similar pairs first, and leaves out those that would change the order.</summary>
-    private static List<(int Old, int New)> SimilarPairs(EditGraphBox passage, List<string> old, List<string> written)
+    private static List<(int Old, int New)> SimilarPairs(EditGraphBox box, List<string> old, List<string> written)
     {
-        if ((long)passage.Width * passage.Height > MostPairs)
+        if ((long)box.Width * box.Height > MaxPairs)
         {
             return [];
         }
 
-        var oldWords = old[passage.Left..passage.Right].ConvertAll(WordSet.Of);
-        var newWords = written[passage.Top..passage.Bottom].ConvertAll(WordSet.Of);
+        var oldWords = old[box.Left..box.Right].ConvertAll(WordSet.Of);
+        var newWords = written[box.Top..box.Bottom].ConvertAll(WordSet.Of);
         var candidates =
             from one in oldWords.Index()
             from other in newWords.Index()
             where one.Item.Resembles(other.Item)
             orderby one.Item.PercentSharedWith(other.Item) descending, Math.Abs(one.Index - other.Index)
-            select (Old: passage.Left + one.Index, New: passage.Top + other.Index);
+            select (Old: box.Left + one.Index, New: box.Top + other.Index);
 
         List<(int Old, int New)> pairs = [];
         foreach (var candidate in candidates)

@@ -9,7 +9,7 @@ namespace NetworkBackend.Shared.Texts;
 internal sealed partial class SentenceDifference
 {
     /// <summary>A changed passage with more pairs of segments than this is compared by position.</summary>
-    private const int MostPairs = 10_000;
+    private const int MaxPairs = 10_000;
 
     private readonly List<SentenceOrLineBreak> _before;
     private readonly HashSet<string> _added;
@@ -22,8 +22,8 @@ internal sealed partial class SentenceDifference
             .. Enumerable.Range(0, SlotIndexOfSegment(before.Count)).Select(_ => new List<SentenceOrLineBreak>()),
         ];
         var unchanged = UnchangedPairs(before, after);
-        var kept = unchanged.Select(it => after[it.New]);
-        _added = [.. after.Except(kept).Where(it => !it.IsLineBreak).Select(it => it.Text)];
+        var keptSegments = unchanged.Select(it => after[it.New]);
+        _added = [.. after.Except(keptSegments).Where(it => !it.IsLineBreak).Select(it => it.Text)];
 
         var oldStart = 0;
         var newStart = 0;
@@ -70,30 +70,30 @@ internal sealed partial class SentenceDifference
     }
 
     /// <summary>Puts the segments that replace a passage into its slots.</summary>
-    private void AlignIntoSlots(int from, int to, List<SentenceOrLineBreak> written)
+    private void AlignIntoSlots(int from, int to, List<SentenceOrLineBreak> writtenSegments)
     {
         var replaced = _before[from..to];
         var next = 0;
         var freeSlot = SlotIndexOfSegment(from) - 1;
-        foreach (var (old, current) in PairSimilarSentences(replaced, written))
+        foreach (var (old, current) in PairSimilarSentences(replaced, writtenSegments))
         {
-            SegmentsBySlot[freeSlot].AddRange(written[next..current]);
-            SegmentsBySlot[SlotIndexOfSegment(from + old)].Add(written[current]);
+            SegmentsBySlot[freeSlot].AddRange(writtenSegments[next..current]);
+            SegmentsBySlot[SlotIndexOfSegment(from + old)].Add(writtenSegments[current]);
             freeSlot = SlotIndexOfSegment(from + old) + 1;
             next = current + 1;
         }
 
-        SegmentsBySlot[freeSlot].AddRange(written[next..]);
-        MarkMovedSentences(from, to, written);
+        SegmentsBySlot[freeSlot].AddRange(writtenSegments[next..]);
+        MarkMovedSentences(from, to, writtenSegments);
     }
 
-    private void MarkMovedSentences(int from, int to, List<SentenceOrLineBreak> written)
+    private void MarkMovedSentences(int from, int to, List<SentenceOrLineBreak> writtenSegments)
     {
         var byRemoval = Enumerable
             .Range(from, to - from)
             .ToLookup(it => SegmentsBySlot[SlotIndexOfSegment(it)].Count == 0);
         var wordsOfOthers = byRemoval[false].SelectMany(it => WordsOf(_before[it])).ToHashSet();
-        var newWords = written.SelectMany(WordsOf).ToHashSet();
+        var newWords = writtenSegments.SelectMany(WordsOf).ToHashSet();
         foreach (var removed in byRemoval[true])
         {
             var words = WordsOf(_before[removed]).Where(it => !wordsOfOthers.Contains(it)).ToList();
@@ -107,27 +107,27 @@ internal sealed partial class SentenceDifference
     /// <summary>Pairs as many old sentences as possible with new ones, in order, and prefers similar ones.</summary>
     private static List<(int Old, int New)> PairSimilarSentences(
         List<SentenceOrLineBreak> old,
-        List<SentenceOrLineBreak> written
+        List<SentenceOrLineBreak> writtenSegments
     )
     {
-        if ((long)old.Count * written.Count > MostPairs)
+        if ((long)old.Count * writtenSegments.Count > MaxPairs)
         {
-            return [.. Enumerable.Range(0, Math.Min(old.Count, written.Count)).Select(it => (it, it))];
+            return [.. Enumerable.Range(0, Math.Min(old.Count, writtenSegments.Count)).Select(it => (it, it))];
         }
 
         var oldWords = old.ConvertAll(WordsOf);
-        var newWords = written.ConvertAll(WordsOf);
-        var best = Enumerable.Range(0, old.Count + 1).Select(_ => new int[written.Count + 1]).ToArray();
+        var newWords = writtenSegments.ConvertAll(WordsOf);
+        var best = Enumerable.Range(0, old.Count + 1).Select(_ => new int[writtenSegments.Count + 1]).ToArray();
         for (var x = old.Count - 1; x >= 0; x--)
         {
-            for (var y = written.Count - 1; y >= 0; y--)
+            for (var y = writtenSegments.Count - 1; y >= 0; y--)
             {
                 best[x][y] = Math.Max(ScoreIfPaired(x, y), Math.Max(best[x + 1][y], best[x][y + 1]));
             }
         }
 
         List<(int, int)> pairs = [];
-        for (int x = 0, y = 0; x < old.Count && y < written.Count; )
+        for (int x = 0, y = 0; x < old.Count && y < writtenSegments.Count; )
         {
             if (best[x][y] == ScoreIfPaired(x, y))
             {
@@ -146,7 +146,7 @@ internal sealed partial class SentenceDifference
         return pairs;
 
         int ScoreIfPaired(int x, int y) =>
-            (old[x].IsLineBreak, written[y].IsLineBreak) switch
+            (old[x].IsLineBreak, writtenSegments[y].IsLineBreak) switch
             {
                 (false, false) => best[x + 1][y + 1] + 100_000 + PercentOfWordsShared(oldWords[x], newWords[y]),
                 (true, true) => best[x + 1][y + 1] + 20,

@@ -48,13 +48,13 @@ internal sealed record Tokens(int[] TokenIds, int[] StartOffsets)
         var last = TokenKind.Single;
         for (var at = 0; at < text.Length; at += StringInfo.GetNextTextElementLength(text, at))
         {
-            var sort = IsInsideANumber(text, at) ? TokenKind.Word : TokenKindAt(text, at);
-            if (sort == TokenKind.Single || sort != last)
+            var kind = IsInsideANumber(text, at) ? TokenKind.Word : TokenKindAt(text, at);
+            if (kind == TokenKind.Single || kind != last)
             {
                 starts.Add(at);
             }
 
-            last = sort;
+            last = kind;
         }
 
         starts.Add(text.Length);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Shared.Exports;
 /// name-value pairs below the title.
 /// </summary>
 internal sealed record DocumentModel(
-    DocumentPhrases Wording,
+    DocumentPhrases Phrases,
     string Title,
     string AuthorName,
     DateTimeOffset DocumentDate,
@@ -16,18 +16,18 @@ internal sealed record DocumentModel(
 )
 {
     /// <summary>The deepest heading level in the table of contents.</summary>
-    private const int DeepestListed = 3;
+    private const int MaxListedLevel = 3;
 
     /// <summary>The headings in the table of contents; empty for a document without one.</summary>
     public ImmutableArray<Heading> ContentsHeadings { get; init; } =
-    [.. Blocks.SelectMany(HeadingsIn).Where(it => it.Level <= DeepestListed)];
+    [.. Blocks.SelectMany(HeadingsIn).Where(it => it.Level <= MaxListedLevel)];
 
     /// <summary>All headings, in order.</summary>
     public IEnumerable<Heading> AllHeadings => Blocks.SelectMany(HeadingsIn);
 
     /// <summary>Creates a document, converts names and values to plain text, and drops empty facts.</summary>
     public static DocumentModel Of(
-        DocumentPhrases wording,
+        DocumentPhrases phrases,
         string title,
         string author,
         DateTimeOffset at,
@@ -35,7 +35,7 @@ internal sealed record DocumentModel(
         ImmutableArray<Block> blocks
     ) =>
         new(
-            wording,
+            phrases,
             PlainText.ToCleanSingleLine(title),
             PlainText.ToCleanSingleLine(author),
             at.ToUniversalTime(),

@@ -13,15 +13,15 @@ internal static class HtmlExport
 
     public static string Render(DocumentModel model)
     {
-        SanitizedHtmlWriter page = new();
-        WriteHeader(model, page);
-        WriteTableOfContents(model, page);
-        page.OpenElement("main", []);
-        new HtmlBlocks(page).Write(model.Blocks);
-        page.CloseElement("main");
+        SanitizedHtmlWriter writer = new();
+        WriteHeader(model, writer);
+        WriteTableOfContents(model, writer);
+        writer.OpenElement("main", []);
+        new HtmlBlocks(writer).Write(model.Blocks);
+        writer.CloseElement("main");
         return $"""
             <!doctype html>
-            <html lang="{model.Wording.LanguageTag}">
+            <html lang="{model.Phrases.LanguageTag}">
             <head>
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -33,7 +33,7 @@ internal static class HtmlExport
             </style>
             </head>
             <body>
-            {page}</body>
+            {writer}</body>
             </html>
 
             """.ReplaceLineEndings(
@@ -41,24 +41,24 @@ internal static class HtmlExport
         );
     }
 
-    private static void WriteHeader(DocumentModel model, SanitizedHtmlWriter page)
+    private static void WriteHeader(DocumentModel model, SanitizedHtmlWriter writer)
     {
-        page.OpenElement("header", []);
-        page.WriteTextElement("h1", [], model.Title);
-        page.OpenElement("dl", []);
+        writer.OpenElement("header", []);
+        writer.WriteTextElement("h1", [], model.Title);
+        writer.OpenElement("dl", []);
         foreach (var (name, value) in model.HeaderFacts)
         {
-            page.OpenElement("div", []);
-            page.WriteTextElement("dt", [], name);
-            page.WriteTextElement("dd", [], value);
-            page.CloseElement("div");
+            writer.OpenElement("div", []);
+            writer.WriteTextElement("dt", [], name);
+            writer.WriteTextElement("dd", [], value);
+            writer.CloseElement("div");
         }
 
-        page.CloseElement("dl");
-        page.CloseElement("header");
+        writer.CloseElement("dl");
+        writer.CloseElement("header");
     }
 
-    private static void WriteTableOfContents(DocumentModel model, SanitizedHtmlWriter page)
+    private static void WriteTableOfContents(DocumentModel model, SanitizedHtmlWriter writer)
     {
         if (
             ContentsList.CreateNestedList(model.ContentsHeadings, it =>
@@ -70,22 +70,22 @@ internal static class HtmlExport
             return;
         }
 
-        page.OpenElement("nav", [("aria-labelledby", "contents")]);
-        page.WriteTextElement("h2", [("id", "contents")], model.Wording.ContentsHeading);
-        new HtmlBlocks(page).Write([list]);
-        page.CloseElement("nav");
+        writer.OpenElement("nav", [("aria-labelledby", "contents")]);
+        writer.WriteTextElement("h2", [("id", "contents")], model.Phrases.ContentsHeading);
+        new HtmlBlocks(writer).Write([list]);
+        writer.CloseElement("nav");
     }
 
     private static void WriteTextElement(
-        this SanitizedHtmlWriter page,
+        this SanitizedHtmlWriter writer,
         string name,
         ImmutableArray<(string Name, string Value)> attributes,
         string text
     )
     {
-        page.OpenElement(name, attributes);
-        page.WriteText(text);
-        page.CloseElement(name);
+        writer.OpenElement(name, attributes);
+        writer.WriteText(text);
+        writer.CloseElement(name);
     }
 
     private static string Escape(string text)

@@ -17,7 +17,7 @@ internal static class MarkdownExport
         Heading title = new(1, "", [new TextInline(model.Title)]);
         ImmutableArray<Heading> contents = model.ContentsHeadings.IsEmpty
             ? []
-            : [new(2, "", [new TextInline(model.Wording.ContentsHeading)])];
+            : [new(2, "", [new TextInline(model.Phrases.ContentsHeading)])];
         var anchors = MarkdownAnchors.AssignAnchors([title, .. contents, .. model.AllHeadings]);
         return MarkdownBlocks.Render([
             title,

@@ -47,13 +47,13 @@ internal static class OfficeExport
             ])
         );
         main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.CreateForLanguage(
-            model.Wording.LanguageTag
+            model.Phrases.LanguageTag
         );
         main.AddNewPart<NumberingDefinitionsPart>("numbering").Numbering = lists.NumberingDefinitions;
-        main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.CreateFooter(model.Wording);
+        main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.CreateFooter(model.Phrases);
         main.AddNewPart<DocumentSettingsPart>("settings").Settings = new Settings(
             new Compatibility(OfficeStyles.CurrentWordCompatibility()),
-            new ThemeFontLanguages { Val = model.Wording.LanguageTag }
+            new ThemeFontLanguages { Val = model.Phrases.LanguageTag }
         );
     }
 }

@@ -13,26 +13,26 @@ internal static class OpEdDocumentModel
     /// <param name="text">The op-ed, with the verdicts of those who signed.</param>
     public static DocumentModel Of(ExportedResponse text)
     {
-        DocumentPhrases wording = new(text.Language);
+        DocumentPhrases phrases = new(text.Language);
         var isPrinted = text.DocumentDate.IsSubmitted;
         (string, string)[] facts =
         [
-            (isPrinted ? wording.PublishedOpEdLabel : wording.UnpublishedOpEdLabel, text.Issuer),
+            (isPrinted ? phrases.PublishedOpEdLabel : phrases.UnpublishedOpEdLabel, text.Issuer),
             (
-                wording.BylineLabel,
-                wording.JoinNames([.. text.Verdicts.Select(it => FormatAuthor(it, text.Sections, wording))])
+                phrases.BylineLabel,
+                phrases.JoinNames([.. text.Verdicts.Select(it => FormatAuthor(it, text.Sections, phrases))])
             ),
-            (wording.ContactPersonLabel, text.Sender.Contact),
-            (wording.TelephoneLabel, text.Sender.Telephone),
-            (wording.EmailLabel, text.Sender.Email),
+            (phrases.ContactPersonLabel, text.Sender.Contact),
+            (phrases.TelephoneLabel, text.Sender.Telephone),
+            (phrases.EmailLabel, text.Sender.Email),
             (
-                wording.CharacterCountLabel,
+                phrases.CharacterCountLabel,
                 isPrinted ? "" : CountCharacters(text.Sections).ToString(CultureInfo.InvariantCulture)
             ),
         ];
-        var blocks = TextBlocks(text).Concat(new VerdictSections(wording).ReservationsSection(text.Verdicts));
+        var blocks = TextBlocks(text).Concat(new VerdictSections(phrases).ReservationsSection(text.Verdicts));
         var document = DocumentModel.Of(
-            wording,
+            phrases,
             text.Title,
             text.LeadCentreName,
             text.DocumentDate.At,
@@ -59,23 +59,23 @@ internal static class OpEdDocumentModel
     private static string FormatAuthor(
         OrganisationVerdict signature,
         ImmutableArray<ResponseSection> sections,
-        DocumentPhrases wording
+        DocumentPhrases phrases
     )
     {
         if (signature.IsReservation)
         {
-            return wording.NameWithReservation(signature.OrganisationName);
+            return phrases.NameWithReservation(signature.OrganisationName);
         }
 
         string[] excepted =
         [
             .. signature
                 .ExceptedSections.Order()
-                .Select(it => it == 1 ? wording.OpeningSectionName : wording.InQuotationMarks(sections[it - 1].Title)),
+                .Select(it => it == 1 ? phrases.OpeningSectionName : phrases.InQuotationMarks(sections[it - 1].Title)),
         ];
         return excepted is []
             ? signature.OrganisationName
-            : wording.NameWithExceptions(signature.OrganisationName, wording.JoinNames(excepted));
+            : phrases.NameWithExceptions(signature.OrganisationName, phrases.JoinNames(excepted));
     }
 
     private static IEnumerable<Block> SectionHeadingAndBlocks(ResponseSection section, int index)

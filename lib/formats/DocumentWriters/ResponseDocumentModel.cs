@@ -9,18 +9,18 @@ namespace NetworkBackend.Shared.Exports;
 internal static class ResponseDocumentModel
 {
     /// <summary>More names than this would push the text off the first page.</summary>
-    private const int MostNamedSigners = 10;
+    private const int MaxNamedSigners = 10;
 
     public static DocumentModel Of(ExportedResponse response)
     {
-        var wording = new DocumentPhrases(response.Language);
-        var blocks = TextAndVerdictBlocks(response, JointTextKind.Response, wording);
+        var phrases = new DocumentPhrases(response.Language);
+        var blocks = TextAndVerdictBlocks(response, JointTextKind.Response, phrases);
         var letter = DocumentModel.Of(
-            wording,
+            phrases,
             response.Title,
             response.LeadCentreName,
             response.DocumentDate.At,
-            HeaderFacts(response, wording),
+            HeaderFacts(response, phrases),
             blocks
         );
 
@@ -42,23 +42,23 @@ internal static class ResponseDocumentModel
         IReadOnlyList<string> speakers
     )
     {
-        DocumentPhrases wording = new(notes.Language);
+        DocumentPhrases phrases = new(notes.Language);
         (string, string)[] facts =
         [
-            (wording.RecipientLabel, notes.Issuer),
-            (wording.ReferenceLabel, notes.Reference),
+            (phrases.RecipientLabel, notes.Issuer),
+            (phrases.ReferenceLabel, notes.Reference),
             (
-                wording.HearingTimeLabel,
-                heldAt is { } time ? wording.FormatDateAndTime(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""
+                phrases.HearingTimeLabel,
+                heldAt is { } time ? phrases.FormatDateAndTime(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""
             ),
-            (wording.SignedByLabel, DescribeSigners(notes, wording)),
-            (wording.SpeakersLabel, wording.JoinNames(speakers)),
-            (wording.ContactPersonLabel, notes.Sender.Contact),
-            (wording.TelephoneLabel, notes.Sender.Telephone),
-            (wording.EmailLabel, notes.Sender.Email),
+            (phrases.SignedByLabel, DescribeSigners(notes, phrases)),
+            (phrases.SpeakersLabel, phrases.JoinNames(speakers)),
+            (phrases.ContactPersonLabel, notes.Sender.Contact),
+            (phrases.TelephoneLabel, notes.Sender.Telephone),
+            (phrases.EmailLabel, notes.Sender.Email),
         ];
-        var blocks = TextAndVerdictBlocks(notes, JointTextKind.OralHearing, wording);
-        return DocumentModel.Of(wording, notes.Title, notes.LeadCentreName, notes.DocumentDate.At, facts, blocks) with
+        var blocks = TextAndVerdictBlocks(notes, JointTextKind.OralHearing, phrases);
+        return DocumentModel.Of(phrases, notes.Title, notes.LeadCentreName, notes.DocumentDate.At, facts, blocks) with
         {
             ContentsHeadings = [],
         };
@@ -82,55 +82,55 @@ internal static class ResponseDocumentModel
 
     private static IEnumerable<(string Name, string Value)> HeaderFacts(
         ExportedResponse response,
-        DocumentPhrases wording
+        DocumentPhrases phrases
     ) =>
         [
             (
-                wording.SenderLabel,
-                response.NamesSignersAsSenders ? DescribeSigners(response, wording) : response.LeadCentreName
+                phrases.SenderLabel,
+                response.NamesSignersAsSenders ? DescribeSigners(response, phrases) : response.LeadCentreName
             ),
-            (wording.AddressLabel, response.Sender.Address),
-            (wording.ContactPersonLabel, response.Sender.Contact),
-            (wording.TelephoneLabel, response.Sender.Telephone),
-            (wording.EmailLabel, response.Sender.Email),
-            (wording.RecipientLabel, response.Issuer),
-            (wording.ReferenceLabel, response.Reference),
+            (phrases.AddressLabel, response.Sender.Address),
+            (phrases.ContactPersonLabel, response.Sender.Contact),
+            (phrases.TelephoneLabel, response.Sender.Telephone),
+            (phrases.EmailLabel, response.Sender.Email),
+            (phrases.RecipientLabel, response.Issuer),
+            (phrases.ReferenceLabel, response.Reference),
             response.DocumentDate.IsSubmitted
-                ? (wording.DateLabel, wording.FormatDate(Oslo.DayOf(response.DocumentDate.At)))
-                : (wording.DeadlineLabel, FormatDeadline(response.DocumentDate.At, wording)),
-            (wording.SignedByLabel, response.NamesSignersAsSenders ? "" : DescribeSigners(response, wording)),
+                ? (phrases.DateLabel, phrases.FormatDate(Oslo.DayOf(response.DocumentDate.At)))
+                : (phrases.DeadlineLabel, FormatDeadline(response.DocumentDate.At, phrases)),
+            (phrases.SignedByLabel, response.NamesSignersAsSenders ? "" : DescribeSigners(response, phrases)),
         ];
 
-    private static string FormatDeadline(DateTimeOffset at, DocumentPhrases wording)
+    private static string FormatDeadline(DateTimeOffset at, DocumentPhrases phrases)
     {
         var (day, hour) = WrittenDeadline.Of(Oslo.ToLocalTime(at).DateTime);
-        return hour is { } time ? wording.FormatDateAndTime(day, time) : wording.FormatDate(day);
+        return hour is { } time ? phrases.FormatDateAndTime(day, time) : phrases.FormatDate(day);
     }
 
     /// <summary>
     /// The signers' names or their number. Neither hides that some signed only with a reservation or an exception.
     /// </summary>
-    private static string DescribeSigners(ExportedResponse response, DocumentPhrases wording)
+    private static string DescribeSigners(ExportedResponse response, DocumentPhrases phrases)
     {
         var signatures = response
             .Verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept)
             .ToArray();
-        if (signatures.Length > MostNamedSigners)
+        if (signatures.Length > MaxNamedSigners)
         {
-            return wording.DescribeSignerCount(
+            return phrases.DescribeSignerCount(
                 signatures.Length,
                 signatures.Count(it => it.Verdict == ResponseVerdict.SignExcept)
             );
         }
 
-        return wording.JoinNames([.. signatures.Select(new VerdictSections(wording).FormatSigner)]);
+        return phrases.JoinNames([.. signatures.Select(new VerdictSections(phrases).FormatSigner)]);
     }
 
     private static ImmutableArray<Block> TextAndVerdictBlocks(
         ExportedResponse response,
         JointTextKind kind,
-        DocumentPhrases wording
-    ) => [.. JointTextBlocks(response, kind), .. new VerdictSections(wording).Render(response.Verdicts)];
+        DocumentPhrases phrases
+    ) => [.. JointTextBlocks(response, kind), .. new VerdictSections(phrases).Render(response.Verdicts)];
 
     private static IEnumerable<Block> JointTextBlocks(ExportedResponse response, JointTextKind kind)
     {

@@ -8,7 +8,7 @@ namespace NetworkBackend.Shared.Exports;
 /// The organisations' verdicts: a table of signatories, then exceptions and dissents in full, then those without a
 /// position.
 /// </summary>
-internal sealed class VerdictSections(DocumentPhrases wording)
+internal sealed class VerdictSections(DocumentPhrases phrases)
 {
     public IEnumerable<Block> Render(ImmutableArray<OrganisationVerdict> verdicts) =>
         [
@@ -18,14 +18,14 @@ internal sealed class VerdictSections(DocumentPhrases wording)
             .. ReservationsSection(verdicts),
             .. StatementsSection(
                 "exceptions",
-                wording.ExceptionsHeading,
-                wording.ExceptionsHeadingFor,
+                phrases.ExceptionsHeading,
+                phrases.ExceptionsHeadingFor,
                 [.. verdicts.Where(it => it is { Verdict: ResponseVerdict.SignExcept, IsReservation: false })]
             ),
             .. StatementsSection(
                 "dissent",
-                wording.DissentHeading,
-                wording.DissentHeadingFor,
+                phrases.DissentHeading,
+                phrases.DissentHeadingFor,
                 [.. verdicts.Where(it => it.Verdict is ResponseVerdict.Dissent)]
             ),
             .. DeclinesSection([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Decline)]),
@@ -37,8 +37,8 @@ internal sealed class VerdictSections(DocumentPhrases wording)
     public IEnumerable<Block> ReservationsSection(ImmutableArray<OrganisationVerdict> verdicts) =>
         StatementsSection(
             "reservations",
-            wording.ReservationsHeading,
-            wording.ReservationHeadingFor,
+            phrases.ReservationsHeading,
+            phrases.ReservationHeadingFor,
             [.. verdicts.Where(it => it.IsReservation)]
         );
 
@@ -46,8 +46,8 @@ internal sealed class VerdictSections(DocumentPhrases wording)
     public string FormatSigner(OrganisationVerdict signature) =>
         signature switch
         {
-            { IsReservation: true } => wording.NameWithReservation(signature.OrganisationName),
-            { Verdict: ResponseVerdict.SignExcept } => wording.NameWithExceptions(
+            { IsReservation: true } => phrases.NameWithReservation(signature.OrganisationName),
+            { Verdict: ResponseVerdict.SignExcept } => phrases.NameWithExceptions(
                 signature.OrganisationName,
                 DescribeSections(signature.ExceptedSections)
             ),
@@ -56,16 +56,16 @@ internal sealed class VerdictSections(DocumentPhrases wording)
 
     private IEnumerable<Block> SignatoriesSection(ImmutableArray<OrganisationVerdict> verdicts) =>
         [
-            SectionHeading("signatories", wording.SignatoriesHeading),
+            SectionHeading("signatories", phrases.SignatoriesHeading),
             verdicts.IsEmpty
-                ? new Paragraph([new TextInline(wording.NobodySigned)])
-                : VerdictTable(wording.SignatoriesHeading, verdicts),
+                ? new Paragraph([new TextInline(phrases.NobodySigned)])
+                : VerdictTable(phrases.SignatoriesHeading, verdicts),
         ];
 
     private IEnumerable<Block> DeclinesSection(ImmutableArray<OrganisationVerdict> verdicts) =>
         verdicts.IsEmpty
             ? []
-            : [SectionHeading("declining", wording.DeclinesHeading), VerdictTable(wording.DeclinesHeading, verdicts)];
+            : [SectionHeading("declining", phrases.DeclinesHeading), VerdictTable(phrases.DeclinesHeading, verdicts)];
 
     private IEnumerable<Block> WithoutPositionSection(ImmutableArray<OrganisationVerdict> verdicts)
     {
@@ -76,8 +76,8 @@ internal sealed class VerdictSections(DocumentPhrases wording)
 
         return
         [
-            SectionHeading("others", wording.WithoutPositionHeading),
-            VerdictTable(wording.WithoutPositionHeading, verdicts),
+            SectionHeading("others", phrases.WithoutPositionHeading),
+            VerdictTable(phrases.WithoutPositionHeading, verdicts),
             .. verdicts
                 .Where(HasStatement)
                 .SelectMany((it, index) => QuotedStatement(it, $"others-{FormatNumber(index)}", 2)),
@@ -119,11 +119,11 @@ internal sealed class VerdictSections(DocumentPhrases wording)
             EmphasisKind.Strong,
             [new TextInline(PlainText.ToCleanSingleLine(verdict.OrganisationName))]
         );
-        var attribution = $" ({wording.FormatDate(Oslo.DayOf(verdict.At))}): {DescribePosition(verdict)}. ";
+        var attribution = $" ({phrases.FormatDate(Oslo.DayOf(verdict.At))}): {DescribePosition(verdict)}. ";
         var quoted = PassageParser.Parse(verdict.WrittenStatement, level, anchor);
         return quoted.IsEmpty
-            ? [new Paragraph([name, new TextInline(attribution + wording.NoReasonsGiven)])]
-            : [new Paragraph([name, new TextInline(attribution + wording.StatementIntroduction)]), new Quote(quoted)];
+            ? [new Paragraph([name, new TextInline(attribution + phrases.NoReasonsGiven)])]
+            : [new Paragraph([name, new TextInline(attribution + phrases.StatementIntroduction)]), new Quote(quoted)];
     }
 
     private static bool HasStatement(OrganisationVerdict verdict) =>
@@ -133,12 +133,12 @@ internal sealed class VerdictSections(DocumentPhrases wording)
         new(
             caption,
             [
-                TableRowOf(wording.OrganisationColumnHeading, wording.PositionColumnHeading, wording.DateLabel),
+                TableRowOf(phrases.OrganisationColumnHeading, phrases.PositionColumnHeading, phrases.DateLabel),
                 .. verdicts.Select(it =>
                     TableRowOf(
                         PlainText.ToCleanSingleLine(it.OrganisationName),
                         DescribePosition(it),
-                        wording.FormatDate(Oslo.DayOf(it.At))
+                        phrases.FormatDate(Oslo.DayOf(it.At))
                     )
                 ),
             ]
@@ -159,28 +159,28 @@ internal sealed class VerdictSections(DocumentPhrases wording)
         verdict.Verdict switch
         {
             _ when verdict.IsForEarlierDraft =>
-                $"{DescribePosition(verdict with { IsForEarlierDraft = false })} ({wording.EarlierDraftNote})",
-            _ when verdict.IsReservation => wording.SignsWithReservation,
-            ResponseVerdict.Sign => wording.SignsPosition,
-            ResponseVerdict.SignExcept => wording.SignsExceptPosition(DescribeSections(verdict.ExceptedSections)),
-            ResponseVerdict.Dissent => wording.DissentsPosition,
-            ResponseVerdict.Decline => wording.DeclinesPosition,
-            ResponseVerdict.Abstain => wording.AbstainsPosition,
-            _ => wording.NoCommentPosition,
+                $"{DescribePosition(verdict with { IsForEarlierDraft = false })} ({phrases.EarlierDraftNote})",
+            _ when verdict.IsReservation => phrases.SignsWithReservation,
+            ResponseVerdict.Sign => phrases.SignsPosition,
+            ResponseVerdict.SignExcept => phrases.SignsExceptPosition(DescribeSections(verdict.ExceptedSections)),
+            ResponseVerdict.Dissent => phrases.DissentsPosition,
+            ResponseVerdict.Decline => phrases.DeclinesPosition,
+            ResponseVerdict.Abstain => phrases.AbstainsPosition,
+            _ => phrases.NoCommentPosition,
         };
 
     private string DescribeSections(ImmutableArray<int> numbers)
     {
         if (numbers.IsDefault)
         {
-            return wording.PartsOfTheText;
+            return phrases.PartsOfTheText;
         }
 
         return numbers.Distinct().Order().Select(FormatNumber).ToArray() switch
         {
-            [] => wording.PartsOfTheText,
-            [var one] => wording.ReferenceToSection(one),
-            var several => wording.ReferenceToSections(wording.JoinNames(several)),
+            [] => phrases.PartsOfTheText,
+            [var one] => phrases.ReferenceToSection(one),
+            var several => phrases.ReferenceToSections(phrases.JoinNames(several)),
         };
     }
 

@@ -7,7 +7,7 @@ namespace NetworkBackend.Shared.Calendars;
 /// <summary>Conversions between instants and local time in Norway (Europe/Oslo).</summary>
 internal static class Oslo
 {
-    private static readonly TimeZoneInfo Zone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
+    private static readonly TimeZoneInfo zone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
 
     /// <summary>
     /// The instant of a given time. A local time that does not exist or is ambiguous, because the clocks change, is
@@ -20,37 +20,37 @@ internal static class Oslo
             return (moment.Instant, null);
         }
 
-        if (Zone.IsInvalidTime(local))
+        if (zone.IsInvalidTime(local))
         {
-            var gap = Zone.GetAdjustmentRules()
+            var gap = zone.GetAdjustmentRules()
                 .Where(it => it.DateStart <= local && local <= it.DateEnd)
                 .Select(it => it.DaylightDelta)
                 .First(it => it > TimeSpan.Zero);
             return (null, TimeRefusals.SkippedHour(local, local + gap));
         }
 
-        if (Zone.IsAmbiguousTime(local))
+        if (zone.IsAmbiguousTime(local))
         {
-            var twice = Zone.GetAmbiguousTimeOffsets(local)
+            var twice = zone.GetAmbiguousTimeOffsets(local)
                 .OrderDescending()
                 .Select(it => new DateTimeOffset(local, it))
                 .ToArray();
             return (null, TimeRefusals.DoubledHour(twice[0], twice[1]));
         }
 
-        return (new DateTimeOffset(local, Zone.GetUtcOffset(local)).ToUniversalTime(), null);
+        return (new DateTimeOffset(local, zone.GetUtcOffset(local)).ToUniversalTime(), null);
     }
 
     /// <summary>The date in Europe/Oslo.</summary>
     public static DateOnly DayOf(DateTimeOffset time) =>
-        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, zone).DateTime);
 
     /// <summary>The same instant with the offset of Europe/Oslo.</summary>
-    public static DateTimeOffset ToLocalTime(DateTimeOffset time) => TimeZoneInfo.ConvertTime(time, Zone);
+    public static DateTimeOffset ToLocalTime(DateTimeOffset time) => TimeZoneInfo.ConvertTime(time, zone);
 
     /// <summary>The local time in Europe/Oslo.</summary>
     public static TimeOnly TimeOf(DateTimeOffset time) =>
-        TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
+        TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, zone).DateTime);
 
     /// <summary>The number of midnights in Europe/Oslo between two times; 0 if the second is not later.</summary>
     public static int CountMidnightsBetween(DateTimeOffset from, DateTimeOffset to) =>
@@ -62,7 +62,7 @@ internal static class Oslo
     /// </summary>
     public static DateTimeOffset SameLocalTimeDaysBefore(DateTimeOffset instant, int days)
     {
-        return InstantOfLocalTime(TimeZoneInfo.ConvertTime(instant, Zone).DateTime.AddDays(-days));
+        return InstantOfLocalTime(TimeZoneInfo.ConvertTime(instant, zone).DateTime.AddDays(-days));
     }
 
     /// <summary>
@@ -75,8 +75,8 @@ internal static class Oslo
         DateTimeOffset to
     ) =>
         InstantOfLocalTime(
-            TimeZoneInfo.ConvertTime(instant, Zone).DateTime
-                + (TimeZoneInfo.ConvertTime(to, Zone).DateTime - TimeZoneInfo.ConvertTime(from, Zone).DateTime)
+            TimeZoneInfo.ConvertTime(instant, zone).DateTime
+                + (TimeZoneInfo.ConvertTime(to, zone).DateTime - TimeZoneInfo.ConvertTime(from, zone).DateTime)
         );
 
     /// <summary>
@@ -89,13 +89,13 @@ internal static class Oslo
 
         TimeSpan Offset()
         {
-            if (Zone.IsAmbiguousTime(local))
+            if (zone.IsAmbiguousTime(local))
             {
-                return Zone.GetAmbiguousTimeOffsets(local).Max();
+                return zone.GetAmbiguousTimeOffsets(local).Max();
             }
 
             // A skipped time gets the offset from before the clocks changed.
-            return Zone.GetUtcOffset(Zone.IsInvalidTime(local) ? local.AddHours(-3) : local);
+            return zone.GetUtcOffset(zone.IsInvalidTime(local) ? local.AddHours(-3) : local);
         }
     }
 
@@ -105,7 +105,7 @@ internal static class Oslo
     public static DateTimeOffset StartOfNextDay(DateOnly day)
     {
         var midnight = day.AddDays(1).ToDateTime(TimeOnly.MinValue);
-        return new DateTimeOffset(midnight, Zone.GetUtcOffset(midnight)).ToUniversalTime();
+        return new DateTimeOffset(midnight, zone.GetUtcOffset(midnight)).ToUniversalTime();
     }
 }
 

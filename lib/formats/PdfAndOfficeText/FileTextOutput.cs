@@ -21,24 +21,24 @@ internal enum FileTextKind
 internal sealed class FileTextOutput(TextWriter output)
 {
     /// <summary>The most characters of the output. Each kind's limit includes the announcements.</summary>
-    public const int Longest = 2 * (FileText.Longest + LongestProperties);
+    public const int MaxLength = 2 * (FileText.Longest + MaxPropertiesLength);
 
     private const char Announcement = '\u0001';
     private const int AnnouncementLength = 2;
-    private const int LongestProperties = 2000;
+    private const int MaxPropertiesLength = 2000;
 
-    private readonly HashSet<(FileTextKind Kind, string Text)> properties = [];
-    private readonly Dictionary<FileTextKind, int> left = new()
+    private readonly HashSet<(FileTextKind Kind, string Text)> _properties = [];
+    private readonly Dictionary<FileTextKind, int> _left = new()
     {
         [FileTextKind.Searched] = FileText.Longest,
         [FileTextKind.Unsearched] = FileText.Longest,
-        [FileTextKind.Author] = LongestProperties,
-        [FileTextKind.Title] = LongestProperties,
+        [FileTextKind.Author] = MaxPropertiesLength,
+        [FileTextKind.Title] = MaxPropertiesLength,
     };
 
-    private FileTextKind current = FileTextKind.Searched;
-    private bool hasMissed;
-    private bool hasText;
+    private FileTextKind _current = FileTextKind.Searched;
+    private bool _hasMissed;
+    private bool _hasText;
 
     /// <summary>
     /// True if the file has a picture of any size. Without text beside it, that is what the file says.
@@ -46,10 +46,10 @@ internal sealed class FileTextOutput(TextWriter output)
     public bool HasPicture { get; set; }
 
     /// <summary>False if readers can see something that was not read.</summary>
-    public bool IsComplete => !hasMissed && (hasText || !HasPicture);
+    public bool IsComplete => !_hasMissed && (_hasText || !HasPicture);
 
     /// <summary>True when more text would be of no use.</summary>
-    public bool IsFull => hasMissed && left[FileTextKind.Searched] <= 0;
+    public bool IsFull => _hasMissed && _left[FileTextKind.Searched] <= 0;
 
     /// <summary>Reads the output of a process.</summary>
     /// <param name="written">All that it wrote.</param>
@@ -83,24 +83,24 @@ internal sealed class FileTextOutput(TextWriter output)
 
     public void Write(FileTextKind kind, string text)
     {
-        var room = left[kind] - (kind == current ? 0 : AnnouncementLength);
+        var room = _left[kind] - (kind == _current ? 0 : AnnouncementLength);
         var kept = Truncate(text.Replace('\0', ' ').Replace(Announcement, ' '), Math.Max(0, room));
-        hasMissed |= kept.Length < text.Length;
-        hasText |= kind == FileTextKind.Searched && !string.IsNullOrWhiteSpace(kept);
-        left[kind] = kept.Length < text.Length ? 0 : left[kind];
+        _hasMissed |= kept.Length < text.Length;
+        _hasText |= kind == FileTextKind.Searched && !string.IsNullOrWhiteSpace(kept);
+        _left[kind] = kept.Length < text.Length ? 0 : _left[kind];
         if (kept.Length == 0)
         {
             return;
         }
 
-        if (kind != current)
+        if (kind != _current)
         {
             output.Write([Announcement, (char)kind]);
-            current = kind;
+            _current = kind;
         }
 
         output.Write(kept);
-        left[kind] = Math.Min(left[kind], room - kept.Length);
+        _left[kind] = Math.Min(_left[kind], room - kept.Length);
     }
 
     /// <summary>Writes a text of its own, unless it is empty.</summary>
@@ -116,7 +116,7 @@ internal sealed class FileTextOutput(TextWriter output)
     public void WriteDocumentProperty(FileTextKind kind, string? text)
     {
         var line = string.Join(' ', (text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        if (line.Length > 0 && properties.Add((kind, line)))
+        if (line.Length > 0 && _properties.Add((kind, line)))
         {
             WriteLine(kind, line);
             WriteLine(FileTextKind.Unsearched, line);
@@ -124,13 +124,13 @@ internal sealed class FileTextOutput(TextWriter output)
     }
 
     /// <summary>Notes that readers can see something that is not read, such as a scanned page.</summary>
-    public void MarkIncomplete() => hasMissed = true;
+    public void MarkIncomplete() => _hasMissed = true;
 
     public void Flush() => output.Flush();
 
     /// <summary>Never within a character of two code units, which no database stores.</summary>
-    private static string Truncate(string text, int longest) =>
-        text.Length <= longest
+    private static string Truncate(string text, int maxLength) =>
+        text.Length <= maxLength
             ? text
-            : text[..(longest > 0 && char.IsHighSurrogate(text[longest - 1]) ? longest - 1 : longest)];
+            : text[..(maxLength > 0 && char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength)];
 }

@@ -18,7 +18,7 @@ internal static class PdfTextExtractor
     /// <summary>
     /// A blank page can have a background and a few lines. Letters that were drawn as shapes are more.
     /// </summary>
-    private const int MostShapesOfABlankPage = 4;
+    private const int MaxShapesOnBlankPage = 4;
 
     public static void WriteText(byte[] file, FileTextOutput output)
     {
@@ -134,7 +134,7 @@ internal static class PdfTextExtractor
     }
 
     private static bool IsBlank(Page page) =>
-        page.NumberOfImages == 0 && page.Paths.Count(it => !it.IsClipping) <= MostShapesOfABlankPage;
+        page.NumberOfImages == 0 && page.Paths.Count(it => !it.IsClipping) <= MaxShapesOnBlankPage;
 
     /// <summary>Some scanners cut a page into strips, so the pictures count together.</summary>
     private static bool IsMostlyPicture(Page page) =>

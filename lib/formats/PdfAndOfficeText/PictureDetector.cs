@@ -27,8 +27,8 @@ internal sealed class PictureDetector
     ];
 
     /// <summary>The area of the last frame or shape, in square centimetres.</summary>
-    private double area;
-    private double large = HalfOfAPage;
+    private double _area;
+    private double _large = HalfOfAPage;
 
     public bool HasAnyPicture { get; private set; }
 
@@ -42,24 +42,24 @@ internal sealed class PictureDetector
         switch (xml.LocalName)
         {
             case "sld" or "presentation":
-                large = HalfOfASlide;
+                _large = HalfOfASlide;
                 break;
             case "hdr" or "ftr" or "document-styles":
-                large = double.MaxValue; // a letterhead or a watermark
+                _large = double.MaxValue; // a letterhead or a watermark
                 break;
             case "pic" or "table" or "object":
-                area = 0; // tables and charts have a picture of themselves as a preview
+                _area = 0; // tables and charts have a picture of themselves as a preview
                 break;
             case "ext" when xml.GetAttribute("cx") is { } width:
-                area =
+                _area =
                     ParseNumber(width) / UnitsPerCentimetre * ParseNumber(xml.GetAttribute("cy")) / UnitsPerCentimetre;
                 break;
             case "frame":
-                area =
+                _area =
                     ParseCentimetres(xml.GetAttribute("svg:width")) * ParseCentimetres(xml.GetAttribute("svg:height"));
                 break;
             case "shape" when xml.GetAttribute("style") is { } style:
-                area = ParseCentimetres(StyleValue(style, "width")) * ParseCentimetres(StyleValue(style, "height"));
+                _area = ParseCentimetres(StyleValue(style, "width")) * ParseCentimetres(StyleValue(style, "height"));
                 break;
             case "blip":
                 HasAnyPicture = true;
@@ -96,7 +96,7 @@ internal sealed class PictureDetector
     private void Count()
     {
         HasAnyPicture = true;
-        HasLargePicture |= area > large;
-        area = 0;
+        HasLargePicture |= _area > _large;
+        _area = 0;
     }
 }

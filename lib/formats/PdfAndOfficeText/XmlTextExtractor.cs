@@ -13,28 +13,28 @@ namespace NetworkBackend.Api.Files.Reading;
 internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileTextOutput output)
 {
     /// <summary>Shorter numbers identify nobody. A telephone number has eight digits.</summary>
-    private const double SmallestNumber = 1e7;
+    private const double MinNumber = 1e7;
 
     /// <summary>Beyond this, a spreadsheet has lost digits.</summary>
-    private const double LargestNumber = 1e15;
+    private const double MaxNumber = 1e15;
 
     /// <summary>The open elements, by their local names.</summary>
-    private readonly Stack<string> open = new();
+    private readonly Stack<string> _open = new();
 
     /// <summary>
     /// The paragraph before tracked changes, with hidden words. The check needs whole sentences: a name, and what is
     /// said of the person.
     /// </summary>
-    private readonly StringBuilder original = new();
+    private readonly StringBuilder _original = new();
 
-    private readonly PictureDetector pictures = new();
-    private bool hasHiddenWords;
-    private bool isHiddenRun;
-    private bool hasText;
-    private string? cellType;
+    private readonly PictureDetector _pictures = new();
+    private bool _hasHiddenWords;
+    private bool _isHiddenRun;
+    private bool _hasText;
+    private string? _cellType;
 
     private FileTextKind CurrentTextKind =>
-        isEmbedded || part == DocumentPart.Remarks || open.Any(it => it is "annotation" or "tracked-changes")
+        isEmbedded || part == DocumentPart.Remarks || _open.Any(it => it is "annotation" or "tracked-changes")
             ? FileTextKind.Unsearched
             : FileTextKind.Searched;
 
@@ -48,23 +48,23 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
                     OnElementStart(xml);
                     break;
                 case XmlNodeType.EndElement:
-                    OnElementEnd(open.Pop());
+                    OnElementEnd(_open.Pop());
                     break;
                 case XmlNodeType.Text
                 or XmlNodeType.CDATA
                 or XmlNodeType.Whitespace
-                or XmlNodeType.SignificantWhitespace when open.Count > 0:
-                    WriteElementText(xml.Value, open.Peek());
+                or XmlNodeType.SignificantWhitespace when _open.Count > 0:
+                    WriteElementText(xml.Value, _open.Peek());
                     break;
             }
         }
 
-        output.HasPicture |= pictures.HasAnyPicture;
+        output.HasPicture |= _pictures.HasAnyPicture;
         if (
             part != DocumentPart.Remarks
             && (
-                pictures.HasLargePicture
-                || (pictures.HasAnyPicture && !hasText && part is DocumentPart.Page or DocumentPart.Html)
+                _pictures.HasLargePicture
+                || (_pictures.HasAnyPicture && !_hasText && part is DocumentPart.Page or DocumentPart.Html)
             )
         )
         {
@@ -76,9 +76,9 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     {
         var name = xml.LocalName;
         var isEmpty = xml.IsEmptyElement;
-        pictures.OnElementStart(xml);
-        cellType = name == "c" ? xml.GetAttribute("t") : cellType;
-        isHiddenRun |= name == "vanish" && open.Contains("r");
+        _pictures.OnElementStart(xml);
+        _cellType = name == "c" ? xml.GetAttribute("t") : _cellType;
+        _isHiddenRun |= name == "vanish" && _open.Contains("r");
         while (xml.MoveToNextAttribute())
         {
             WriteTextOfAttribute(name, xml.LocalName, xml.Value);
@@ -101,28 +101,28 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
 
         // A comment, a footnote or a text box: its first number must not run together with the date or the mark before
         // it.
-        if (name == "p" && open.Any(it => it is "p" or "h"))
+        if (name == "p" && _open.Any(it => it is "p" or "h"))
         {
             WriteBodyText("\n");
         }
 
         if (!isEmpty)
         {
-            open.Push(name);
+            _open.Push(name);
         }
     }
 
     private void OnElementEnd(string name)
     {
-        pictures.OnElementEnd(name);
+        _pictures.OnElementEnd(name);
         SeparateWordsAtBlock(name);
-        isHiddenRun &= name != "r";
+        _isHiddenRun &= name != "r";
         if (IsLineEndingElement(name) && part != DocumentPart.Properties)
         {
             output.Write(CurrentTextKind, "\n");
-            output.WriteLine(FileTextKind.Unsearched, hasHiddenWords ? original.ToString() : null);
-            original.Clear();
-            hasHiddenWords = false;
+            output.WriteLine(FileTextKind.Unsearched, _hasHiddenWords ? _original.ToString() : null);
+            _original.Clear();
+            _hasHiddenWords = false;
         }
     }
 
@@ -185,7 +185,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
                     or "lpwstr"
                     or "user-defined"
             ):
-            case (DocumentPart.OpenDocument, "desc" or "title") when open.Contains("frame"):
+            case (DocumentPart.OpenDocument, "desc" or "title") when _open.Contains("frame"):
                 output.WriteLine(FileTextKind.Unsearched, text);
                 break;
             case (DocumentPart.Shown or DocumentPart.Remarks, "v"):
@@ -217,7 +217,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
                     or "delInstrText"
                     or "text"
             ):
-            case (DocumentPart.OpenDocument, not "binary-data") when open.Any(it => it is "p" or "h"):
+            case (DocumentPart.OpenDocument, not "binary-data") when _open.Any(it => it is "p" or "h"):
             case (DocumentPart.Html, not ("script" or "style")):
                 WriteBodyText(text.Replace(Hyphenation.SoftHyphen, "", StringComparison.Ordinal));
                 break;
@@ -226,17 +226,17 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
 
     private void WriteBodyText(string words)
     {
-        var isHidden = isHiddenRun || open.Any(it => it is "del" or "moveFrom" or "instrText");
-        hasHiddenWords |= isHidden;
-        if (isHidden || !open.Any(it => it is "ins" or "moveTo"))
+        var isHidden = _isHiddenRun || _open.Any(it => it is "del" or "moveFrom" or "instrText");
+        _hasHiddenWords |= isHidden;
+        if (isHidden || !_open.Any(it => it is "ins" or "moveTo"))
         {
-            original.Append(words);
+            _original.Append(words);
         }
 
         if (!isHidden)
         {
             output.Write(CurrentTextKind, words);
-            hasText |= !string.IsNullOrWhiteSpace(words) && !open.Contains("head");
+            _hasText |= !string.IsNullOrWhiteSpace(words) && !_open.Contains("head");
         }
     }
 
@@ -245,11 +245,11 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     /// </summary>
     private void WriteCellValue(string value)
     {
-        if (cellType == "str" || open.Contains("strCache"))
+        if (_cellType == "str" || _open.Contains("strCache"))
         {
             output.WriteLine(CurrentTextKind, value);
         }
-        else if (cellType is null or "n")
+        else if (_cellType is null or "n")
         {
             WriteCellNumber(value);
         }
@@ -263,7 +263,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
     {
         if (
             !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            || number is < SmallestNumber or >= LargestNumber
+            || number is < MinNumber or >= MaxNumber
             || !double.IsInteger(number)
         )
         {
@@ -288,7 +288,7 @@ internal sealed class XmlTextExtractor(DocumentPart part, bool isEmbedded, FileT
         switch (element, name)
         {
             case ("vanish", "val") when value is "0" or "false":
-                isHiddenRun = false;
+                _isHiddenRun = false;
                 break;
             case (_, "author") or ("cmAuthor" or "author", "name") or ("person", "displayName"):
                 output.WriteDocumentProperty(FileTextKind.Author, value);

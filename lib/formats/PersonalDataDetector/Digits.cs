@@ -14,7 +14,7 @@ internal static class Digits
 {
     private const string Blanks = " \u00a0\u2009\u202f\t\n\r";
     private const string Marks = ".-/\u2010\u2011\u2013\u2212";
-    private const int LongestGap = 3;
+    private const int MaxGapLength = 3;
 
     public static IEnumerable<ImmutableArray<DigitGroup>> FindGroupSequences(string text)
     {
@@ -102,6 +102,6 @@ internal static class Digits
             }
         }
 
-        return between.Length <= LongestGap && marks <= 1;
+        return between.Length <= MaxGapLength && marks <= 1;
     }
 }

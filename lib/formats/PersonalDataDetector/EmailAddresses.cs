@@ -6,8 +6,8 @@ namespace NetworkBackend.Shared.PersonalData;
 internal static class EmailAddresses
 {
     private const string Reason = "An e-mail address.";
-    private const int LongestName = 64;
-    private const int LongestDomain = 255;
+    private const int MaxNameLength = 64;
+    private const int MaxDomainLength = 255;
 
     private static readonly string[] hidden = ["(at)", "[at]", "{at}", "(a)", "[a]", "(krøllalfa)", "[krøllalfa]"];
 
@@ -15,10 +15,10 @@ internal static class EmailAddresses
     {
         for (var at = 0; at < text.Length; at++)
         {
-            if (FindAtSign(text, at) is { } sign && FindAddressAround(text, sign.From, sign.To) is { } found)
+            if (FindAtSign(text, at) is { } sign && FindAddressAround(text, sign.From, sign.To) is { } finding)
             {
-                yield return found;
-                at = found.To - 1;
+                yield return finding;
+                at = finding.To - 1;
             }
         }
     }
@@ -45,7 +45,7 @@ internal static class EmailAddresses
     private static PossibleFinding? FindAddressAround(string text, int signFrom, int signTo)
     {
         var from = signFrom;
-        while (from > 0 && signFrom - from < LongestName && IsLocalPartCharacter(text[from - 1]))
+        while (from > 0 && signFrom - from < MaxNameLength && IsLocalPartCharacter(text[from - 1]))
         {
             from--;
         }
@@ -58,7 +58,7 @@ internal static class EmailAddresses
         var to = signTo;
         while (
             to < text.Length
-            && to - signTo < LongestDomain
+            && to - signTo < MaxDomainLength
             && (char.IsLetterOrDigit(text[to]) || text[to] is '.' or '-')
         )
         {

@@ -77,7 +77,7 @@ internal static class PersonalDataCheck
     private static List<PossibleFinding> FindPossibleFindings(string text, bool isNews, bool findsNames)
     {
         CoveredCharacters certain = new(text.Length);
-        List<PossibleFinding> kept =
+        List<PossibleFinding> keptFindings =
         [
             .. IdentifyingNumbers
                 .FindIn(text)
@@ -87,7 +87,7 @@ internal static class PersonalDataCheck
                 .Where(certain.TryCover),
         ];
         CoveredCharacters all = new(certain);
-        kept.AddRange(
+        keptFindings.AddRange(
             HealthStatementFinder
                 .FindIn(text, isNews)
                 .SelectMany(it =>
@@ -97,10 +97,10 @@ internal static class PersonalDataCheck
         );
         if (findsNames)
         {
-            kept.AddRange(NamesInMinutes.FindIn(text).Where(all.TryCover));
+            keptFindings.AddRange(NamesInMinutes.FindIn(text).Where(all.TryCover));
         }
 
-        return kept;
+        return keptFindings;
     }
 
     /// <summary>Tracks which characters are part of a finding.</summary>

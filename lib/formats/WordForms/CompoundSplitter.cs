@@ -16,8 +16,8 @@ internal static class CompoundSplitter
     private const char Juncture = '|';
 
     /// <summary>The minimum number of letters in the first part (<c>gå|tur</c>), and in the others.</summary>
-    private const int ShortestFirst = 2;
-    private const int ShortestOther = 3;
+    private const int MinFirstPartLength = 2;
+    private const int MinOtherPartLength = 3;
 
     /// <summary>The number of letters considered on each side.</summary>
     private const int Reach = 4;
@@ -26,7 +26,7 @@ internal static class CompoundSplitter
     /// The threshold for a boundary. A lower one finds more parts, and more false ones (measured in the test
     /// PartsOfCompounds).
     /// </summary>
-    private const double Least = -1;
+    private const double MinBoundaryWeight = -1;
 
     /// <summary>The weight added if the rest of the word is in the lexicon.</summary>
     private const double KnownRest = 2;
@@ -58,17 +58,23 @@ internal static class CompoundSplitter
         var framed = $"{Start}{word}{End}";
         SortedSet<int> places = [0, word.Length];
         var likely =
-            from at in Enumerable.Range(ShortestFirst, Math.Max(0, word.Length - ShortestOther - ShortestFirst + 1))
+            from at in Enumerable.Range(
+                MinFirstPartLength,
+                Math.Max(0, word.Length - MinOtherPartLength - MinFirstPartLength + 1)
+            )
             let weight = BoundaryWeightAt(framed, at + 1)
                 + (Lexicon.CanonicalWordsByForm.ContainsKey(word[at..]) ? KnownRest : 0)
-            where weight > Least
+            where weight > MinBoundaryWeight
             orderby weight descending
             select at;
         foreach (var at in likely)
         {
             var before = places.GetViewBetween(0, at).Max;
             var after = places.GetViewBetween(at, word.Length).Min;
-            if (at - before >= (before == 0 ? ShortestFirst : ShortestOther) && after - at >= ShortestOther)
+            if (
+                at - before >= (before == 0 ? MinFirstPartLength : MinOtherPartLength)
+                && after - at >= MinOtherPartLength
+            )
             {
                 places.Add(at);
             }

@@ -5,11 +5,11 @@ namespace NetworkBackend.Shared.Search.Words;
 /// </summary>
 internal static class Compounds
 {
-    private const int ShortestPart = 3;
+    private const int MinPartLength = 3;
 
     /// <summary>The minimum length of the first part, where short false matches are rare: <c>årsmøte</c>.</summary>
-    private const int ShortestFirst = 2;
-    private const int MostParts = 4;
+    private const int MinFirstPartLength = 2;
+    private const int MaxParts = 4;
 
     /// <summary>The letters that can link two parts.</summary>
     private static readonly string[] links = ["", "s", "e"];
@@ -25,7 +25,7 @@ internal static class Compounds
     /// </summary>
     public static ImmutableArray<string> SplitLexiconWord(string known) =>
         CompoundSplitter.OnlyLooksLikeCompound(known)
-        || Split(known, MostParts, isTypedPlain: false, ShortestFirst, isKnown: true) is not { Length: > 1 } parts
+        || Split(known, MaxParts, isTypedPlain: false, MinFirstPartLength, isKnown: true) is not { Length: > 1 } parts
             ? []
             : parts;
 
@@ -38,12 +38,12 @@ internal static class Compounds
 
     private static ImmutableArray<string> SplitIntoKnownWords(string word, bool isTypedPlain)
     {
-        if (word.Length < ShortestFirst + ShortestPart)
+        if (word.Length < MinFirstPartLength + MinPartLength)
         {
             return [];
         }
 
-        return Split(word, MostParts, isTypedPlain, ShortestFirst) is { Length: > 1 } parts ? parts : [];
+        return Split(word, MaxParts, isTypedPlain, MinFirstPartLength) is { Length: > 1 } parts ? parts : [];
     }
 
     /// <summary>Prefers the fewest parts, then the longest first part.</summary>
@@ -51,7 +51,7 @@ internal static class Compounds
         string word,
         int maxParts,
         bool isTypedPlain,
-        int shortest,
+        int minLength,
         bool isKnown = false
     )
     {
@@ -66,7 +66,7 @@ internal static class Compounds
         }
 
         ImmutableArray<string> best = [];
-        for (var end = word.Length - ShortestPart; end >= shortest; end--)
+        for (var end = word.Length - MinPartLength; end >= minLength; end--)
         {
             if (FindCanonicalFirstPart(word[..end], isTypedPlain) is not { } first)
             {
@@ -76,12 +76,12 @@ internal static class Compounds
             foreach (var link in links)
             {
                 var from = end + link.Length;
-                if (word.Length - from < ShortestPart || !word.AsSpan(end).StartsWith(link, StringComparison.Ordinal))
+                if (word.Length - from < MinPartLength || !word.AsSpan(end).StartsWith(link, StringComparison.Ordinal))
                 {
                     continue;
                 }
 
-                var rest = Split(word[from..], maxParts - 1, isTypedPlain, ShortestPart);
+                var rest = Split(word[from..], maxParts - 1, isTypedPlain, MinPartLength);
                 if (!rest.IsEmpty && (best.IsEmpty || rest.Length + 1 < best.Length))
                 {
                     best = [first, .. rest];

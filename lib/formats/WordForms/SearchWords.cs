@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Search.Words;
 
 /// <summary>A word in a text.</summary>
 /// <param name="Word">
-/// The word in lower case and composed form, letters and digits only, up to <see cref="SearchWords.Longest"/>
+/// The word in lower case and composed form, letters and digits only, up to <see cref="SearchWords.MaxWordLength"/>
 /// characters.
 /// </param>
 /// <param name="Start">The start of the word, in UTF-16 code units.</param>
@@ -20,7 +20,7 @@ internal readonly record struct FoundWord(string Word, int Start, int Length, in
 internal static class SearchWords
 {
     /// <summary>The maximum length of a word. Longer ones are truncated.</summary>
-    public const int Longest = 64;
+    public const int MaxWordLength = 64;
 
     private static readonly SearchValues<char> usualLetters = SearchValues.Create(
         "abcdefghijklmnopqrstuvwxyzæøåABCDEFGHIJKLMNOPQRSTUVWXYZÆØÅ0123456789"
@@ -57,7 +57,7 @@ internal static class SearchWords
             {
                 var whole = string.Concat(joined.Select(it => it.Word));
                 yield return new(
-                    whole.Length <= Longest ? whole : whole[..Longest],
+                    whole.Length <= MaxWordLength ? whole : whole[..MaxWordLength],
                     joined[0].Start,
                     at - joined[0].Start,
                     joined.Count
@@ -79,7 +79,7 @@ internal static class SearchWords
             || (char.IsAscii(text[start + length]) && !IsApostrophe(text[start + length]))
         )
         {
-            return new(text.Substring(start, Math.Min(length, Longest)).ToLowerInvariant(), start, length);
+            return new(text.Substring(start, Math.Min(length, MaxWordLength)).ToLowerInvariant(), start, length);
         }
 
         StringBuilder letters = new();
@@ -89,7 +89,7 @@ internal static class SearchWords
             var rune = RuneAt(text, at);
             if (IsWordCharacter(rune) || (at > start && IsCombiningMark(rune)))
             {
-                if (letters.Length < 2 * Longest)
+                if (letters.Length < 2 * MaxWordLength)
                 {
                     letters.Append(rune);
                 }
@@ -136,7 +136,9 @@ internal static class SearchWords
     }
 
     private static string Truncate(string word) =>
-        word.Length <= Longest ? word : word[..(char.IsHighSurrogate(word[Longest - 1]) ? Longest - 1 : Longest)];
+        word.Length <= MaxWordLength
+            ? word
+            : word[..(char.IsHighSurrogate(word[MaxWordLength - 1]) ? MaxWordLength - 1 : MaxWordLength)];
 
     private static Rune RuneAt(string text, int at) =>
         Rune.TryGetRuneAt(text, at, out var rune) ? rune : Rune.ReplacementChar;

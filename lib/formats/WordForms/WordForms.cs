@@ -12,13 +12,13 @@ internal static class WordForms
     private const char Plain = '0';
 
     /// <summary>The minimum length of a stem.</summary>
-    private const int ShortestStem = 3;
+    private const int MinStemLength = 3;
 
     /// <summary>
     /// The minimum length of a word with alternative spellings. In shorter ones they are often other words: råd is not
     /// rad.
     /// </summary>
-    private const int ShortestRespelled = 5;
+    private const int MinRespelledLength = 5;
 
     /// <summary>The forms of a word in a text, which may be in plain spelling.</summary>
     public static IEnumerable<string> ForTextWord(string word)
@@ -30,7 +30,7 @@ internal static class WordForms
 
         var forms = OriginalAndNorwegianSpellings(word).SelectMany(WholeAndPartForms);
         if (
-            word.Length >= ShortestRespelled
+            word.Length >= MinRespelledLength
             && !Lexicon.CanonicalWordsByForm.ContainsKey(word)
             && Lexicon.UnaccentedForms.TryGetValue(word, out var meant)
         )
@@ -88,7 +88,7 @@ internal static class WordForms
     /// The same for a word in which some letters are plain (<c>årsmote</c>), or if the text has the plain spelling.
     /// </summary>
     private static IEnumerable<string> CanonicalWordsOfMixedSpelling(string word) =>
-        word.Length < ShortestRespelled || Lexicon.CanonicalWordsByForm.ContainsKey(word)
+        word.Length < MinRespelledLength || Lexicon.CanonicalWordsByForm.ContainsKey(word)
             ? []
             : AsciiFolding
                 .PlainSpellings(word)
@@ -116,7 +116,7 @@ internal static class WordForms
     private static string[] WithoutLinkingLetter(string part)
     {
         if (
-            part.Length <= ShortestStem
+            part.Length <= MinStemLength
             || part[^1] is not ('s' or 'e')
             || Lexicon.CanonicalWordsByForm.ContainsKey(part)
         )
@@ -129,7 +129,7 @@ internal static class WordForms
 
     /// <summary>The plain spellings under which a text may contain the search word.</summary>
     public static IEnumerable<string> PlainSpellings(string word) =>
-        word.Length < ShortestRespelled ? [] : AsciiFolding.PlainSpellings(word);
+        word.Length < MinRespelledLength ? [] : AsciiFolding.PlainSpellings(word);
 
     public static bool IsStopWord(string word) => Lexicon.StopWords.Contains(word);
 
@@ -173,7 +173,7 @@ internal static class WordForms
         }
 
         var stem = WordStems.StemOf(word);
-        return stem.Length == ShortestStem && stem.Length < word.Length ? [stem, $"{stem}e"] : [stem];
+        return stem.Length == MinStemLength && stem.Length < word.Length ? [stem, $"{stem}e"] : [stem];
     }
 
     /// <summary>The meanings of the parts of a compound that is not fully in the lexicon.</summary>

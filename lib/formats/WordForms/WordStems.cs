@@ -5,8 +5,8 @@ namespace NetworkBackend.Shared.Search.Words;
 /// <summary>Removes the endings of words that are not in the lexicon. In doubt it removes too little.</summary>
 internal static class WordStems
 {
-    private const int ShortestWord = 5;
-    private const int ShortestStem = 3;
+    private const int MinWordLength = 5;
+    private const int MinStemLength = 3;
     private static readonly SearchValues<char> vowels = SearchValues.Create("aeiouyæøåáö");
 
     // csharpier-ignore
@@ -24,7 +24,7 @@ internal static class WordStems
 
     public static string StemOf(string word)
     {
-        if (word.Length < ShortestWord || char.IsDigit(word[0]))
+        if (word.Length < MinWordLength || char.IsDigit(word[0]))
         {
             return word;
         }
@@ -55,10 +55,10 @@ internal static class WordStems
     }
 
     private static string WithoutGenitive(string word) =>
-        word.Length >= ShortestWord && word[^1] == 's' && "bdfghklmnprtv".Contains(word[^2], StringComparison.Ordinal)
+        word.Length >= MinWordLength && word[^1] == 's' && "bdfghklmnprtv".Contains(word[^2], StringComparison.Ordinal)
             ? word[..^1]
             : word;
 
     private static bool IsPlausibleStem(string stem) =>
-        stem.Length >= ShortestStem && stem.AsSpan().ContainsAny(vowels);
+        stem.Length >= MinStemLength && stem.AsSpan().ContainsAny(vowels);
 }

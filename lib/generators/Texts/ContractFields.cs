@@ -17,7 +17,7 @@ public sealed class ContractFields : IIncrementalGenerator
         var contracts = context.SyntaxProvider.ForAttributeWithMetadataName(
             ContractNames.Contract,
             static (node, _) => node is RecordDeclarationSyntax,
-            static (found, _) => (found.TargetSymbol.Name, Text: Source((INamedTypeSymbol)found.TargetSymbol))
+            static (target, _) => (target.TargetSymbol.Name, Text: Source((INamedTypeSymbol)target.TargetSymbol))
         );
         context.RegisterSourceOutput(contracts, static (output, contract) =>
         {

@@ -59,8 +59,8 @@ internal sealed class DeclaredText(IPropertySymbol property, AttributeData attri
 
     private static string? Element(ISymbol symbol, string start, string end) =>
         Regex.Match(symbol.GetDocumentationCommentXml() ?? "", $"<{start}>(.*?)</{end}>", RegexOptions.Singleline)
-            is { Success: true } found
-            ? Regex.Replace(found.Groups[1].Value, @"\s+", " ").Trim()
+            is { Success: true } match
+            ? Regex.Replace(match.Groups[1].Value, @"\s+", " ").Trim()
             : null;
 
     private object? Option(string name) => attribute.NamedArguments.FirstOrDefault(it => it.Key == name).Value.Value;

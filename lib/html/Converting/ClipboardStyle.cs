@@ -59,12 +59,12 @@ internal static partial class ClipboardStyle
         INode? last = null;
         foreach (var paragraph in body.QuerySelectorAll("p[style*='mso-list']").ToArray())
         {
-            if (ListLevelPattern().Match(paragraph.GetAttribute("style")!) is not { Success: true } found)
+            if (ListLevelPattern().Match(paragraph.GetAttribute("style")!) is not { Success: true } match)
             {
                 continue;
             }
 
-            var level = int.Parse(found.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
+            var level = int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
             var bullet = FindListLabel(paragraph);
             var label = bullet is null || IsBullet(bullet) ? "" : bullet.TextContent.Trim();
             var number = ItemNumberPattern().Match(label);

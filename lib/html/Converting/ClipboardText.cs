@@ -13,7 +13,7 @@ internal static partial class ClipboardText
     /// <summary>
     /// In characters. Nothing of a longer text is converted, because a part would be missing without a word.
     /// </summary>
-    private const int Longest = 2_000_000;
+    private const int MaxLength = 2_000_000;
 
     /// <summary>The Markdown; null if the text is too long or nested too deeply.</summary>
     public static string? ToMarkdown(string html)
@@ -25,12 +25,12 @@ internal static partial class ClipboardText
 
         ReviewMarks.AcceptChangesAndRemoveComments(body);
         ClipboardStyle.ConvertStylesToElements(body);
-        HtmlToMarkdownConverter text = new(null);
-        text.AppendBlocksFrom(body);
+        HtmlToMarkdownConverter converter = new(null);
+        converter.AppendBlocksFrom(body);
         StringBuilder markdown = new();
         var wasItem = false;
-        int[] levels = [.. text.Blocks.Select(it => it.HeadingLevel).Where(it => it > 0).Distinct()];
-        foreach (var typed in text.Blocks.Select(it => ToEditableMarkdown(it, MarkdownHeadingPrefix(it, levels))))
+        int[] levels = [.. converter.Blocks.Select(it => it.HeadingLevel).Where(it => it > 0).Distinct()];
+        foreach (var typed in converter.Blocks.Select(it => ToEditableMarkdown(it, MarkdownHeadingPrefix(it, levels))))
         {
             var isItem = ListItemPattern().IsMatch(typed);
             if (markdown.Length > 0)
@@ -49,7 +49,7 @@ internal static partial class ClipboardText
     public static bool HasReviewMarks(string html) => ParseBody(html) is { } body && ReviewMarks.ExistIn(body);
 
     private static IHtmlElement? ParseBody(string html) =>
-        html.Length > Longest || HtmlNestingDepth.IsTooDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
+        html.Length > MaxLength || HtmlNestingDepth.IsTooDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
 
     /// <summary>The highest headings of a text get level 2, below the title of its page. No level is skipped.</summary>
     private static string MarkdownHeadingPrefix(TextBlock block, int[] levels)

@@ -8,7 +8,7 @@ namespace NetworkBackend.Html.Converting;
 internal static partial class ContactLinkNormaliser
 {
     /// <summary>Enough for an international number with an extension.</summary>
-    private const int MostDigits = 25;
+    private const int MaxDigits = 25;
 
     /// <summary>
     /// A normalised mailto, tel or sms link with its subject and text; null for other links and for invalid recipients.
@@ -65,7 +65,7 @@ internal static partial class ContactLinkNormaliser
         var digits = string.Concat(
             text.Where((c, i) => char.IsAsciiDigit(c) || c is '*' or '#' || (c == '+' && text[..i].Trim().Length == 0))
         );
-        return digits.Count(char.IsAsciiDigit) is >= 3 and <= MostDigits
+        return digits.Count(char.IsAsciiDigit) is >= 3 and <= MaxDigits
             ? digits.Replace("#", "%23", StringComparison.Ordinal)
             : null;
     }

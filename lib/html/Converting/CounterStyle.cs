@@ -7,7 +7,7 @@ internal static class CounterStyle
 {
     private const string Latin = "abcdefghijklmnopqrstuvwxyz";
     private const string Greek = "αβγδεζηθικλμνξοπρστυφχψω";
-    private const int LargestRoman = 3999;
+    private const int MaxRomanNumeral = 3999;
 
     // csharpier-ignore
     private static readonly (int Value, string Letters)[] numerals =
@@ -45,7 +45,7 @@ internal static class CounterStyle
 
     private static string FormatRoman(int number)
     {
-        if (number is < 1 or > LargestRoman)
+        if (number is < 1 or > MaxRomanNumeral)
         {
             return FormatDecimal(number);
         }

@@ -13,7 +13,7 @@ internal static class EmphasisMarks
     /// The maximum distance to search for the neighbour of a mark. Beyond it a letter is assumed, which is the critical
     /// case.
     /// </summary>
-    private const int Farthest = 50;
+    private const int MaxNeighbourDistance = 50;
 
     public static void RepositionOrRemoveMarks(List<char> characters)
     {
@@ -109,7 +109,7 @@ internal static class EmphasisMarks
     private static int? FindAdjacentEndMark(List<char> characters, int begin)
     {
         var isBeside = true;
-        for (var i = begin - 1; i >= 0 && i > begin - Farthest; i--)
+        for (var i = begin - 1; i >= 0 && i > begin - MaxNeighbourDistance; i--)
         {
             var c = characters[i];
             if (IsEmphasisMark(c) && !IsOpeningMark(c))
@@ -139,7 +139,7 @@ internal static class EmphasisMarks
     {
         for (var i = place + step; i >= 0 && i < characters.Count; i += step)
         {
-            if (Math.Abs(i - place) > Farthest)
+            if (Math.Abs(i - place) > MaxNeighbourDistance)
             {
                 return 'x';
             }

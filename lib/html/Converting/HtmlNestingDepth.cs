@@ -90,9 +90,9 @@ internal static class HtmlNestingDepth
     /// <summary>The name of a tag; empty if there is none. No element has a longer name than the limit.</summary>
     private static string TagNameAt(string html, int at)
     {
-        const int longest = 20;
+        const int maxLength = 20;
         var end = at;
-        while (end < html.Length && end - at < longest && char.IsAsciiLetterOrDigit(html[end]))
+        while (end < html.Length && end - at < maxLength && char.IsAsciiLetterOrDigit(html[end]))
         {
             end++;
         }

@@ -5,11 +5,11 @@ using AngleSharp.Html.Parser;
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>Collects the URLs and alternative texts of pictures. An emoji is replaced by its character.</summary>
-/// <param name="at">The base URL.</param>
-internal sealed partial class HtmlPictures(Uri? at)
+/// <param name="baseUrl">The base URL.</param>
+internal sealed partial class HtmlPictures(Uri? baseUrl)
 {
-    private const int LongestEmoji = 32;
-    private const int LongestDescription = 2_000;
+    private const int MaxEmojiLength = 32;
+    private const int MaxDescriptionLength = 2_000;
 
     private readonly List<(string Text, string? Link)> _descriptions = [];
 
@@ -37,7 +37,7 @@ internal sealed partial class HtmlPictures(Uri? at)
     /// <summary>The <see cref="DisplayNames"/> of the pictures in some HTML. Nothing is fetched.</summary>
     public static IReadOnlyList<string> DisplayNamesIn(string html)
     {
-        HtmlPictures pictures = new(at: null);
+        HtmlPictures pictures = new(baseUrl: null);
         foreach (var picture in new HtmlParser().ParseDocument(HtmlNestingDepth.IsTooDeep(html) ? "" : html).Images)
         {
             pictures.Add(picture);
@@ -50,7 +50,7 @@ internal sealed partial class HtmlPictures(Uri? at)
     public string Add(IElement picture)
     {
         var text = WhiteSpacePattern().Replace(picture.GetAttribute("alt") ?? "", " ").Trim();
-        var address = PictureAddress.FindDisplayedUrl(picture, at);
+        var address = PictureAddress.FindDisplayedUrl(picture, baseUrl);
         if (IsEmoji(picture, text, address))
         {
             return text;
@@ -70,7 +70,7 @@ internal sealed partial class HtmlPictures(Uri? at)
         }
 
         if (
-            text.Length <= LongestDescription
+            text.Length <= MaxDescriptionLength
             && TwoLettersPattern().IsMatch(text)
             && !MeaninglessDescriptionPattern().IsMatch(text)
         )
@@ -96,14 +96,14 @@ internal sealed partial class HtmlPictures(Uri? at)
 
     private static string ToMarkdown(string text)
     {
-        InlineText written = new();
-        written.AddAndLinkUrls(text);
-        return MarkdownSyntax.EscapeLineStart(written.ToMarkdown());
+        InlineText writtenText = new();
+        writtenText.AddAndLinkUrls(text);
+        return MarkdownSyntax.EscapeLineStart(writtenText.ToMarkdown());
     }
 
     private static bool IsEmoji(IElement picture, string text, Uri? address)
     {
-        if (text.Length is 0 or > LongestEmoji)
+        if (text.Length is 0 or > MaxEmojiLength)
         {
             return false;
         }

@@ -9,14 +9,14 @@ namespace NetworkBackend.Html.Converting;
 /// Converts HTML to Markdown, block by block. Hidden elements, trackers and scripts are left out, and pictures are
 /// collected.
 /// </summary>
-/// <param name="at">The base URL. Without it, relative links are removed.</param>
-internal sealed partial class HtmlToMarkdownConverter(Uri? at)
+/// <param name="baseUrl">The base URL. Without it, relative links are removed.</param>
+internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
 {
     /// <summary>Deeper elements are reduced to their text.</summary>
-    private const int Deepest = 60;
+    private const int MaxDepth = 60;
 
     /// <summary>The maximum number of alternative texts, because each is searched for in the text.</summary>
-    private const int MostDescriptions = 100;
+    private const int MaxDescriptions = 100;
 
     // csharpier-ignore
     private static readonly FrozenSet<string> nothingToRead = FrozenSet.Create(
@@ -32,7 +32,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
         "fieldset", "details", "summary", "body", "html");
 
     private readonly ImmutableArray<TextBlock>.Builder _blocks = ImmutableArray.CreateBuilder<TextBlock>();
-    private readonly HtmlPictures _pictures = new(at);
+    private readonly HtmlPictures _pictures = new(baseUrl);
     private readonly ListNumbers _numbers = new();
     private InlineText _text = new();
 
@@ -70,7 +70,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
 
     /// <summary>The alternative texts of the pictures, one block each.</summary>
     public ImmutableArray<TextBlock> PictureDescriptions =>
-        [.. _pictures.AltTextBlocks.DistinctBy(it => it.Plain).Take(MostDescriptions)];
+        [.. _pictures.AltTextBlocks.DistinctBy(it => it.Plain).Take(MaxDescriptions)];
 
     public void AppendBlocksFrom(INode body) => WriteChildren(body, 0);
 
@@ -81,7 +81,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
             case IText text:
                 WriteText(ShiftedDigits.ToSuperscriptOrSubscript(text.Data, _shift));
                 break;
-            case IElement element when depth >= Deepest:
+            case IElement element when depth >= MaxDepth:
                 WriteText(element.TextContent);
                 break;
             case IElement element when !nothingToRead.Contains(element.LocalName) && !HtmlStyle.IsHidden(element):
@@ -155,7 +155,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
             case "li":
                 WriteWithLinePrefix("  ", "- ", element, depth);
                 break;
-            case "table" when MarkdownTable.ConvertDataTable(element, at) is { } table:
+            case "table" when MarkdownTable.ConvertDataTable(element, baseUrl) is { } table:
                 EndBlock();
                 Add(table.Markdown.Split('\n'), table.Plain);
                 break;
@@ -210,7 +210,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
 
                 // Google Docs and mail programs put a list beside the item that it belongs to.
                 case IElement { LocalName: "ul" or "ol" } inner
-                    when depth < Deepest && !HtmlStyle.IsHidden(inner) && !HtmlStyle.IsStruckOut(inner):
+                    when depth < MaxDepth && !HtmlStyle.IsHidden(inner) && !HtmlStyle.IsStruckOut(inner):
                     WriteListItems(inner, level + 1, depth + 1);
                     break;
                 default:
@@ -241,7 +241,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
         }
 
         WriteWithLinePrefix(indent, mark, item, depth);
-        if (_blocks.Count > blocksBefore && _prefix.Length < Deepest)
+        if (_blocks.Count > blocksBefore && _prefix.Length < MaxDepth)
         {
             _openItems.Push((item, level, _prefix + indent));
         }
@@ -253,7 +253,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
     {
         EndBlock();
         var outer = _prefix;
-        if (outer.Length < 2 * Deepest)
+        if (outer.Length < 2 * MaxDepth)
         {
             _mark = mark is null ? null : outer + mark;
             _prefix = outer + prefix;
@@ -288,7 +288,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? at)
             return;
         }
 
-        var address = _isInLink ? null : LinkCleaner.ResolveWithoutTracking(reference, at);
+        var address = _isInLink ? null : LinkCleaner.ResolveWithoutTracking(reference, baseUrl);
         var text = _text;
         var place = _text.BeginMark(InlineMark.Link);
         var pictures = _pictures.Count;

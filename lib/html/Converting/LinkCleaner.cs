@@ -5,7 +5,7 @@ namespace NetworkBackend.Html.Converting;
 /// <summary>Removes tracking from URLs.</summary>
 internal static class LinkCleaner
 {
-    private const int MostWrappings = 3;
+    private const int MaxWrappings = 3;
 
     // csharpier-ignore
     private static readonly FrozenSet<string> tracking = FrozenSet.Create(
@@ -30,9 +30,9 @@ internal static class LinkCleaner
             return null;
         }
 
-        for (var i = 0; i < MostWrappings && UnwrapRedirect(uri) is { } within; i++)
+        for (var i = 0; i < MaxWrappings && UnwrapRedirect(uri) is { } wrapped; i++)
         {
-            uri = within;
+            uri = wrapped;
         }
 
         var kept = QueryParameters(uri).Where(it => !IsTrackingParameter(it.Name)).Select(it => it.Whole);
@@ -47,8 +47,8 @@ internal static class LinkCleaner
 
     /// <summary>The target of a link as an absolute URL without tracking; null if it is invalid.</summary>
     /// <param name="reference">The link's <c>href</c>.</param>
-    /// <param name="at">The base URL; null if it is unknown.</param>
-    public static string? ResolveWithoutTracking(string? reference, Uri? at)
+    /// <param name="baseUrl">The base URL; null if it is unknown.</param>
+    public static string? ResolveWithoutTracking(string? reference, Uri? baseUrl)
     {
         var completed = AddMissingScheme(reference?.Trim() ?? "");
         if (completed.Length == 0)
@@ -61,7 +61,7 @@ internal static class LinkCleaner
             return contact;
         }
 
-        if (!Uri.TryCreate(at, completed, out var uri) && !Uri.TryCreate(completed, UriKind.Absolute, out uri))
+        if (!Uri.TryCreate(baseUrl, completed, out var uri) && !Uri.TryCreate(completed, UriKind.Absolute, out uri))
         {
             return null;
         }
@@ -138,9 +138,9 @@ internal static class LinkCleaner
         };
         return
             parameter is not null
-            && Uri.TryCreate(QueryParameter(address, parameter), UriKind.Absolute, out var within)
-            && IsWebUrl(within)
-            ? within
+            && Uri.TryCreate(QueryParameter(address, parameter), UriKind.Absolute, out var wrapped)
+            && IsWebUrl(wrapped)
+            ? wrapped
             : null;
     }
 

@@ -15,14 +15,14 @@ internal static partial class ListLabels
 {
     private const string Labelled = "data-label-in-text";
     private const char EmSpace = '\u2003';
-    private const int WidestIndent = 16;
+    private const int MaxIndent = 16;
     private const string Headings = "h1, h2, h3, h4, h5, h6";
 
     /// <summary>True if the item's text has its label, so that it needs no bullet or number.</summary>
     public static bool HasLabelInText(IElement item) => item.HasAttribute(Labelled);
 
     /// <summary>The indentation of an item below so many others. Markdown would drop ordinary spaces.</summary>
-    public static string IndentForDepth(int depth) => new(EmSpace, Math.Min(2 * depth, WidestIndent));
+    public static string IndentForDepth(int depth) => new(EmSpace, Math.Min(2 * depth, MaxIndent));
 
     /// <summary>What stands before the label in an item's text.</summary>
     public static string IndentBeforeLabel(IElement item) => LeadingIndent(item.GetAttribute(Labelled) ?? "");
@@ -108,7 +108,7 @@ internal static partial class ListLabels
         HtmlStyle.ListLevel(item) ?? item.Ancestors<IElement>().Count(it => it.LocalName is "ol" or "ul");
 
     private static string LeadingIndent(string text) =>
-        new(EmSpace, text.Take(WidestIndent).TakeWhile(it => it == EmSpace).Count());
+        new(EmSpace, text.Take(MaxIndent).TakeWhile(it => it == EmSpace).Count());
 
     private static bool HasTypedLabel(IElement item) =>
         TypedLabelPattern().IsMatch(item.TextContent)

@@ -10,7 +10,7 @@ namespace NetworkBackend.Html.Converting;
 /// </summary>
 internal sealed class ListNumbers
 {
-    private const int Largest = 999_999_999;
+    private const int MaxNumber = 999_999_999;
 
     private readonly Dictionary<string, (int Number, char Delimiter)> _last = new(StringComparer.Ordinal);
     private readonly Dictionary<(IElement List, IElement? Parent), Numbering> _numberings = [];
@@ -35,7 +35,7 @@ internal sealed class ListNumbers
     {
         var text = element.GetAttribute(attribute)?.Trim();
         return int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? Math.Clamp(number, 0, Largest)
+            ? Math.Clamp(number, 0, MaxNumber)
             : null;
     }
 
@@ -53,7 +53,7 @@ internal sealed class ListNumbers
         public int Count(IElement item)
         {
             var number = NumberAttribute(item, "value") ?? _next;
-            _next = Math.Clamp(number + _step, 0, Largest);
+            _next = Math.Clamp(number + _step, 0, MaxNumber);
             return number;
         }
     }

@@ -7,14 +7,14 @@ namespace NetworkBackend.Html.Converting;
 /// </summary>
 internal static class MarkdownTable
 {
-    private const int MostRows = 200;
-    private const int MostColumns = 12;
+    private const int MaxRows = 200;
+    private const int MaxColumns = 12;
 
     /// <summary>In characters. A table with a longer cell is a layout.</summary>
-    private const int LongestCell = 300;
+    private const int MaxCellLength = 300;
 
     /// <summary>The table as Markdown, and as plain text with one line for each row; null for a layout.</summary>
-    public static TextBlock? ConvertDataTable(IElement table, Uri? at)
+    public static TextBlock? ConvertDataTable(IElement table, Uri? baseUrl)
     {
         if (table.QuerySelector("table, ul, ol, blockquote, h1, h2, h3, h4, h5, h6, img, pre") is not null)
         {
@@ -26,23 +26,23 @@ internal static class MarkdownTable
             .. table
                 .QuerySelectorAll("tr")
                 .Where(it => !HtmlStyle.IsHidden(it))
-                .Take(MostRows + 1)
+                .Take(MaxRows + 1)
                 .Select(it => it.Children.Where(cell => cell.LocalName is "td" or "th").ToArray())
                 .Where(it => it.Length > 0),
         ];
         var columns = rows.Select(it => it.Length).DefaultIfEmpty().Max();
         if (
-            rows.Length is < 2 or > MostRows
-            || columns is < 2 or > MostColumns
-            || rows.Any(it => it.Any(cell => cell.TextContent.Length > LongestCell))
+            rows.Length is < 2 or > MaxRows
+            || columns is < 2 or > MaxColumns
+            || rows.Any(it => it.Any(cell => cell.TextContent.Length > MaxCellLength))
         )
         {
             return null;
         }
 
-        TextBlock[][] cells = [.. rows.Select(row => row.Select(it => ConvertCell(it, at)).ToArray())];
+        TextBlock[][] cells = [.. rows.Select(row => row.Select(it => ConvertCell(it, baseUrl)).ToArray())];
         var heads = IsHeaderRow(rows[0]);
-        var caption = table.QuerySelector("caption") is { } named ? ConvertCell(named, at) : null;
+        var caption = table.QuerySelector("caption") is { } named ? ConvertCell(named, baseUrl) : null;
         string[] lines =
         [
             .. caption is { Plain.Length: > 0 } ? new[] { caption.Markdown, "" } : [],
@@ -71,13 +71,13 @@ internal static class MarkdownTable
             _ => node.ChildNodes.All(HasOnlyBoldText),
         };
 
-    private static TextBlock ConvertCell(IElement cell, Uri? at)
+    private static TextBlock ConvertCell(IElement cell, Uri? baseUrl)
     {
-        HtmlToMarkdownConverter text = new(at);
-        text.AppendBlocksFrom(cell);
+        HtmlToMarkdownConverter converter = new(baseUrl);
+        converter.AppendBlocksFrom(cell);
         return new(
-            string.Join(' ', text.Blocks.Select(it => it.Markdown.Replace("\\\n", " ", StringComparison.Ordinal))),
-            string.Join(' ', text.Blocks.Select(it => it.Plain.Replace('\n', ' ')))
+            string.Join(' ', converter.Blocks.Select(it => it.Markdown.Replace("\\\n", " ", StringComparison.Ordinal))),
+            string.Join(' ', converter.Blocks.Select(it => it.Plain.Replace('\n', ' ')))
         );
     }
 

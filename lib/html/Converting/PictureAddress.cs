@@ -19,10 +19,12 @@ internal static partial class PictureAddress
     ];
 
     /// <summary>Its URL; null if it has none on the web.</summary>
-    public static Uri? FindDisplayedUrl(IElement picture, Uri? at) =>
+    public static Uri? FindDisplayedUrl(IElement picture, Uri? baseUrl) =>
         CandidateUrls(picture)
             .Where(it => !string.IsNullOrWhiteSpace(it))
-            .Select(it => Uri.TryCreate(at, it!.Trim(), out var whole) && LinkCleaner.IsWebUrl(whole) ? whole : null)
+            .Select(it =>
+                Uri.TryCreate(baseUrl, it!.Trim(), out var absolute) && LinkCleaner.IsWebUrl(absolute) ? absolute : null
+            )
             .FirstOrDefault(it => it is not null);
 
     private static IEnumerable<string?> CandidateUrls(IElement picture)

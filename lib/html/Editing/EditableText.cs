@@ -14,34 +14,34 @@ public sealed partial class EditableText
     /// <summary>
     /// How many places are tried to divide a text. Otherwise it is one part, such as a long list with empty lines.
     /// </summary>
-    private const int MostTries = 40;
+    private const int MaxTries = 40;
 
     /// <summary>A text with more paragraphs is one part, because each part is rendered on its own.</summary>
-    private const int MostParagraphs = 5000;
+    private const int MaxParagraphs = 5000;
 
-    private readonly string written;
+    private readonly string _written;
 
     /// <summary>The parts, in order and without the empty lines between them.</summary>
-    private readonly ImmutableArray<(Range Place, string Html)> parts;
+    private readonly ImmutableArray<(Range Place, string Html)> _parts;
 
     private EditableText(string written)
     {
-        this.written = written;
-        parts = SplitIntoParts(written);
+        _written = written;
+        _parts = SplitIntoParts(written);
     }
 
     /// <summary>Each part as it looks, as sanitised HTML.</summary>
-    public IEnumerable<string> Html => parts.Select(it => it.Html);
+    public IEnumerable<string> Html => _parts.Select(it => it.Html);
 
-    internal string Written => written;
+    internal string Written => _written;
 
-    internal ImmutableArray<(Range Place, string Html)> Parts => parts;
+    internal ImmutableArray<(Range Place, string Html)> Parts => _parts;
 
     /// <param name="written">The text as it is stored, with line feeds.</param>
     public static EditableText Of(string written) => new(written);
 
     /// <summary>The index of the part that has this offset, or else of the last part before it.</summary>
-    internal int IndexOfPartAt(int offset) => Math.Max(0, parts.Count(it => it.Place.Start.Value <= offset) - 1);
+    internal int IndexOfPartAt(int offset) => Math.Max(0, _parts.Count(it => it.Place.Start.Value <= offset) - 1);
 
     /// <summary>The text after it was edited. Only changed parts are written anew.</summary>
     /// <param name="edited">
@@ -55,20 +55,20 @@ public sealed partial class EditableText
         var last = -1;
         foreach (var part in edited.TakeWhile(_ => text.Length <= longest))
         {
-            if (part.Number is { } number && number >= 0 && number < parts.Length)
+            if (part.Number is { } number && number >= 0 && number < _parts.Length)
             {
                 if (number == last + 1)
                 {
                     // The empty lines between two parts belong to them.
-                    var gapStart = last < 0 ? 0 : parts[last].Place.End;
-                    text.Append(written[gapStart..parts[number].Place.Start]);
+                    var gapStart = last < 0 ? 0 : _parts[last].Place.End;
+                    text.Append(_written[gapStart.._parts[number].Place.Start]);
                 }
                 else if (text.Length > 0)
                 {
                     text.Append("\n\n");
                 }
 
-                text.Append(written[parts[number].Place]);
+                text.Append(_written[_parts[number].Place]);
                 last = number;
             }
             else if (part.Html is { } html && ToMarkdown(html) is { Length: > 0 } markdown)
@@ -78,9 +78,9 @@ public sealed partial class EditableText
             }
         }
 
-        if (last >= 0 && last == parts.Length - 1)
+        if (last >= 0 && last == _parts.Length - 1)
         {
-            text.Append(written[parts[last].Place.End..]);
+            text.Append(_written[_parts[last].Place.End..]);
         }
 
         return text.ToString();
@@ -107,7 +107,7 @@ public sealed partial class EditableText
         var parts = ImmutableArray.CreateBuilder<(Range Place, string Html)>();
         DivideParagraphs(
             written,
-            paragraphs.Length > MostParagraphs ? [paragraphs[0].Start..paragraphs[^1].End] : paragraphs,
+            paragraphs.Length > MaxParagraphs ? [paragraphs[0].Start..paragraphs[^1].End] : paragraphs,
             parts
         );
         return parts.ToImmutable();
@@ -138,7 +138,7 @@ public sealed partial class EditableText
         }
 
         // The first place from the middle on at which the text can be divided.
-        for (var i = 0; i < Math.Min(paragraphs.Length - 1, MostTries); i++)
+        for (var i = 0; i < Math.Min(paragraphs.Length - 1, MaxTries); i++)
         {
             var at = 1 + ((((paragraphs.Length - 2) / 2) + i) % (paragraphs.Length - 1));
             var before = written[whole.Start..paragraphs[at - 1].End];

@@ -10,8 +10,8 @@ namespace NetworkBackend.Html.Reading;
 /// </summary>
 internal sealed class LineBreakDetector(string source)
 {
-    private const int NarrowestWrap = 60;
-    private const int WidestWrap = 160;
+    private const int MinWrapWidth = 60;
+    private const int MaxWrapWidth = 160;
 
     private readonly string[] _lines = source.Split('\n');
 
@@ -45,7 +45,7 @@ internal sealed class LineBreakDetector(string source)
         var goOn = pairs.Count(it => ContinuesSentence(it.Next));
         return (isItem && goOn == pairs.Length && pairs.All(it => it.Next.StartsWith(' ')))
             || (
-                width is >= NarrowestWrap and <= WidestWrap
+                width is >= MinWrapWidth and <= MaxWrapWidth
                 && goOn * 2 >= pairs.Length
                 && pairs.All(it => it.Ended.Length + 1 + FirstWordLength(it.Next.Trim()) > width)
             );

@@ -12,7 +12,7 @@ internal sealed partial class LineNormalizer
     /// <summary>The indentation, in columns, at which Markdown starts a code block.</summary>
     private const int CodeIndent = 4;
 
-    private const int LongestHeading = 120;
+    private const int MaxHeadingLength = 120;
 
     private readonly List<string> _written = [];
     private readonly string[] _lines;
@@ -35,13 +35,13 @@ internal sealed partial class LineNormalizer
     /// <summary>Converts a text to Markdown with LF line endings.</summary>
     public static string AsMarkdown(string text)
     {
-        LineNormalizer typed = new(text.ReplaceLineEndings("\n"));
-        for (var i = 0; i < typed._lines.Length; i++)
+        LineNormalizer normalizer = new(text.ReplaceLineEndings("\n"));
+        for (var i = 0; i < normalizer._lines.Length; i++)
         {
-            typed.NormaliseAndAppendLine(i);
+            normalizer.NormaliseAndAppendLine(i);
         }
 
-        return string.Join('\n', typed._written);
+        return string.Join('\n', normalizer._written);
     }
 
     private void NormaliseAndAppendLine(int at)
@@ -89,7 +89,7 @@ internal sealed partial class LineNormalizer
         var isWhole = line[0] == '=' || line.Length >= title.Length - 2;
         if (
             !isWhole
-            || title.Length is 0 or > LongestHeading
+            || title.Length is 0 or > MaxHeadingLength
             || !char.IsLetterOrDigit(title[0])
             || ListMarker.NumberedItemPattern().IsMatch(title)
             || title.Contains('|', StringComparison.Ordinal)

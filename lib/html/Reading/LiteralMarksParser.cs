@@ -12,9 +12,9 @@ namespace NetworkBackend.Html.Reading;
 internal sealed class LiteralMarksParser : InlineParser
 {
     /// <summary>The maximum length of a subscript or superscript.</summary>
-    private const int LongestIndex = 12;
+    private const int MaxIndexLength = 12;
 
-    private const int LongestWord = 60;
+    private const int MaxWordLength = 60;
 
     public LiteralMarksParser() => OpeningCharacters = ['*', '~', '^', '+', '='];
 
@@ -58,7 +58,7 @@ internal sealed class LiteralMarksParser : InlineParser
         }
 
         var before = from - 1;
-        while (before > 0 && from - before < LongestWord && char.IsLetterOrDigit(text[before]))
+        while (before > 0 && from - before < MaxWordLength && char.IsLetterOrDigit(text[before]))
         {
             before--;
         }
@@ -74,7 +74,7 @@ internal sealed class LiteralMarksParser : InlineParser
         var to = from + 1;
         while (
             to <= slice.End
-            && to - from <= LongestIndex
+            && to - from <= MaxIndexLength
             && (char.IsLetterOrDigit(text[to]) || text[to] is '+' or '-' or '−' or '(' or ')')
         )
         {

@@ -14,7 +14,7 @@ namespace NetworkBackend.Html.Reading;
 internal static partial class PastedHtml
 {
     /// <summary>The maximum distance between the tags of a pair, in characters.</summary>
-    private const int Furthest = 10_000;
+    private const int MaxTagDistance = 10_000;
 
     private static readonly (string Opening, string Closing)[] unread =
     [
@@ -38,7 +38,7 @@ internal static partial class PastedHtml
     /// <summary>Returns the length of the tag at a position; 0 if there is none.</summary>
     public static int TagLengthAt(string text, int at, int end)
     {
-        var lengthAhead = Math.Min(end + 1 - at, Furthest);
+        var lengthAhead = Math.Min(end + 1 - at, MaxTagDistance);
         var tag = TagPattern().Match(text, at, lengthAhead);
         if (!tag.Success)
         {
@@ -52,7 +52,7 @@ internal static partial class PastedHtml
 
         var isEndTag = tag.Groups["end"].Success;
         var counterpart = isEndTag ? $"<{name.Value}" : $"</{name.Value}";
-        var nearby = isEndTag ? text.AsSpan(Math.Max(0, at - Furthest)..at) : text.AsSpan(at, lengthAhead);
+        var nearby = isEndTag ? text.AsSpan(Math.Max(0, at - MaxTagDistance)..at) : text.AsSpan(at, lengthAhead);
         return nearby.Contains(counterpart, StringComparison.OrdinalIgnoreCase) ? tag.Length : 0;
     }
 

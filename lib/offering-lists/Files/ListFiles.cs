@@ -8,20 +8,20 @@ namespace NetworkBackend.Lists.Files;
 /// <summary>Why a file cannot be read.</summary>
 internal enum ListFileError
 {
-    /// <summary>It is larger than <see cref="ListFiles.Largest"/>.</summary>
+    /// <summary>It is larger than <see cref="ListFiles.MaxBytes"/>.</summary>
     TooLarge,
 
-    /// <summary>Its parts are larger than <see cref="OfficePackage.LargestUnpacked"/>.</summary>
+    /// <summary>Its parts are larger than <see cref="OfficePackage.MaxUnpackedBytes"/>.</summary>
     TooLargeUnpacked,
 
-    /// <summary>It has more than <see cref="ListFiles.MostTables"/> sheets or tables.</summary>
+    /// <summary>It has more than <see cref="ListFiles.MaxTables"/> sheets or tables.</summary>
     TooManyTables,
     TooManyRows,
 
-    /// <summary>The list has text beyond <see cref="VisibleTable.MostColumns"/> columns.</summary>
+    /// <summary>The list has text beyond <see cref="VisibleTable.MaxColumns"/> columns.</summary>
     TooManyColumns,
 
-    /// <summary>The list has more than <see cref="VisibleTable.MostCharacters"/> characters.</summary>
+    /// <summary>The list has more than <see cref="VisibleTable.MaxCharacters"/> characters.</summary>
     TooMuchText,
 
     /// <summary>Excel or Word before 2007, or a file with a password: they look the same.</summary>
@@ -79,15 +79,15 @@ internal sealed record ListFile(
 internal static class ListFiles
 {
     /// <summary>In bytes.</summary>
-    public const int Largest = 2_000_000;
+    public const int MaxBytes = 2_000_000;
 
-    public const int MostTables = 100;
+    public const int MaxTables = 100;
 
     /// <summary>Reads a file, whatever its name.</summary>
     public static (ListFile? File, ListFileError? Error) Read(byte[] file) =>
         file switch
         {
-            { Length: > Largest } => (null, ListFileError.TooLarge),
+            { Length: > MaxBytes } => (null, ListFileError.TooLarge),
             [0xD0, 0xCF, 0x11, 0xE0, ..] => (null, ListFileError.OldOrLocked),
             [(byte)'P', (byte)'K', < 8, ..] => ReadOfficePackage(file),
             _ when TextFiles.Decode(file) is { } text && !IsHtmlOrXml(text) => (

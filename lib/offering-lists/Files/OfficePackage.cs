@@ -15,18 +15,18 @@ internal sealed record PartRelation(string Id, string RelationType, string Targe
 internal sealed class OfficePackage(byte[] file) : IDisposable
 {
     /// <summary>In bytes, for all parts that are read. A small file may contain very large ones.</summary>
-    public const int LargestUnpacked = 20_000_000;
+    public const int MaxUnpackedBytes = 20_000_000;
 
     private static readonly XmlReaderSettings settings = new()
     {
         CloseInput = true,
         IgnoreComments = true,
-        MaxCharactersInDocument = LargestUnpacked,
+        MaxCharactersInDocument = MaxUnpackedBytes,
     };
 
-    private readonly ZipArchive zip = new(new MemoryStream(file), ZipArchiveMode.Read);
-    private readonly HashSet<ZipArchiveEntry> counted = [];
-    private long unpacked;
+    private readonly ZipArchive _zip = new(new MemoryStream(file), ZipArchiveMode.Read);
+    private readonly HashSet<ZipArchiveEntry> _counted = [];
+    private long _unpacked;
 
     /// <summary>The path of the workbook or document; null for other archives.</summary>
     public string? MainPartPath() =>
@@ -69,16 +69,16 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
     /// Opens a part that the file need not have, such as its styles. Some programs refer to one without writing it.
     /// </summary>
     public XmlReader? OpenRelatedPart(IEnumerable<PartRelation> relations, string kind) =>
-        relations.FirstOrDefault(it => it.RelationType == kind) is { } found && HasPart(found.TargetPath)
-            ? OpenPart(found.TargetPath)
+        relations.FirstOrDefault(it => it.RelationType == kind) is { } relation && HasPart(relation.TargetPath)
+            ? OpenPart(relation.TargetPath)
             : null;
 
     /// <summary>Opens a part at its outermost element.</summary>
     public XmlReader OpenPart(string path)
     {
         var entry = EntryAt(path) ?? throw new ListFileException(ListFileError.NoTable);
-        unpacked += counted.Add(entry) ? entry.Length : 0;
-        if (unpacked > LargestUnpacked)
+        _unpacked += _counted.Add(entry) ? entry.Length : 0;
+        if (_unpacked > MaxUnpackedBytes)
         {
             throw new ListFileException(ListFileError.TooLargeUnpacked);
         }
@@ -88,12 +88,12 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
         return xml;
     }
 
-    public void Dispose() => zip.Dispose();
+    public void Dispose() => _zip.Dispose();
 
     private bool HasPart(string path) => EntryAt(path) is not null;
 
     private ZipArchiveEntry? EntryAt(string path) =>
-        zip.Entries.FirstOrDefault(it =>
+        _zip.Entries.FirstOrDefault(it =>
             it.FullName.Replace('\\', '/').TrimStart('/').Equals(path, StringComparison.OrdinalIgnoreCase)
         );
 

@@ -25,17 +25,17 @@ internal sealed record HiddenTableParts(
 /// <summary>Collects a sheet or a table as its author sees it. It keeps no more than a list can have.</summary>
 internal sealed class VisibleTable(string name)
 {
-    public const int MostColumns = 60;
-    public const int MostCharacters = 500_000;
+    public const int MaxColumns = 60;
+    public const int MaxCharacters = 500_000;
 
     /// <summary>Longer gaps are shortened, and the rows below them get other numbers than in the file.</summary>
-    private const int MostEmptyRows = 1000;
+    private const int MaxEmptyRows = 1000;
 
-    private readonly List<(int Number, string[] Cells)> rows = [];
-    private readonly List<int> hiddenRows = [];
-    private readonly SortedSet<int> hiddenColumns = [];
-    private readonly SortedSet<int> rowsWithHiddenText = [];
-    private long characters;
+    private readonly List<(int Number, string[] Cells)> _rows = [];
+    private readonly List<int> _hiddenRows = [];
+    private readonly SortedSet<int> _hiddenColumns = [];
+    private readonly SortedSet<int> _rowsWithHiddenText = [];
+    private long _characters;
 
     public string Name => name;
 
@@ -50,10 +50,10 @@ internal sealed class VisibleTable(string name)
     /// <summary>The limit that the table is beyond; null if it is whole.</summary>
     public ListFileError? ExceededLimit { get; private set; }
 
-    public bool IsEmpty => rows.Count == 0 && ExceededLimit is null;
+    public bool IsEmpty => _rows.Count == 0 && ExceededLimit is null;
 
     public HiddenTableParts HiddenParts =>
-        new([.. hiddenRows], [.. hiddenColumns], [.. rowsWithHiddenText], HasStrikethroughRules);
+        new([.. _hiddenRows], [.. _hiddenColumns], [.. _rowsWithHiddenText], HasStrikethroughRules);
 
     public void Add(int number, string[] cells)
     {
@@ -63,32 +63,32 @@ internal sealed class VisibleTable(string name)
             return;
         }
 
-        characters += cells.Sum(it => (long)it.Length);
+        _characters += cells.Sum(it => (long)it.Length);
         ExceededLimit ??= CheckLimits(width);
-        if (rows.Count < ListTextSplitter.MostRows && characters <= MostCharacters)
+        if (_rows.Count < ListTextSplitter.MaxRows && _characters <= MaxCharacters)
         {
-            rows.Add((number, cells[..Math.Min(Array.FindLastIndex(cells, it => it.Length > 0) + 1, MostColumns)]));
+            _rows.Add((number, cells[..Math.Min(Array.FindLastIndex(cells, it => it.Length > 0) + 1, MaxColumns)]));
         }
     }
 
     private ListFileError? CheckLimits(int width)
     {
-        if (rows.Count >= ListTextSplitter.MostRows)
+        if (_rows.Count >= ListTextSplitter.MaxRows)
         {
             return ListFileError.TooManyRows;
         }
 
-        if (characters > MostCharacters)
+        if (_characters > MaxCharacters)
         {
             return ListFileError.TooMuchText;
         }
 
-        return width > MostColumns ? ListFileError.TooManyColumns : null;
+        return width > MaxColumns ? ListFileError.TooManyColumns : null;
     }
 
     public void NoteHiddenRow(int number, IEnumerable<string> cells)
     {
-        hiddenRows.Add(number);
+        _hiddenRows.Add(number);
 
         // Without any trace of a hidden "Tirsdag", the rows below it would get the day before.
         if (cells.Where(it => it.Length > 0).ToArray() is [var only] && ParsedSchedule.IsOnlyDays(only))
@@ -97,9 +97,9 @@ internal sealed class VisibleTable(string name)
         }
     }
 
-    public void NoteHiddenColumn(int column) => hiddenColumns.Add(column);
+    public void NoteHiddenColumn(int column) => _hiddenColumns.Add(column);
 
-    public void NoteHiddenTextIn(int row) => rowsWithHiddenText.Add(row);
+    public void NoteHiddenTextIn(int row) => _rowsWithHiddenText.Add(row);
 
     /// <summary>
     /// The table as tab-separated text. Row numbers stay, so that people find a row in their own file.
@@ -110,9 +110,9 @@ internal sealed class VisibleTable(string name)
         // one.
         StringBuilder text = new(ParsedSchedule.AffectsTimesOfRowsBelow(name) ? $"{QuoteIfNeeded(name)}\n" : "");
         var last = text.Length > 0 ? 1 : 0;
-        foreach (var (number, cells) in rows)
+        foreach (var (number, cells) in _rows)
         {
-            text.Append('\n', (int)Math.Clamp((long)number - last - 1, 0, MostEmptyRows))
+            text.Append('\n', (int)Math.Clamp((long)number - last - 1, 0, MaxEmptyRows))
                 .AppendJoin('\t', cells.Select(QuoteIfNeeded))
                 .Append('\n');
             last = number;

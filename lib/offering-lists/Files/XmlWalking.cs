@@ -11,7 +11,7 @@ namespace NetworkBackend.Lists.Files;
 internal static class XmlWalking
 {
     /// <summary>The reader keeps every open element, and the readers of tables recurse.</summary>
-    private const int Deepest = 200;
+    private const int MaxDepth = 200;
 
     /// <summary>
     /// The names of the children of the current element. At each, the reader stands on that child; the caller may read
@@ -72,5 +72,5 @@ internal static class XmlWalking
     public static bool IsSwitchedOn(this XmlReader xml) => xml.AttributeValue("val") is not ("0" or "false" or "off");
 
     private static bool TryReadNextDescendant(XmlReader xml, int depth) =>
-        xml.Read() && (xml.Depth <= Deepest ? xml.Depth > depth : throw new ListFileException(ListFileError.NoTable));
+        xml.Read() && (xml.Depth <= MaxDepth ? xml.Depth > depth : throw new ListFileException(ListFileError.NoTable));
 }

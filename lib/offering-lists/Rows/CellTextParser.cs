@@ -7,7 +7,7 @@ namespace NetworkBackend.Lists.Rows;
 internal static partial class CellTextParser
 {
     /// <summary>Each has to be looked up.</summary>
-    private const int MostNames = 6;
+    private const int MaxNames = 6;
 
     /// <summary>Whom it is for, and whether that is all that the text says.</summary>
     public static (ImmutableArray<ForWhom> Whom, bool IsAll) ParseAudience(string text)
@@ -29,9 +29,9 @@ internal static partial class CellTextParser
             };
             isAll &=
                 one is not null || word is "og" or "for" or "alle" or "åpent" or "ope" or "-" or "everybody" or "all";
-            if (one is { } known && !whom.Contains(known))
+            if (one is { } knownAudience && !whom.Contains(knownAudience))
             {
-                whom.Add(known);
+                whom.Add(knownAudience);
             }
         }
 
@@ -106,29 +106,29 @@ internal static partial class CellTextParser
             return null;
         }
 
-        var found = PricePattern().Match(text);
-        string[] amounts = [.. found.Groups["amount"].Captures.Select(it => NormaliseAmount(it.Value))];
+        var match = PricePattern().Match(text);
+        string[] amounts = [.. match.Groups["amount"].Captures.Select(it => NormaliseAmount(it.Value))];
         return amounts switch
         {
             [] => text,
             ["0"] => null,
-            _ => found.Groups["currency"].Success ? text : $"{string.Join('–', amounts)} kr",
+            _ => match.Groups["currency"].Success ? text : $"{string.Join('–', amounts)} kr",
         };
     }
 
     /// <summary>The word by which a text says that something does not take place; null if it has none.</summary>
     public static string? FindCancellationWord(string text) =>
-        CancellationPattern().Match(text) is { Success: true } found ? found.Value : null;
+        CancellationPattern().Match(text) is { Success: true } match ? match.Value : null;
 
     /// <summary>
     /// The same for a description, which may say "utgår i skoleferien" and is published with it. It has to be short or
     /// begin with the word.
     /// </summary>
     public static string? FindCancellationInDescription(string text) =>
-        CancellationPattern().Match(text) is { Success: true } found
-        && (text.Count(' ') < 2 || !text[..found.Index].Any(char.IsLetter))
-        && !ConditionPattern().IsMatch(text, found.Index + found.Length)
-            ? found.Value
+        CancellationPattern().Match(text) is { Success: true } match
+        && (text.Count(' ') < 2 || !text[..match.Index].Any(char.IsLetter))
+        && !ConditionPattern().IsMatch(text, match.Index + match.Length)
+            ? match.Value
             : null;
 
     /// <summary>
@@ -143,14 +143,14 @@ internal static partial class CellTextParser
 
     /// <summary>The amount of money that a text names; null if it has none.</summary>
     public static string? FindPrice(string text) =>
-        MoneyPattern().Match(text) is { Success: true } found ? found.Value : null;
+        MoneyPattern().Match(text) is { Success: true } match ? match.Value : null;
 
     /// <summary>The words of a text that may be a town. Somebody's surname, and where a trip goes, are none.</summary>
     /// <param name="hasFirst">
     /// False to leave out the first word, which has a capital whatever it is: "Ski og kaffe".
     /// </param>
     public static IEnumerable<string> PossibleTownNames(string text, bool hasFirst) =>
-        PlaceNamePattern().Matches(text).Where(it => hasFirst || it.Index > 0).Take(MostNames).Select(it => it.Value);
+        PlaceNamePattern().Matches(text).Where(it => hasFirst || it.Index > 0).Take(MaxNames).Select(it => it.Value);
 
     /// <summary>No price has three decimals, so "1.200" and "1,200" are thousands.</summary>
     private static string NormaliseAmount(string typed)

@@ -37,10 +37,10 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     /// <summary>In kilometres. Beyond it, "Stranda" is more likely a beach than the municipality.</summary>
     private const int Near = 60;
 
-    private const int LongestVenue = 200;
-    private const int LongestAddress = 300;
+    private const int MaxVenueLength = 200;
+    private const int MaxAddressLength = 300;
 
-    private readonly string? ownAddress = centre?.Contact?.Address;
+    private readonly string? _ownAddress = centre?.Contact?.Address;
 
     private string? CentreTown { get; } = FindCentreTown(centre);
 
@@ -81,7 +81,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             return new(
                 new OfferingPlace(
                     Town: null,
-                    Truncate(place.Length > 0 ? place : town, LongestVenue),
+                    Truncate(place.Length > 0 ? place : town, MaxVenueLength),
                     Address: null,
                     Facilities: []
                 )
@@ -110,7 +110,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
                 || SplitIntoParts(venue)
                     .All(it => CentreRoomPattern().IsMatch(it) || IsOnlyTownName(it, there) || IsCentreName(it))
             );
-        if (isInHouse && isHome && ownAddress is not null)
+        if (isInHouse && isHome && _ownAddress is not null)
         {
             remark ??= new(RemarkKind.AddressOfCentre);
         }
@@ -125,20 +125,20 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         {
             if (address.Length > 0)
             {
-                return new(there, Truncate(venue, LongestVenue), Truncate(address, LongestAddress), Facilities: []);
+                return new(there, Truncate(venue, MaxVenueLength), Truncate(address, MaxAddressLength), Facilities: []);
             }
 
             if (isInHouse)
             {
                 return new(
                     isHome ? CentreTown : there,
-                    Truncate(venue, LongestVenue),
-                    isHome ? ownAddress : null,
+                    Truncate(venue, MaxVenueLength),
+                    isHome ? _ownAddress : null,
                     Facilities: []
                 );
             }
 
-            return new(there, Venue: null, Truncate(venue, LongestAddress), Facilities: []);
+            return new(there, Venue: null, Truncate(venue, MaxAddressLength), Facilities: []);
         }
     }
 
@@ -146,9 +146,9 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     private (string? Town, RowQuestion? Question, RowRemark? Remark) ResolveTownCell(string text, string beside)
     {
         var postcode = PostcodeIn(text) ?? PostcodeIn(beside);
-        var known = towns.GetValueOrDefault(BareTownName(text))
+        var knownTown = towns.GetValueOrDefault(BareTownName(text))
             ?? (PostcodeIn(text) is { } own ? towns.GetValueOrDefault(own) : null);
-        if (known is null)
+        if (knownTown is null)
         {
             return (null, new(Unclear.NoSuchTown, text), null);
         }
@@ -156,13 +156,19 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         // The county stays in the name, and the postcode in the address: without them, it would be the first place of
         // that name again.
         var county = TrailingCountyPattern().Match(WithoutPostcode(text)).Groups["county"].Value;
-        var town = known.Names is [var only] ? only : ChooseNamesake();
-        return (town, town is null ? new(Unclear.WhichTown, [known.NameWithoutCounty, .. known.Names]) : null, null);
+        var town = knownTown.Names is [var only] ? only : ChooseNamesake();
+        return (
+            town,
+            town is null ? new(Unclear.WhichTown, [knownTown.NameWithoutCounty, .. knownTown.Names]) : null,
+            null
+        );
 
         string? ChooseNamesake()
         {
             if (
-                known.Names.FirstOrDefault(it => EqualsIgnoringCase(it, $"{known.NameWithoutCounty}, {county}")) is
+                knownTown.Names.FirstOrDefault(it =>
+                    EqualsIgnoringCase(it, $"{knownTown.NameWithoutCounty}, {county}")
+                ) is
                 { } inCounty
             )
             {
@@ -172,14 +178,14 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
             if (postcode is not null && towns.ContainsKey(postcode))
             {
                 return PostcodeIn(beside) == postcode
-                    ? known.NameWithoutCounty
-                    : $"{postcode} {known.NameWithoutCounty}";
+                    ? knownTown.NameWithoutCounty
+                    : $"{postcode} {knownTown.NameWithoutCounty}";
             }
 
             return
                 county.Length == 0
                 && CentreTown is { } home
-                && EqualsIgnoringCase(BareTownName(home), known.NameWithoutCounty)
+                && EqualsIgnoringCase(BareTownName(home), knownTown.NameWithoutCounty)
                 ? CentreTownWithCounty
                 : null;
         }
@@ -202,13 +208,13 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
                 return ResolveTownCell(text, $"{address} {place}");
             }
 
-            if (FindTownByName(BareTownName(text)) is not { } known)
+            if (FindTownByName(BareTownName(text)) is not { } knownTown)
             {
                 continue;
             }
 
-            var isFar = known.Names.Length == 1 && known.KilometresToCentre > Near;
-            if (known.KilometresToCentre <= Near || (isSure && (!isFar || hasStreet)))
+            var isFar = knownTown.Names.Length == 1 && knownTown.KilometresToCentre > Near;
+            if (knownTown.KilometresToCentre <= Near || (isSure && (!isFar || hasStreet)))
             {
                 var (town, question, _) = ResolveTownCell(text, "");
                 if (!isFar)
@@ -216,11 +222,11 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
                     return (town, question, null);
                 }
 
-                var distance = known.KilometresToCentre!.Value.ToString(CultureInfo.InvariantCulture);
-                return (town, question, new(RemarkKind.FarAway, known.NameWithoutCounty, distance));
+                var distance = knownTown.KilometresToCentre!.Value.ToString(CultureInfo.InvariantCulture);
+                return (town, question, new(RemarkKind.FarAway, knownTown.NameWithoutCounty, distance));
             }
 
-            doubt ??= IsCentreTownOrDistrict(known) ? null : new(Unclear.MaybeTown, known.NameWithoutCounty);
+            doubt ??= IsCentreTownOrDistrict(knownTown) ? null : new(Unclear.MaybeTown, knownTown.NameWithoutCounty);
         }
 
         return (null, doubt, null);
@@ -228,12 +234,15 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
 
     /// <summary>Asks about the first of these words that is a town, unless it is the centre's.</summary>
     private RowQuestion? QuestionAboutOtherTown(IEnumerable<string> words) =>
-        words.Select(FindTownByName).FirstOrDefault(it => it is not null) is { } known && !IsCentreTownOrDistrict(known)
-            ? new(Unclear.MaybeTown, known.NameWithoutCounty)
+        words.Select(FindTownByName).FirstOrDefault(it => it is not null) is { } knownTown
+        && !IsCentreTownOrDistrict(knownTown)
+            ? new(Unclear.MaybeTown, knownTown.NameWithoutCounty)
             : null;
 
     private KnownTown? FindTownByName(string name) =>
-        towns.GetValueOrDefault(name) is { } known && EqualsIgnoringCase(known.NameWithoutCounty, name) ? known : null;
+        towns.GetValueOrDefault(name) is { } knownTown && EqualsIgnoringCase(knownTown.NameWithoutCounty, name)
+            ? knownTown
+            : null;
 
     /// <summary>True for the centre's town, and for a district that the centre has in its name.</summary>
     private bool IsCentreTownOrDistrict(KnownTown town) =>
@@ -306,8 +315,8 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     private bool IsCentreName(string part) => EqualsIgnoringCase(part, centre?.Name);
 
     private bool IsOnlineVenue(string text) =>
-        OnlinePattern().Match(text) is { Success: true } found
-        && !StreetAddressPattern().IsMatch(text[found.Length..])
+        OnlinePattern().Match(text) is { Success: true } match
+        && !StreetAddressPattern().IsMatch(text[match.Length..])
         && !TownCandidatesIn(text).Any(it => it.IsSure && towns.GetValueOrDefault(BareTownName(it.Text)) is not null);
 
     private static bool IsOnlyTownName(string part, string town) =>
@@ -329,7 +338,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
     private static string WithoutPostcode(string text) => PostcodePattern().Replace(text, "").Trim();
 
     private static string? PostcodeIn(string text) =>
-        PostcodePattern().Match(text) is { Success: true } found ? found.Value : null;
+        PostcodePattern().Match(text) is { Success: true } match ? match.Value : null;
 
     private static string? Truncate(string? text, int maxLength) =>
         text?.Length > maxLength ? text[..(maxLength - 1)] + "…" : text;

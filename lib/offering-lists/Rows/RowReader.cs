@@ -12,8 +12,8 @@ namespace NetworkBackend.Lists.Rows;
 /// <param name="access">How people come, if the row does not say it.</param>
 internal sealed class RowReader(ListedTable table, string language, DateOnly today, OfferingAccess access)
 {
-    private const int LongestTitle = 300;
-    private const int LongestPrice = 200;
+    private const int MaxTitleLength = 300;
+    private const int MaxPriceLength = 200;
 
     /// <summary>What a row says in the cells that people can correct.</summary>
     public RowFields CorrectableFieldsOf(ListedRow row)
@@ -43,7 +43,7 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <param name="places">Says where it is.</param>
     public ImportedRow ToImportedRow(ListedRow row, RowFields fields, RowPlaceResolver places)
     {
-        var when = ParsedSchedule.Read(fields.When, today);
+        var schedule = ParsedSchedule.Read(fields.When, today);
         var place = places.Resolve(
             fields.Place,
             JoinColumnTexts(row, ListColumnMeaning.Address),
@@ -51,8 +51,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             TownNamesAroundRow(row, fields)
         );
         var question = QuestionAboutDamageOrTitle(row, fields)
-            ?? when.Question
-            ?? QuestionAboutTimes(row, fields, when.Times)
+            ?? schedule.Question
+            ?? QuestionAboutTimes(row, fields, schedule.Times)
             ?? QuestionAboutStruckCells(row, fields)
             ?? place.Question
             ?? QuestionAboutPrice(row, fields);
@@ -60,8 +60,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         {
             State = question is null ? ImportedState.Ready : ImportedState.Asked,
             Question = question,
-            Remarks = [.. RemarksOn(row, fields), .. when.Remarks, .. place.Remarks],
-            Facts = question is null ? OfferingFactsOf(row, fields, when.Times, place.Place!) : null,
+            Remarks = [.. RemarksOn(row, fields), .. schedule.Remarks, .. place.Remarks],
+            Facts = question is null ? OfferingFactsOf(row, fields, schedule.Times, place.Place!) : null,
         };
     }
 
@@ -98,7 +98,7 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             return new(Unclear.DamagedCell, damage);
         }
 
-        if (fields.Title.Length > LongestTitle || !fields.Title.Any(char.IsLetterOrDigit))
+        if (fields.Title.Length > MaxTitleLength || !fields.Title.Any(char.IsLetterOrDigit))
         {
             return new(Unclear.NoName);
         }
@@ -225,7 +225,7 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             isAll ? null : $"For: {JoinColumnTexts(row, ListColumnMeaning.ForWhom)}",
             isClear ? null : $"Påmelding: {JoinColumnTexts(row, ListColumnMeaning.Access)}",
             contact.Length == 0 ? null : $"Kontakt: {contact}",
-            price?.Length > LongestPrice ? price : null,
+            price?.Length > MaxPriceLength ? price : null,
         ];
         UpdateText text = new(language, fields.Title, string.Join("\n\n", about.OfType<string>()));
         return new(
@@ -234,7 +234,7 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             Topics: [],
             forWhom,
             Languages: [],
-            price?.Length > LongestPrice ? $"{price[..(LongestPrice - 1)]}…" : price,
+            price?.Length > MaxPriceLength ? $"{price[..(MaxPriceLength - 1)]}…" : price,
             times,
             way,
             place,
@@ -242,11 +242,11 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         );
     }
 
-    private string JoinColumnTexts(ListedRow row, ListColumnMeaning about, string betweenLines = ", ") =>
+    private string JoinColumnTexts(ListedRow row, ListColumnMeaning meaning, string betweenLines = ", ") =>
         string.Join(
             ", ",
             table
-                .CellTextsWithMeaning(row, about)
+                .CellTextsWithMeaning(row, meaning)
                 .Where(it => it is not ("-" or "–"))
                 .Select(it => string.Join(betweenLines, it.Split('\n').Select(line => line.TrimEnd(','))))
         );

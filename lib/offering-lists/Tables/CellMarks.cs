@@ -30,7 +30,7 @@ internal static partial class CellMarks
     /// Null for other texts.
     /// </summary>
     public static string? FindSpreadsheetError(string text) =>
-        SpreadsheetErrorPattern().Match(text) is { Success: true } found ? found.Value : null;
+        SpreadsheetErrorPattern().Match(text) is { Success: true } match ? match.Value : null;
 
     [GeneratedRegex("~~.+?~~", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
     private static partial Regex StruckTextPattern();

@@ -41,9 +41,9 @@ internal enum ListColumnMeaning
 internal static partial class ListHeadings
 {
     /// <summary>Fewer weekdays in a row can be anything.</summary>
-    public const int FewestDays = 3;
+    public const int MinDays = 3;
 
-    private const int MostWords = 5;
+    private const int MaxWords = 5;
 
     private static readonly Dictionary<string, ListColumnMeaning> names = IndexColumnsByWord(
         (
@@ -128,7 +128,7 @@ internal static partial class ListHeadings
             .Select(it => WeekdayNames.ParseWeekday(WordPattern().Match(it).Value))
             .OfType<DayOfWeek>()
             .Distinct()
-            .Count() >= FewestDays;
+            .Count() >= MinDays;
 
     /// <summary>The day or days of a heading, without a date beside them; null if it begins with none.</summary>
     public static string? WeekdayTextOf(string heading)
@@ -146,11 +146,11 @@ internal static partial class ListHeadings
     {
         string[] words =
         [
-            .. WordPattern().Matches(heading).Take(MostWords + 1).Select(it => it.Value.ToLowerInvariant()),
+            .. WordPattern().Matches(heading).Take(MaxWords + 1).Select(it => it.Value.ToLowerInvariant()),
         ];
         return words switch
         {
-            [] or { Length: > MostWords } => null,
+            [] or { Length: > MaxWords } => null,
             _ when words.Any(it =>
                     it is "intern" or "internt" or "interne" or "privat" or "internal" or "private" or "ikke" or "ikkje"
                 ) => null,

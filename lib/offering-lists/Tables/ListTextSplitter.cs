@@ -43,10 +43,10 @@ internal static partial class ListTextSplitter
     /// With titles, headings and days between them, a list has more rows than offerings. One more is read, to tell that
     /// it is too long.
     /// </summary>
-    public const int MostRows = 2 * ListedTable.MostRows;
+    public const int MaxRows = 2 * ListedTable.MaxRows;
 
     /// <summary>More cells in a row are none that anybody wrote.</summary>
-    private const int MostCells = 200;
+    private const int MaxCells = 200;
 
     public static List<ListedRow> SplitIntoRows(string text, char separator)
     {
@@ -125,11 +125,11 @@ internal static partial class ListTextSplitter
                 AllowLineBreaksInQuotes = hasLongCells,
             }
         );
-        for (var number = 1; rows.Count <= MostRows && reader.Read(); number++)
+        for (var number = 1; rows.Count <= MaxRows && reader.Read(); number++)
         {
             string[] cells =
             [
-                .. Enumerable.Range(0, Math.Min(reader.FieldCount, MostCells)).Select(it => reader.GetString(it)),
+                .. Enumerable.Range(0, Math.Min(reader.FieldCount, MaxCells)).Select(it => reader.GetString(it)),
             ];
             if (!cells.All(string.IsNullOrWhiteSpace))
             {

@@ -10,10 +10,10 @@ internal sealed record ListedTable(
     ImmutableArray<ListedRow> Rows
 )
 {
-    public const int MostRows = 500;
+    public const int MaxRows = 500;
 
     /// <summary>Titles above the headings.</summary>
-    public const int MostRowsAbove = 30;
+    public const int MaxRowsAboveHeadings = 30;
 
     private static readonly ImmutableArray<char> separators = ['\t', ';', ',', '|'];
 
@@ -23,7 +23,7 @@ internal sealed record ListedTable(
     /// <summary>The numbers of the rows in which something is struck out.</summary>
     public ImmutableArray<int> StruckRowNumbers { get; init; } = [];
 
-    /// <summary>True if it has more than <see cref="MostRows"/> rows. Not all are read then.</summary>
+    /// <summary>True if it has more than <see cref="MaxRows"/> rows. Not all are read then.</summary>
     public bool IsTooLong { get; init; }
 
     /// <summary>The number of columns with known headings.</summary>
@@ -48,10 +48,10 @@ internal sealed record ListedTable(
             .MaxBy(it => it?.KnownColumnCount ?? 0);
 
     /// <summary>The texts of a row in columns about something, in their order.</summary>
-    public IEnumerable<string> CellTextsWithMeaning(ListedRow row, ListColumnMeaning? about) =>
+    public IEnumerable<string> CellTextsWithMeaning(ListedRow row, ListColumnMeaning? meaning) =>
         ColumnMeanings
             .Zip(row.Cells)
-            .Where(it => it.First == about && it.Second.Length > 0)
+            .Where(it => it.First == meaning && it.Second.Length > 0)
             .Select(it => it.Second)
             .Distinct();
 
@@ -60,13 +60,13 @@ internal sealed record ListedTable(
         row.Cells.Where((cell, column) => cell.Length > 0 && string.IsNullOrEmpty(Headings.ElementAtOrDefault(column)));
 
     /// <summary>True if the row has text about something only under a stroke.</summary>
-    public bool HasOnlyStruckText(ListedRow row, ListColumnMeaning about) =>
-        row.StruckColumns.Any(it => ColumnMeanings.ElementAtOrDefault(it) == about)
-        && !CellTextsWithMeaning(row, about).Any();
+    public bool HasOnlyStruckText(ListedRow row, ListColumnMeaning meaning) =>
+        row.StruckColumns.Any(it => ColumnMeanings.ElementAtOrDefault(it) == meaning)
+        && !CellTextsWithMeaning(row, meaning).Any();
 
-    private static ListedTable? FindIn(List<ListedRow> all)
+    private static ListedTable? FindIn(List<ListedRow> allRows)
     {
-        var table = WeekPlanReader.ConvertToListedTable(all) ?? ReadAsList(all);
+        var table = WeekPlanReader.ConvertToListedTable(allRows) ?? ReadAsList(allRows);
         if (table is null)
         {
             return null;
@@ -74,21 +74,21 @@ internal sealed record ListedTable(
 
         return table with
         {
-            StruckRowNumbers = [.. all.Where(it => !it.StruckColumns.IsEmpty).Select(it => it.Number)],
-            IsTooLong = table.IsTooLong || all.Count > ListTextSplitter.MostRows || table.Rows.Length > MostRows,
+            StruckRowNumbers = [.. allRows.Where(it => !it.StruckColumns.IsEmpty).Select(it => it.Number)],
+            IsTooLong = table.IsTooLong || allRows.Count > ListTextSplitter.MaxRows || table.Rows.Length > MaxRows,
         };
     }
 
-    private static ListedTable? ReadAsList(List<ListedRow> all)
+    private static ListedTable? ReadAsList(List<ListedRow> allRows)
     {
-        var top = all.Take(MostRowsAbove).Where(it => CountKnownHeadings(it) > 1).MaxBy(CountKnownHeadings);
+        var top = allRows.Take(MaxRowsAboveHeadings).Where(it => CountKnownHeadings(it) > 1).MaxBy(CountKnownHeadings);
         if (top is null)
         {
             return null;
         }
 
-        var above = all.TakeWhile(it => it != top).ToArray();
-        var below = all.SkipWhile(it => it != top).Skip(1).ToList();
+        var above = allRows.TakeWhile(it => it != top).ToArray();
+        var below = allRows.SkipWhile(it => it != top).Skip(1).ToList();
         var headings = top.Cells;
         if (below is [var second, ..] && IsSubheadingRow(second))
         {

@@ -6,53 +6,53 @@ namespace NetworkBackend.Lists.Tables;
 internal sealed class ListedTableBuilder
 {
     /// <summary>Each further table can bring new columns.</summary>
-    private const int MostColumns = 200;
+    private const int MaxColumns = 200;
 
-    private readonly List<string> headings = [];
-    private readonly List<ListColumnMeaning?> columns = [];
-    private readonly List<ListedRow> rows = [];
-    private readonly SectionHeadings above = new();
-    private readonly ImmutableArray<string> firstHeadings;
-    private readonly ImmutableArray<string> topRow;
+    private readonly List<string> _headings = [];
+    private readonly List<ListColumnMeaning?> _columns = [];
+    private readonly List<ListedRow> _rows = [];
+    private readonly SectionHeadings _above = new();
+    private readonly ImmutableArray<string> _firstHeadings;
+    private readonly ImmutableArray<string> _topRow;
 
     /// <summary>
     /// For each cell of the current rows, its column in the list. A second table in the same sheet may have another
     /// order.
     /// </summary>
-    private int[] places = [];
-    private string? day;
-    private string? section;
+    private int[] _places = [];
+    private string? _day;
+    private string? _section;
 
     /// <summary>Begins a list.</summary>
     /// <param name="topRow">The upper row of the headings, if they stand in two.</param>
     public ListedTableBuilder(ImmutableArray<string> headings, ImmutableArray<string> topRow)
     {
-        firstHeadings = headings;
-        this.topRow = topRow;
+        _firstHeadings = headings;
+        _topRow = topRow;
         MapHeadingsToColumns(headings);
     }
 
-    public ListedTable AsTable() => new([.. headings], [.. columns], [.. rows]);
+    public ListedTable AsTable() => new([.. _headings], [.. _columns], [.. _rows]);
 
     public void Add(ListedRow row)
     {
         // A long list can have its headings on each page.
-        if (row.Cells.SequenceEqual(topRow) || (headings.Count < MostColumns && IsColumnHeadingRow(row)))
+        if (row.Cells.SequenceEqual(_topRow) || (_headings.Count < MaxColumns && IsColumnHeadingRow(row)))
         {
-            MapHeadingsToColumns(row.Cells.SequenceEqual(topRow) ? firstHeadings : row.Cells);
+            MapHeadingsToColumns(row.Cells.SequenceEqual(_topRow) ? _firstHeadings : row.Cells);
         }
         else if (!NoteHeadingAndDetectDay(row) && row.NonEmptyCellTexts.Any(it => it.Any(char.IsLetterOrDigit)))
         {
             if (row.NonEmptyCellTexts.Count() > 1)
             {
-                above.MarkSectionHasRows();
+                _above.MarkSectionHasRows();
             }
 
             var placed = AlignToColumns(row);
             var isStruck = placed.StruckColumns.Any(it =>
-                columns[it] == ListColumnMeaning.Title && placed[it].Length == 0
+                _columns[it] == ListColumnMeaning.Title && placed[it].Length == 0
             );
-            rows.AddRange(isStruck ? [] : [placed]);
+            _rows.AddRange(isStruck ? [] : [placed]);
         }
     }
 
@@ -64,27 +64,27 @@ internal sealed class ListedTableBuilder
         string[] texts = [.. row.NonEmptyCellTexts];
         if (texts is [var only] && row.StruckColumns.IsEmpty && ParsedSchedule.IsOnlyDays(only))
         {
-            day = only;
+            _day = only;
             return true;
         }
 
         // After a struck-out day, or "Tirsdag 5. januar", the day before does not go on.
-        day =
+        _day =
             (texts.Length == 0 && row.StruckColumns.Length == 1)
             || (texts is [var one] && ListHeadings.WeekdayTextOf(one) is not null)
                 ? null
-                : day;
+                : _day;
         if (
             texts is [var text]
             && (ParsedSchedule.FindRhythmPhrase(text) is not null || ParsedSchedule.MentionsEveryWeek(text))
         )
         {
-            section = text;
+            _section = text;
         }
 
         if (texts is [var line])
         {
-            above.AddHeading(line);
+            _above.AddHeading(line);
         }
 
         return false;
@@ -115,57 +115,57 @@ internal sealed class ListedTableBuilder
         List<int> taken = [];
         foreach (var (index, cell) in cells.Index())
         {
-            var heading = cell == CellMarks.Merged && index > 0 ? headings[taken[^1]] : cell;
+            var heading = cell == CellMarks.Merged && index > 0 ? _headings[taken[^1]] : cell;
             var place = Enumerable
-                .Range(0, headings.Count)
+                .Range(0, _headings.Count)
                 .FirstOrDefault(
                     column =>
                         !taken.Contains(column)
-                        && columns[column] == meanings[index]
-                        && headings[column].Equals(heading, StringComparison.OrdinalIgnoreCase),
-                    headings.Count
+                        && _columns[column] == meanings[index]
+                        && _headings[column].Equals(heading, StringComparison.OrdinalIgnoreCase),
+                    _headings.Count
                 );
-            if (place == headings.Count)
+            if (place == _headings.Count)
             {
-                headings.Add(heading);
-                columns.Add(meanings[index]);
+                _headings.Add(heading);
+                _columns.Add(meanings[index]);
             }
 
             taken.Add(place);
         }
 
-        places = [.. taken];
+        _places = [.. taken];
     }
 
     private ListedRow AlignToColumns(ListedRow row)
     {
-        while (places.Length < row.Cells.Length)
+        while (_places.Length < row.Cells.Length)
         {
-            places = [.. places, headings.Count];
-            headings.Add("");
-            columns.Add(null);
+            _places = [.. _places, _headings.Count];
+            _headings.Add("");
+            _columns.Add(null);
         }
 
-        var cells = Enumerable.Repeat("", headings.Count).ToArray();
+        var cells = Enumerable.Repeat("", _headings.Count).ToArray();
         var left = "";
-        foreach (var (cell, place) in row.Cells.Zip(places))
+        foreach (var (cell, place) in row.Cells.Zip(_places))
         {
             if (cell != CellMarks.Merged)
             {
-                left = CellMarks.IsDittoMark(cell) && rows.Count > 0 ? rows[^1][place] : cell;
+                left = CellMarks.IsDittoMark(cell) && _rows.Count > 0 ? _rows[^1][place] : cell;
             }
 
             // A merged cell says its text once, except under several weekdays.
-            cells[place] = cell == CellMarks.Merged && columns[place] != ListColumnMeaning.Weekday ? "" : left;
+            cells[place] = cell == CellMarks.Merged && _columns[place] != ListColumnMeaning.Weekday ? "" : left;
         }
 
         return row with
         {
             Cells = [.. cells],
-            StruckColumns = [.. row.StruckColumns.Select(it => places[it])],
-            WeekdayFromHeading = day,
-            RhythmHeading = section,
-            SectionHeading = above.CurrentLines,
+            StruckColumns = [.. row.StruckColumns.Select(it => _places[it])],
+            WeekdayFromHeading = _day,
+            RhythmHeading = _section,
+            SectionHeading = _above.CurrentLines,
         };
     }
 }

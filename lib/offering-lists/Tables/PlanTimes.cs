@@ -12,15 +12,15 @@ internal static partial class PlanTimes
         Day = 24 * Hour;
 
     /// <summary>After a longer gap between two rows, nobody can tell when the first one ends.</summary>
-    private const int LongestRow = 3 * Hour;
+    private const int MaxRowMinutes = 3 * Hour;
 
     /// <summary>The time of day that is all of a cell, without "kl."; null for other cells.</summary>
     public static string? ParseStartTime(string cell) =>
-        StartTimePattern().Match(cell) is { Success: true } found ? found.Groups["at"].Value : null;
+        StartTimePattern().Match(cell) is { Success: true } match ? match.Groups["at"].Value : null;
 
     /// <summary>True if the start of the next row can be taken for the end of a row.</summary>
     public static bool CanEndAtNextStart(string start, string next) =>
-        ParseMinutesOfDay(next) - ParseMinutesOfDay(start) is > 0 and <= LongestRow;
+        ParseMinutesOfDay(next) - ParseMinutesOfDay(start) is > 0 and <= MaxRowMinutes;
 
     /// <summary>True if the time in a cell agrees with that of its row, or the row has none.</summary>
     /// <param name="own">The cell's time.</param>

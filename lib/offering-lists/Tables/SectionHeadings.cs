@@ -8,23 +8,24 @@ namespace NetworkBackend.Lists.Tables;
 /// </summary>
 internal sealed class SectionHeadings
 {
-    private const int MostLines = 5;
-    private const int LongestLine = 200;
+    private const int MaxLines = 5;
+    private const int MaxLineLength = 200;
 
-    private string[] lines = [];
-    private bool hasRows;
+    private string[] _lines = [];
+    private bool _hasRows;
 
     /// <summary>The lines, the nearest first.</summary>
     public string CurrentLines { get; private set; } = "";
 
-    public void MarkSectionHasRows() => hasRows = true;
+    public void MarkSectionHasRows() => _hasRows = true;
 
     public void AddHeading(string text)
     {
         // "Partallsuker" divides a section, and does not end it.
-        var isNew = hasRows && ParsedSchedule.FindRhythmPhrase(text) is null && !ParsedSchedule.MentionsEveryWeek(text);
-        lines = [text[..Math.Min(text.Length, LongestLine)], .. lines.Take(isNew ? 0 : MostLines - 1)];
-        CurrentLines = string.Join('\n', lines);
-        hasRows = false;
+        var isNew =
+            _hasRows && ParsedSchedule.FindRhythmPhrase(text) is null && !ParsedSchedule.MentionsEveryWeek(text);
+        _lines = [text[..Math.Min(text.Length, MaxLineLength)], .. _lines.Take(isNew ? 0 : MaxLines - 1)];
+        CurrentLines = string.Join('\n', _lines);
+        _hasRows = false;
     }
 }

@@ -9,7 +9,7 @@ namespace NetworkBackend.Lists.Tables;
 /// </summary>
 internal sealed class WeekPlanReader
 {
-    private const int MostEntries = WeekdayNames.Week * ListedTable.MostRows;
+    private const int MaxEntries = WeekdayNames.Week * ListedTable.MaxRows;
 
     private static readonly char[] aroundTitle = [' ', '\n', ',', ':', ';', '-', '–', '/'];
 
@@ -29,28 +29,28 @@ internal sealed class WeekPlanReader
         ListColumnMeaning.About,
     ];
 
-    private readonly SectionHeadings above = new();
-    private readonly List<WeekPlanEntry> entries = [];
-    private readonly List<string> outside = [];
+    private readonly SectionHeadings _above = new();
+    private readonly List<WeekPlanEntry> _entries = [];
+    private readonly List<string> _outside = [];
 
     /// <summary>The columns that say something about all cells of a row, such as the room.</summary>
-    private readonly (int Column, string Heading, ListColumnMeaning? About)[] shared;
-    private ListedRow top;
-    private string?[] days;
-    private string? section;
+    private readonly (int Column, string Heading, ListColumnMeaning? About)[] _shared;
+    private ListedRow _top;
+    private string?[] _days;
+    private string? _section;
 
     /// <summary>Counts also the entries that only made an earlier one longer.</summary>
-    private int added;
+    private int _added;
 
     private WeekPlanReader(ListedRow headings)
     {
-        top = headings;
-        days = WeekdaysByColumn(headings);
-        shared =
+        _top = headings;
+        _days = WeekdaysByColumn(headings);
+        _shared =
         [
             .. ListHeadings
-                .RecogniseColumns(top.Cells)
-                .Select((about, column) => (Column: column, Heading: top[column], About: about))
+                .RecogniseColumns(_top.Cells)
+                .Select((meaning, column) => (Column: column, Heading: _top[column], About: meaning))
                 .Where(it => aboutWholeRow.Contains(it.About)),
         ];
     }
@@ -58,7 +58,8 @@ internal sealed class WeekPlanReader
     /// <summary>The plan as a list; null if it is none. With a column for names, it is a list already.</summary>
     public static ListedTable? ConvertToListedTable(IReadOnlyList<ListedRow> rows)
     {
-        var top = rows.Take(ListedTable.MostRowsAbove).FirstOrDefault(it => ListHeadings.HasWeekdayColumns(it.Cells));
+        var top = rows.Take(ListedTable.MaxRowsAboveHeadings)
+            .FirstOrDefault(it => ListHeadings.HasWeekdayColumns(it.Cells));
         if (top is null || ListHeadings.RecogniseColumns(top.Cells).Contains(ListColumnMeaning.Title))
         {
             return null;
@@ -78,8 +79,8 @@ internal sealed class WeekPlanReader
         if (!isAbove && ListHeadings.HasWeekdayColumns(row.Cells))
         {
             // A second plan below the first, e.g. for the other weeks.
-            top = row;
-            days = WeekdaysByColumn(row);
+            _top = row;
+            _days = WeekdaysByColumn(row);
             RememberRhythmHeading(row.NonEmptyCellTexts.Where(it => ListHeadings.WeekdayTextOf(it) is null));
             return;
         }
@@ -97,13 +98,13 @@ internal sealed class WeekPlanReader
             }
         }
 
-        var count = added;
+        var count = _added;
         if (!isAbove)
         {
             AddEntries(row with { Cells = [.. cells.Select(it => it == CellMarks.Merged ? "" : it)] }, next);
         }
 
-        if (added == count)
+        if (_added == count)
         {
             string[] notes =
             [
@@ -112,27 +113,27 @@ internal sealed class WeekPlanReader
                     && !IsBlankOrSaysClosed(PlanTimes.TimeRangePattern().Replace(it, ""))
                 ),
             ];
-            outside.AddRange(notes);
+            _outside.AddRange(notes);
             RememberRhythmHeading(notes);
-            Array.ForEach(notes, above.AddHeading);
+            Array.ForEach(notes, _above.AddHeading);
         }
         else
         {
-            above.MarkSectionHasRows();
+            _above.MarkSectionHasRows();
         }
     }
 
     private void RememberRhythmHeading(IEnumerable<string> texts) =>
-        section = texts.FirstOrDefault(it =>
+        _section = texts.FirstOrDefault(it =>
             ParsedSchedule.FindRhythmPhrase(it) is not null || ParsedSchedule.MentionsEveryWeek(it)
-        ) ?? section;
+        ) ?? _section;
 
     private void AddEntries(ListedRow row, ListedRow? next)
     {
         var (time, rest) = TextsOutsideWeekdayColumns(row);
         var end = EndTimeFromNextRow(time, next);
         time = end is null ? time : $"{time}–{end}";
-        ImmutableArray<string> more = [.. shared.Select(it => row[it.Column])];
+        ImmutableArray<string> more = [.. _shared.Select(it => row[it.Column])];
         foreach (var (column, cell) in row.Cells.Index().Where(it => WeekdayOfColumn(it.Index) is not null))
         {
             WeekPlanEntry entry = new(
@@ -141,8 +142,8 @@ internal sealed class WeekPlanReader
                 rest,
                 time,
                 more.Add(""),
-                section,
-                above.CurrentLines
+                _section,
+                _above.CurrentLines
             )
             {
                 IsEndAssumed = end is not null,
@@ -161,14 +162,14 @@ internal sealed class WeekPlanReader
                 : TitlesAndTimesIn(cell).Where(it => it.Title.Length == 0 || !IsBlankOrSaysClosed(it.Title));
             foreach (var (title, own) in entriesInCell)
             {
-                var named = entry with { Title = title, OtherCells = more.Add(rest) };
+                var namedEntry = entry with { Title = title, OtherCells = more.Add(rest) };
                 if (own is not null && PlanTimes.AgreesWithRowTime(own, time, hasEnd: end is null))
                 {
-                    AddOrExtendEntry(named with { Time = own, IsEndAssumed = false });
+                    AddOrExtendEntry(namedEntry with { Time = own, IsEndAssumed = false });
                 }
                 else
                 {
-                    AddOrExtendEntry(named with { ConflictingTimeText = own });
+                    AddOrExtendEntry(namedEntry with { ConflictingTimeText = own });
                 }
             }
         }
@@ -194,8 +195,8 @@ internal sealed class WeekPlanReader
     {
         bool IsBeside(int column) =>
             WeekdayOfColumn(column) is null
-            && !top.StruckColumns.Contains(column)
-            && shared.All(it => it.Column != column);
+            && !_top.StruckColumns.Contains(column)
+            && _shared.All(it => it.Column != column);
         int[] columns =
         [
             .. Enumerable
@@ -224,7 +225,7 @@ internal sealed class WeekPlanReader
     }
 
     private bool HasTimeHeading(int column) =>
-        ListHeadings.RecogniseColumns(top.Cells).ElementAtOrDefault(column)
+        ListHeadings.RecogniseColumns(_top.Cells).ElementAtOrDefault(column)
             is ListColumnMeaning.When
                 or ListColumnMeaning.Starts;
 
@@ -233,8 +234,8 @@ internal sealed class WeekPlanReader
     /// </summary>
     private void AddOrExtendEntry(WeekPlanEntry entry)
     {
-        added++;
-        if (entries.Count > MostEntries)
+        _added++;
+        if (_entries.Count > MaxEntries)
         {
             return;
         }
@@ -243,17 +244,17 @@ internal sealed class WeekPlanReader
         var start = timeRange.Success ? timeRange.Groups["from"].Value : PlanTimes.ParseStartTime(entry.Time);
         var index = start is null
             ? -1
-            : entries.FindLastIndex(it =>
+            : _entries.FindLastIndex(it =>
                 it.IsSameOffering(entry) && PlanTimes.TimeRangePattern().Match(it.Time).Groups["to"].Value == start
             );
         if (index < 0)
         {
-            entries.Add(entry);
+            _entries.Add(entry);
             return;
         }
 
-        var from = PlanTimes.TimeRangePattern().Match(entries[index].Time).Groups["from"].Value;
-        entries[index] = entries[index] with
+        var from = PlanTimes.TimeRangePattern().Match(_entries[index].Time).Groups["from"].Value;
+        _entries[index] = _entries[index] with
         {
             Time = timeRange.Success ? $"{from}–{entry.Time[timeRange.Groups["to"].Index..]}" : from,
             IsEndAssumed = entry.IsEndAssumed,
@@ -262,10 +263,10 @@ internal sealed class WeekPlanReader
 
     private ListedTable AsTable() =>
         new(
-            ["Navn", "Når", .. shared.Select(it => it.Heading), ""],
-            [ListColumnMeaning.Title, ListColumnMeaning.When, .. shared.Select(it => it.About), null],
+            ["Navn", "Når", .. _shared.Select(it => it.Heading), ""],
+            [ListColumnMeaning.Title, ListColumnMeaning.When, .. _shared.Select(it => it.About), null],
             [
-                .. entries
+                .. _entries
                     .GroupBy(it => it.GroupingKey)
                     .Select(
                         (same, index) =>
@@ -287,11 +288,11 @@ internal sealed class WeekPlanReader
             ]
         )
         {
-            TextsOutsideList = [.. outside],
-            IsTooLong = entries.Count > MostEntries,
+            TextsOutsideList = [.. _outside],
+            IsTooLong = _entries.Count > MaxEntries,
         };
 
-    private string? WeekdayOfColumn(int column) => days.ElementAtOrDefault(column);
+    private string? WeekdayOfColumn(int column) => _days.ElementAtOrDefault(column);
 
     private static string?[] WeekdaysByColumn(ListedRow headings)
     {

@@ -12,7 +12,7 @@ internal static class EvenAndOddWeeks
     /// <summary>
     /// An offering that would end within so many days is hardly what anybody wants, so the reader asks.
     /// </summary>
-    private const int Shortest = 56;
+    private const int MinDays = 56;
 
     public static ParsedSchedule ToEverySecondWeek(WeeklyTimes times, bool isEven, DateOnly today)
     {
@@ -66,7 +66,7 @@ internal static class EvenAndOddWeeks
             return new(times with { From = from });
         }
 
-        if (end.DayNumber - from.DayNumber < Shortest)
+        if (end.DayNumber - from.DayNumber < MinDays)
         {
             return ParsedSchedule.FromQuestion(
                 Unclear.Week53,

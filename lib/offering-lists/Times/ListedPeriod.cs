@@ -60,19 +60,19 @@ internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQu
     private static ListedPeriod ResolveBothDates(TypedDate first, TypedDate last, DateOnly today)
     {
         var starts = first.PossibleDatesAround(last.Year ?? today.Year);
-        ListedPeriod[] all =
+        ListedPeriod[] allPeriods =
         [
             .. from start in starts
             from end in last.PossibleDatesAround(start.Year).Where(it => it >= start || last.Year is not null).Take(1)
             select new ListedPeriod(start, end),
         ];
-        if (all.Length > 0 && (first.Year is not null || last.Year is not null))
+        if (allPeriods.Length > 0 && (first.Year is not null || last.Year is not null))
         {
-            return all.LastOrDefault(it => it.FirstDay <= it.LastDay) ?? all[0];
+            return allPeriods.LastOrDefault(it => it.FirstDay <= it.LastDay) ?? allPeriods[0];
         }
 
-        var current = all.FirstOrDefault(it => it.FirstDay <= today && today <= it.LastDay);
-        var next = all.FirstOrDefault(it =>
+        var current = allPeriods.FirstOrDefault(it => it.FirstDay <= today && today <= it.LastDay);
+        var next = allPeriods.FirstOrDefault(it =>
             today < it.FirstDay && it.FirstDay <= today.AddMonths(current is null ? MonthsAhead : MonthsToNext)
         );
         return (current is null) != (next is null) ? (current ?? next)! : AskWhichDate(first, starts, today);

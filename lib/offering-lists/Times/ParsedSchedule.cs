@@ -9,7 +9,7 @@ namespace NetworkBackend.Lists.Times;
 internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Question = null)
 {
     /// <summary>No time needs more characters.</summary>
-    public const int Longest = 1000;
+    public const int MaxLength = 1000;
 
     /// <summary>What was assumed.</summary>
     public ImmutableArray<RowRemark> Remarks { get; init; } = [];
@@ -18,7 +18,7 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
     /// <param name="text">For example "annenhver tirsdag kl. 18–20 fra 12.1.2027".</param>
     public static ParsedSchedule Read(string text, DateOnly today)
     {
-        if (text.Length > Longest)
+        if (text.Length > MaxLength)
         {
             return FromQuestion(Unclear.WhichTimes);
         }
@@ -41,18 +41,18 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
     /// days.
     /// </summary>
     public static bool IsOnlyDays(string text) =>
-        text.Length <= Longest && new ScheduleReader(Normalise(text), DateOnly.MinValue).ReadAndDetectOnlyDays();
+        text.Length <= MaxLength && new ScheduleReader(Normalise(text), DateOnly.MinValue).ReadAndDetectOnlyDays();
 
     /// <summary>The words of a text which say that something is not on every week; null if it has none.</summary>
     public static string? FindRhythmPhrase(string text) =>
-        RhythmPattern().Match(text) is { Success: true } found ? found.Value : null;
+        RhythmPattern().Match(text) is { Success: true } match ? match.Value : null;
 
     /// <summary>
     /// The words of a text which say that something is on in some weeks only, such as "uke 2–12" or "12.1–23.3"; null
     /// if it has none.
     /// </summary>
     public static string? FindPeriodPhrase(string text) =>
-        PeriodPattern().Match(text) is { Success: true } found ? found.Value : null;
+        PeriodPattern().Match(text) is { Success: true } match ? match.Value : null;
 
     /// <summary>True for a heading without which the rows below it would have other times.</summary>
     public static bool AffectsTimesOfRowsBelow(string heading) =>

@@ -20,36 +20,36 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         ).Split(' '),
     ];
 
-    private readonly List<SchedulePart> parts = [new()];
-    private readonly bool isOfMonth = MonthWordPattern().IsMatch(text);
-    private readonly bool isLate = AfternoonOrEveningPattern().IsMatch(text);
-    private RowQuestion? question;
-    private TypedDate? first;
-    private TypedDate? last;
+    private readonly List<SchedulePart> _parts = [new()];
+    private readonly bool _isOfMonth = MonthWordPattern().IsMatch(text);
+    private readonly bool _isLate = AfternoonOrEveningPattern().IsMatch(text);
+    private RowQuestion? _question;
+    private TypedDate? _first;
+    private TypedDate? _last;
 
     /// <summary>
     /// A date that is neither the first nor the last day, and the hours that it may have been before Excel changed
     /// them.
     /// </summary>
-    private (string Text, int From, int To)? bare;
-    private bool isAllDay;
+    private (string Text, int From, int To)? _bare;
+    private bool _isAllDay;
 
     /// <summary>"Fredag–lørdag 22–02" can be one night or two.</summary>
-    private bool hasDayUntilNext;
-    private int at;
+    private bool _hasDayUntilNext;
+    private int _at;
 
-    private SchedulePart CurrentPart => parts[^1];
+    private SchedulePart CurrentPart => _parts[^1];
 
-    private bool HasTimes => parts.Exists(it => it.Times.Count > 0);
+    private bool HasTimes => _parts.Exists(it => it.Times.Count > 0);
 
     public ParsedSchedule Read()
     {
         ReadUntilEndOrQuestion();
-        var period = ListedPeriod.ResolveYears(first, last, today);
-        var firstQuestion = question
+        var period = ListedPeriod.ResolveYears(_first, _last, today);
+        var firstQuestion = _question
             ?? QuestionAboutMissingParts()
-            ?? QuestionAboutDayMonthOrder(first)
-            ?? QuestionAboutDayMonthOrder(last)
+            ?? QuestionAboutDayMonthOrder(_first)
+            ?? QuestionAboutDayMonthOrder(_last)
             ?? period.Question
             ?? QuestionAboutFirstWeek(period.FirstDay);
         if (firstQuestion is not null)
@@ -57,11 +57,11 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             return new(WeeklyTimes.None, firstQuestion);
         }
 
-        WeeklyTimes times = new([.. parts.SelectMany(it => it.ToWeeklyTimes())], [], period.FirstDay, period.LastDay);
-        var read = parts.Find(it => it.Rhythm is WeekRhythm.Even or WeekRhythm.Odd) is { } numbered
+        WeeklyTimes times = new([.. _parts.SelectMany(it => it.ToWeeklyTimes())], [], period.FirstDay, period.LastDay);
+        var read = _parts.Find(it => it.Rhythm is WeekRhythm.Even or WeekRhythm.Odd) is { } numbered
             ? EvenAndOddWeeks.ToEverySecondWeek(times, numbered.Rhythm == WeekRhythm.Even, today)
             : new(times);
-        var years = new[] { (Typed: first, Day: period.FirstDay), (Typed: last, Day: period.LastDay) }
+        var years = new[] { (Typed: _first, Day: period.FirstDay), (Typed: _last, Day: period.LastDay) }
             .Where(it => it.Typed is { Year: null })
             .Select(it => new RowRemark(RemarkKind.YearAssumed, it.Typed!.Text, TypedDateParser.Format(it.Day!.Value)));
         return read with { Remarks = [.. years, .. read.Remarks] };
@@ -70,12 +70,12 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     public bool ReadAndDetectOnlyDays()
     {
         ReadUntilEndOrQuestion();
-        return question is null && bare is null && !HasTimes && CurrentPart.Weekdays.Count > 0;
+        return _question is null && _bare is null && !HasTimes && CurrentPart.Weekdays.Count > 0;
     }
 
     private void ReadUntilEndOrQuestion()
     {
-        while (at < text.Length && question is null)
+        while (_at < text.Length && _question is null)
         {
             if (
                 !ConsumeMatch(SeparatorPattern()).Success
@@ -89,7 +89,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             }
         }
 
-        if (isAllDay && parts is [{ Weekdays: [], Times: [_] }])
+        if (_isAllDay && _parts is [{ Weekdays: [], Times: [_] }])
         {
             CurrentPart.Weekdays.AddRange(Enum.GetValues<DayOfWeek>());
         }
@@ -97,8 +97,8 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
     private RowQuestion? QuestionAboutMissingParts()
     {
-        var hasDays = parts.Exists(it => it.Weekdays.Count > 0);
-        if (bare is var (date, from, to))
+        var hasDays = _parts.Exists(it => it.Weekdays.Count > 0);
+        if (_bare is var (date, from, to))
         {
             return hasDays && !HasTimes
                 ? new(Unclear.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}"))
@@ -110,12 +110,12 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             return new(Unclear.NoDay);
         }
 
-        if (parts.Exists(it => it.Times.Count == 0))
+        if (_parts.Exists(it => it.Times.Count == 0))
         {
             return new(Unclear.NoTime);
         }
 
-        if (parts.Exists(it => it.Weekdays.Count == 0))
+        if (_parts.Exists(it => it.Weekdays.Count == 0))
         {
             return new(Unclear.NoDay);
         }
@@ -125,31 +125,31 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
     private RowQuestion? QuestionAboutAmbiguousTimes()
     {
-        var hasSeveralTimesAndDays = parts.Exists(part =>
+        var hasSeveralTimesAndDays = _parts.Exists(part =>
             part.Times.Distinct().Count() > 1
-            && (part.Weekdays.Distinct().Count() > 1 || parts.Count(one => one.Times == part.Times) > 1)
+            && (part.Weekdays.Distinct().Count() > 1 || _parts.Count(one => one.Times == part.Times) > 1)
         );
         var isAmbiguous =
             hasSeveralTimesAndDays
-            || parts.Exists(it =>
-                it.HasOverlappingTimes || (hasDayUntilNext && it.Weekdays.Count == 2 && it.CrossesMidnight)
+            || _parts.Exists(it =>
+                it.HasOverlappingTimes || (_hasDayUntilNext && it.Weekdays.Count == 2 && it.CrossesMidnight)
             );
         return isAmbiguous ? new(Unclear.WhichTimes) : null;
     }
 
     private RowQuestion? QuestionAboutRhythms()
     {
-        if (parts.Exists(it => it.WeeksOfMonth.Count > 0) != isOfMonth)
+        if (_parts.Exists(it => it.WeeksOfMonth.Count > 0) != _isOfMonth)
         {
             return new(Unclear.OfMonth);
         }
 
-        if (parts.Exists(it => it.WeeksOfMonth.Count > 0 && it.Rhythm != WeekRhythm.Every))
+        if (_parts.Exists(it => it.WeeksOfMonth.Count > 0 && it.Rhythm != WeekRhythm.Every))
         {
             return new(Unclear.OtherRhythm, text);
         }
 
-        var rhythms = parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct();
+        var rhythms = _parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct();
         return rhythms.Count() > 1 ? new(Unclear.OwnRows) : null;
     }
 
@@ -159,7 +159,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     /// </summary>
     private RowQuestion? QuestionAboutDayMonthOrder(TypedDate? date)
     {
-        bool IsOn(DateOnly day) => parts.Exists(it => it.Weekdays.Contains(day.DayOfWeek));
+        bool IsOn(DateOnly day) => _parts.Exists(it => it.Weekdays.Contains(day.DayOfWeek));
         if (
             date is not { WithMonthFirst: { } monthFirst, Year: { } year }
             || date.ToDateInYear(year) is not { } dayFirst
@@ -178,7 +178,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     {
         // Weeks count from the week of the first day. If its meetings are over by then, "fra 1. januar" may mean either
         // of the next two weeks.
-        var days = parts.Where(it => it.Rhythm == WeekRhythm.EveryOther).SelectMany(it => it.Weekdays).ToArray();
+        var days = _parts.Where(it => it.Rhythm == WeekRhythm.EveryOther).SelectMany(it => it.Weekdays).ToArray();
         if (days.Length == 0 || days.Any(it => it.DaysSinceMonday() >= day?.DayOfWeek.DaysSinceMonday()))
         {
             return null;
@@ -198,18 +198,18 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     /// <summary>Reads "fra 5.1.", "til 30. mars", "5.1.–30.3.2027", or a date by itself.</summary>
     private bool TryReadDates()
     {
-        var before = DatePrefixPattern().Match(text, at);
+        var before = DatePrefixPattern().Match(text, _at);
         var isFirst = before.Groups["first"].Success;
         var isLast = before.Groups["last"].Success;
-        if (TypedDateParser.ReadDateAt(text, at + before.Length) is not { } date)
+        if (TypedDateParser.ReadDateAt(text, _at + before.Length) is not { } date)
         {
-            var month = TypedDateParser.ReadHoursMangledIntoMonth(text, at);
-            bare ??= month;
-            at += month?.Text.Length ?? 0;
+            var month = TypedDateParser.ReadHoursMangledIntoMonth(text, _at);
+            _bare ??= month;
+            _at += month?.Text.Length ?? 0;
             return month is not null;
         }
 
-        var end = at + before.Length + date.Text.Length;
+        var end = _at + before.Length + date.Text.Length;
         var until = DateRangeSeparatorPattern().Match(text, end);
         if (!isLast && until.Success && TypedDateParser.ReadDateAt(text, end + until.Length) is { } second)
         {
@@ -224,9 +224,10 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
             return false;
         }
 
-        at = end;
+        _at = end;
         SetPeriod(isFirst ? date : null, isLast ? date : null);
-        bare ??= isFirst || isLast ? null : (date.Text, Math.Min(date.Day, date.Month), Math.Max(date.Day, date.Month));
+        _bare ??=
+            isFirst || isLast ? null : (date.Text, Math.Min(date.Day, date.Month), Math.Max(date.Day, date.Month));
         return true;
     }
 
@@ -240,10 +241,10 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
                 return false;
             }
 
-            question = new(Unclear.DatesOrTimes, $"{from.Text}–{to.Text}");
+            _question = new(Unclear.DatesOrTimes, $"{from.Text}–{to.Text}");
         }
 
-        at = end;
+        _at = end;
         SetPeriod(from, to);
         return true;
     }
@@ -251,34 +252,34 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     private void SetPeriod(TypedDate? from, TypedDate? to)
     {
         static bool Differ(TypedDate? one, TypedDate? other) => one is not null && other is not null && one != other;
-        question ??= Differ(first, from) || Differ(last, to) ? new(Unclear.OwnRows) : null;
-        first = from ?? first;
-        last = to ?? last;
+        _question ??= Differ(_first, from) || Differ(_last, to) ? new(Unclear.OwnRows) : null;
+        _first = from ?? _first;
+        _last = to ?? _last;
     }
 
     private bool TryReadRhythm()
     {
-        if (UnsupportedRhythmPattern().Match(text, at) is { Success: true } unknown)
+        if (UnsupportedRhythmPattern().Match(text, _at) is { Success: true } unknown)
         {
-            question = new(
+            _question = new(
                 unknown.Groups["numbers"].Success ? Unclear.WeekNumbers : Unclear.OtherRhythm,
                 unknown.Value
             );
             return true;
         }
 
-        var found = EveryOtherPattern().Match(text, at);
-        if (!found.Success || (isOfMonth && found.Groups["second"].Success))
+        var match = EveryOtherPattern().Match(text, _at);
+        if (!match.Success || (_isOfMonth && match.Groups["second"].Success))
         {
             return false;
         }
 
-        at += found.Length;
+        _at += match.Length;
         var part = SelectOrAddRhythmPart();
-        var rhythm = RhythmOf(found);
+        var rhythm = RhythmOf(match);
 
         // "Annenhver uke, partallsuker" is one rhythm.
-        question =
+        _question =
             part.Rhythm > WeekRhythm.EveryOther && rhythm > WeekRhythm.EveryOther && part.Rhythm != rhythm
                 ? new(Unclear.WhichTimes)
                 : null;
@@ -300,14 +301,14 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     {
         var isSaid = ConsumeMatch(AllDayPattern()).Success;
         AddTime(isSaid ? new(TimeOnly.MinValue, TimeOnly.MinValue) : null);
-        isAllDay |= isSaid;
+        _isAllDay |= isSaid;
         return isSaid;
     }
 
     private bool TryReadTimes()
     {
-        (var length, var time, question) = TimeOfDayParser.ReadTimesAt(text, at, isLate);
-        at += length;
+        (var length, var time, _question) = TimeOfDayParser.ReadTimesAt(text, _at, _isLate);
+        _at += length;
         AddTime(time);
         return length > 0;
     }
@@ -347,7 +348,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         }
         else if (!others.Contains(word))
         {
-            question = new(Unclear.UnknownWord, word);
+            _question = new(Unclear.UnknownWord, word);
         }
     }
 
@@ -356,11 +357,11 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     {
         List<DayOfWeek> named = [start];
         while (
-            UntilDayPattern().Match(text, at) is { Success: true } until
+            UntilDayPattern().Match(text, _at) is { Success: true } until
             && WeekdayNames.ParseWeekday(until.Groups["day"].Value) is { } next
         )
         {
-            at += until.Length;
+            _at += until.Length;
             named.Add(next);
         }
 
@@ -370,7 +371,7 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         }
 
         var more = (end - start + WeekdayNames.Week) % WeekdayNames.Week;
-        hasDayUntilNext |= more == 1;
+        _hasDayUntilNext |= more == 1;
         return [.. Enumerable.Range((int)start, more + 1).Select(it => (DayOfWeek)(it % WeekdayNames.Week))];
     }
 
@@ -379,13 +380,13 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
         if (
             CurrentPart.Times.Count > 0
             && CurrentPart.Weekdays.Count > 0
-            && !(CurrentPart.HasTimesBeforeDays && parts.Count == 1)
+            && !(CurrentPart.HasTimesBeforeDays && _parts.Count == 1)
         )
         {
-            parts.Add(new());
+            _parts.Add(new());
         }
 
-        question = CurrentPart.HasRhythmAfterDays ? new(Unclear.WhichTimes) : null;
+        _question = CurrentPart.HasRhythmAfterDays ? new(Unclear.WhichTimes) : null;
         CurrentPart.Weekdays.AddRange(days);
     }
 
@@ -396,11 +397,11 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
     {
         if (
             CurrentPart.Weekdays.Count > 0
-            && DayAheadPattern().Match(text, at) is { Success: true } ahead
+            && DayAheadPattern().Match(text, _at) is { Success: true } ahead
             && WeekdayNames.ParseWeekdays(ahead.Groups["day"].Value).Length > 0
         )
         {
-            parts.Add(
+            _parts.Add(
                 CurrentPart.Times.Count == 0 || CurrentPart.HasTimesBeforeDays
                     ? new() { Times = CurrentPart.Times }
                     : new()
@@ -413,9 +414,9 @@ internal sealed partial class ScheduleReader(string text, DateOnly today)
 
     private Match ConsumeMatch(Regex pattern)
     {
-        var found = pattern.Match(text, at);
-        at += found.Length;
-        return found;
+        var match = pattern.Match(text, _at);
+        _at += match.Length;
+        return match;
     }
 
     private static WeekOfMonth? ParseWeekOfMonth(string word) =>

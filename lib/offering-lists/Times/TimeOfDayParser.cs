@@ -28,8 +28,8 @@ internal static partial class TimeOfDayParser
             return (cut.Length, null, new(Unclear.UnknownWord, cut.Value));
         }
 
-        var found = TimeRangePattern().Match(text, at);
-        if (!found.Success)
+        var match = TimeRangePattern().Match(text, at);
+        if (!match.Success)
         {
             return SingleTimePattern().Match(text, at) is { Success: true } one
                 ? (one.Length, null, new(Unclear.NoEnd, one.Value.Trim()))
@@ -37,25 +37,25 @@ internal static partial class TimeOfDayParser
         }
 
         if (
-            (ParseClockTime(found, 1), ParseClockTime(found, 2))
+            (ParseClockTime(match, 1), ParseClockTime(match, 2))
             is not
             (({ } from, var isSure), ({ } to, var isEndSure))
         )
         {
-            return (found.Length, null, new(Unclear.UnknownWord, found.Value.Trim()));
+            return (match.Length, null, new(Unclear.UnknownWord, match.Value.Trim()));
         }
 
-        var isOnlyEndMarkedPm = found.Groups["a2"].Value.StartsWith('p') && !found.Groups["a1"].Success;
+        var isOnlyEndMarkedPm = match.Groups["a2"].Value.StartsWith('p') && !match.Groups["a1"].Success;
         if (isOnlyEndMarkedPm && from.Hour < Noon && from.AddHours(Noon) < to)
         {
             from = from.AddHours(Noon); // "6-8 pm"
         }
 
         var question =
-            found.Groups["next"].Success && to <= from
+            match.Groups["next"].Success && to <= from
                 ? null
                 : QuestionAboutAmbiguousHours(from, to, isSure, isEndSure, isLate);
-        return (found.Length, new(from, to), question);
+        return (match.Length, new(from, to), question);
     }
 
     /// <summary>True for one time of day, as it stands in a column for the start or the end.</summary>
@@ -114,12 +114,12 @@ internal static partial class TimeOfDayParser
         time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
 
     /// <summary>A time of day, and whether it says itself that it is in the morning: "06", "6.30 am".</summary>
-    private static (TimeOnly? Time, bool IsSure) ParseClockTime(Match found, int number)
+    private static (TimeOnly? Time, bool IsSure) ParseClockTime(Match match, int number)
     {
-        var hours = found.Groups[$"h{number}"].Value;
-        var half = found.Groups[$"a{number}"].Value;
+        var hours = match.Groups[$"h{number}"].Value;
+        var half = match.Groups[$"a{number}"].Value;
         var hour = int.Parse(hours, CultureInfo.InvariantCulture);
-        var minute = found.Groups[$"m{number}"] is { Success: true } minutes
+        var minute = match.Groups[$"m{number}"] is { Success: true } minutes
             ? int.Parse(minutes.Value, CultureInfo.InvariantCulture)
             : 0;
         hour = (half, hour) switch

@@ -66,17 +66,17 @@ internal static partial class TypedDateParser
     /// </summary>
     public static TypedDate? ReadDateAt(string text, int at)
     {
-        var found = DatePattern().Match(text, at);
-        if (!found.Success)
+        var match = DatePattern().Match(text, at);
+        if (!match.Success)
         {
             return null;
         }
 
-        int? year = found.Groups["year"].Success ? ParseGroupNumber(found, "year") : null;
+        int? year = match.Groups["year"].Success ? ParseGroupNumber(match, "year") : null;
         TypedDate date = new(
-            found.Value,
-            ParseGroupNumber(found, "day"),
-            MonthNumberOf(found),
+            match.Value,
+            ParseGroupNumber(match, "day"),
+            MonthNumberOf(match),
             year < 100 ? year + 2000 : year
         );
         return year is not null || date.ToDateInYear(LeapYear) is not null ? date : null;
@@ -87,18 +87,18 @@ internal static partial class TypedDateParser
     /// position.
     /// </summary>
     public static (string Text, int From, int To)? ReadHoursMangledIntoMonth(string text, int at) =>
-        MonthAndYearPattern().Match(text, at) is { Success: true } found
-            ? (found.Value, MonthNumberOf(found), ParseGroupNumber(found, "year") % 100)
+        MonthAndYearPattern().Match(text, at) is { Success: true } match
+            ? (match.Value, MonthNumberOf(match), ParseGroupNumber(match, "year") % 100)
             : null;
 
-    private static int ParseGroupNumber(Match found, string group) =>
-        int.Parse(found.Groups[group].Value, CultureInfo.InvariantCulture);
+    private static int ParseGroupNumber(Match match, string group) =>
+        int.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    private static int MonthNumberOf(Match found)
+    private static int MonthNumberOf(Match match)
     {
-        if (found.Groups["name"] is not { Success: true } name)
+        if (match.Groups["name"] is not { Success: true } name)
         {
-            return ParseGroupNumber(found, "month");
+            return ParseGroupNumber(match, "month");
         }
 
         var abbreviation = name.Value[..3] switch

@@ -23,7 +23,7 @@ namespace NetworkBackend.Silo.Engine.Probes;
 /// goes through, so this call could itself go to the hanging silo.</para>
 /// </remarks>
 internal sealed partial class RespondingSilos(
-    SiloDnsResolver named,
+    SiloDnsResolver resolver,
     TimeProvider clock,
     ILogger<RespondingSilos> log,
     CancellationToken stopping
@@ -59,7 +59,7 @@ internal sealed partial class RespondingSilos(
     private async Task<IList<Uri>> ProbeAndChooseSilos()
     {
         var before = _choice;
-        var silos = await named.ResolveEndpoints();
+        var silos = await resolver.ResolveEndpoints();
         CloseProbes(_probes.Keys.Except(silos));
         var probes = await Task.WhenAll(silos.Select(async it => (it, await Probe(it, before.ProbeTimeoutFor(it)))));
         if (!stopping.IsCancellationRequested)

@@ -23,14 +23,14 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// </remarks>
 internal sealed class BatchBasis
 {
-    private readonly StreamHeads cache;
-    private readonly Dictionary<(string Stream, long Version), StreamHead> heads = [];
-    private readonly HashSet<(string Stream, long Version)> ends = [];
+    private readonly StreamHeads _cache;
+    private readonly Dictionary<(string Stream, long Version), StreamHead> _heads = [];
+    private readonly HashSet<(string Stream, long Version)> _ends = [];
 
     /// <summary>The last event of each stream for which that matters; null for a stream without events.</summary>
-    private readonly Dictionary<string, StreamHead?> tails = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, StreamHead?> _tails = new(StringComparer.Ordinal);
 
-    private BatchBasis(StreamHeads cache) => this.cache = cache;
+    private BatchBasis(StreamHeads cache) => _cache = cache;
 
     /// <summary>The last position in the event log; null for a batch without events, which needs no lock.</summary>
     public long? JournalEndPosition { get; private set; }
@@ -43,9 +43,9 @@ internal sealed class BatchBasis
     /// <summary>True if another process has appended since this one did.</summary>
     public bool FoundOtherWriter { get; private set; }
 
-    public IEnumerable<StreamHead> PrecedingEvents => heads.Values;
+    public IEnumerable<StreamHead> PrecedingEvents => _heads.Values;
 
-    public IEnumerable<StreamHead> LastEventsOfStreams => tails.Values.OfType<StreamHead>();
+    public IEnumerable<StreamHead> LastEventsOfStreams => _tails.Values.OfType<StreamHead>();
 
     /// <summary>
     /// The basis if no other process has appended since this one did; null if something has to be read.
@@ -80,7 +80,7 @@ internal sealed class BatchBasis
                 queries.Add(JournalSql.SelectEventAtVersion(request.Stream, request.ExpectedVersion));
             }
 
-            basis.ends.Add(LastEventKeyOf(request));
+            basis._ends.Add(LastEventKeyOf(request));
         }
 
         if (HasEvents(items))
@@ -92,7 +92,7 @@ internal sealed class BatchBasis
         foreach (
             var stream in AppendRequestsOf(items)
                 .SelectMany(StreamsNeedingTail)
-                .Where(it => basis.tails.TryAdd(it, null))
+                .Where(it => basis._tails.TryAdd(it, null))
         )
         {
             queries.Add(JournalSql.SelectLastOfStream(stream));
@@ -139,7 +139,7 @@ internal sealed class BatchBasis
             return false;
         }
 
-        ends.Add(LastEventKeyOf(request));
+        _ends.Add(LastEventKeyOf(request));
         return true;
     }
 
@@ -167,30 +167,31 @@ internal sealed class BatchBasis
     private bool TryAddPrecedingEvent(AppendRequest request)
     {
         var head = (request.Stream, request.ExpectedVersion);
-        if (request.Events.IsEmpty || request.ExpectedVersion == 0 || ends.Contains(head) || heads.ContainsKey(head))
+        if (request.Events.IsEmpty || request.ExpectedVersion == 0 || _ends.Contains(head) || _heads.ContainsKey(head))
         {
             return true;
         }
 
-        return cache.FindAtVersion(request.Stream, request.ExpectedVersion) is { } cached && heads.TryAdd(head, cached);
+        return _cache.FindAtVersion(request.Stream, request.ExpectedVersion) is { } cached
+            && _heads.TryAdd(head, cached);
     }
 
     private bool TryAddLastStreamEvent(string stream)
     {
-        if (!tails.ContainsKey(stream) && cache.FindLastIfCurrent(stream) is { } last)
+        if (!_tails.ContainsKey(stream) && _cache.FindLastIfCurrent(stream) is { } last)
         {
-            tails[stream] = heads[(stream, last.Version)] = last;
+            _tails[stream] = _heads[(stream, last.Version)] = last;
         }
 
-        return tails.ContainsKey(stream);
+        return _tails.ContainsKey(stream);
     }
 
     private void AddFoundHead(StreamHead head)
     {
-        heads[(head.Stream, head.Version)] = head;
-        if (tails.TryGetValue(head.Stream, out var last) && head.Version > (last?.Version ?? 0))
+        _heads[(head.Stream, head.Version)] = head;
+        if (_tails.TryGetValue(head.Stream, out var last) && head.Version > (last?.Version ?? 0))
         {
-            tails[head.Stream] = head;
+            _tails[head.Stream] = head;
         }
     }
 }

@@ -15,16 +15,16 @@ internal sealed class BatchCommit(
     IBatchInsertBuilder inserts
 )
 {
-    private readonly AppendResult[] results = new AppendResult[items.Count];
-    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.PrecedingEvents.ToDictionary(
+    private readonly AppendResult[] _results = new AppendResult[items.Count];
+    private readonly Dictionary<(string Stream, long Version), StreamHead> _known = basis.PrecedingEvents.ToDictionary(
         it => (it.Stream, it.Version)
     );
-    private readonly Dictionary<string, StreamHead> tails = basis.LastEventsOfStreams.ToDictionary(
+    private readonly Dictionary<string, StreamHead> _tails = basis.LastEventsOfStreams.ToDictionary(
         it => it.Stream,
         StringComparer.Ordinal
     );
-    private readonly HashSet<(string Stream, long Version)> written = [];
-    private readonly WriteBatch batch = new();
+    private readonly HashSet<(string Stream, long Version)> _written = [];
+    private readonly WriteBatch _batch = new();
 
     public BatchBasis Basis => basis;
 
@@ -76,15 +76,15 @@ internal sealed class BatchCommit(
             .. position > basis.JournalEndPosition
                 ? [new(null, Expectation.Nothing, JournalSql.SetEndPosition(position))]
                 : Array.Empty<BatchStatement>(),
-            .. batch.ToStatements(inserts),
+            .. _batch.ToStatements(inserts),
         ];
-        return await Commit(session, steps) is { } failed ? new([], failed) : new(results, null);
+        return await Commit(session, steps) is { } failed ? new([], failed) : new(_results, null);
     }
 
     /// <summary>Forgets the cached heads of the streams, because they may be the reason for the failure.</summary>
     public void EvictHeads(StreamHeads heads)
     {
-        foreach (var stream in Requests.Select(request => request.Stream).Concat(tails.Keys))
+        foreach (var stream in Requests.Select(request => request.Stream).Concat(_tails.Keys))
         {
             heads.Evict(stream);
         }
@@ -93,12 +93,12 @@ internal sealed class BatchCommit(
     /// <summary>Caches the new heads of the streams and of the event log; call it only after the commit.</summary>
     public void CacheNewHeads(StreamHeads heads, KnownJournal journal)
     {
-        foreach (var last in tails.Values)
+        foreach (var last in _tails.Values)
         {
             heads.Set(last);
         }
 
-        if (batch.Events is [.., var newest])
+        if (_batch.Events is [.., var newest])
         {
             journal.RememberNewest(new KnownEvent(newest.Position, newest.Hash));
         }
@@ -111,15 +111,15 @@ internal sealed class BatchCommit(
     private bool IsDecidedOnCurrentState(AppendRequest request)
     {
         var needsVersionCheck = request.Events.IsEmpty && request.ExpectedVersion != AppendRequest.AnyVersion;
-        if (needsVersionCheck && (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) != request.ExpectedVersion)
+        if (needsVersionCheck && (_tails.GetValueOrDefault(request.Stream)?.Version ?? 0) != request.ExpectedVersion)
         {
             return false;
         }
 
-        return request.PrecedingAppend is not { } follows
+        return request.PrecedingAppend is not { } predecessor
             || (
-                known.TryGetValue((request.Stream, request.ExpectedVersion), out var head)
-                && head.WrittenByAppend == follows
+                _known.TryGetValue((request.Stream, request.ExpectedVersion), out var head)
+                && head.WrittenByAppend == predecessor
             );
     }
 
@@ -127,8 +127,8 @@ internal sealed class BatchCommit(
     {
         if (items[item] is StatementItem alone)
         {
-            batch.OtherStatements.Add(new BatchStatement(item, Expectation.Nothing, alone.Statement));
-            results[item] = new AppendResult.Appended(0);
+            _batch.OtherStatements.Add(new BatchStatement(item, Expectation.Nothing, alone.Statement));
+            _results[item] = new AppendResult.Appended(0);
             return position;
         }
 
@@ -139,22 +139,22 @@ internal sealed class BatchCommit(
         );
         position = AddEvents(item, request, position, at);
         position = AddSharedEvents(item, request, position, at);
-        var (version, last) = tails.TryGetValue(request.Stream, out var tail) ? (tail.Version, tail.Position) : (0, 0);
+        var (version, last) = _tails.TryGetValue(request.Stream, out var tail) ? (tail.Version, tail.Position) : (0, 0);
         if (request.CommandToRemember is { } command)
         {
-            batch.Commands.Add(new CommandRow(item, request.Stream, command, version, last, at));
+            _batch.Commands.Add(new CommandRow(item, request.Stream, command, version, last, at));
         }
 
-        batch.Texts.AddRange(request.Texts.Select(text => new TextRow(item, request.Stream, text)));
-        batch.OtherStatements.AddRange(
+        _batch.Texts.AddRange(request.Texts.Select(text => new TextRow(item, request.Stream, text)));
+        _batch.OtherStatements.AddRange(
             request.ExtraStatements.Select(statement => BatchStatement.ForEventRow(item, statement, last))
         );
         if (request.OutboxJson is { } tell)
         {
-            batch.OutboxMessages.Add(new OutboxRow(item, request.Stream, version, tell, at));
+            _batch.OutboxMessages.Add(new OutboxRow(item, request.Stream, version, tell, at));
         }
 
-        results[item] = new AppendResult.Appended(last);
+        _results[item] = new AppendResult.Appended(last);
         return position;
     }
 
@@ -191,7 +191,7 @@ internal sealed class BatchCommit(
     {
         foreach (var change in request.SharedEvents)
         {
-            var version = (tails.GetValueOrDefault(change.Stream)?.Version ?? 0) + 1;
+            var version = (_tails.GetValueOrDefault(change.Stream)?.Version ?? 0) + 1;
             Add(
                 item,
                 new HashedEvent(
@@ -215,23 +215,25 @@ internal sealed class BatchCommit(
 
     private void Add(int item, HashedEvent hashed, long position, IEnumerable<Statement> rows)
     {
-        var previous = known.TryGetValue((hashed.Stream, hashed.Version - 1), out var head)
+        var previous = _known.TryGetValue((hashed.Stream, hashed.Version - 1), out var head)
             ? head.Hash
             : HashedEvent.Beginning;
         var hash = hashed.ComputeHash(key, previous);
-        batch.Events.Add(
+        _batch.Events.Add(
             new EventRow(
                 item,
                 position,
                 hashed,
                 hash,
                 previous,
-                FollowsEventInBatch: written.Contains((hashed.Stream, hashed.Version - 1))
+                FollowsEventInBatch: _written.Contains((hashed.Stream, hashed.Version - 1))
             )
         );
-        batch.OtherStatements.AddRange(rows.Select(statement => BatchStatement.ForEventRow(item, statement, position)));
-        written.Add((hashed.Stream, hashed.Version));
-        tails[hashed.Stream] = known[(hashed.Stream, hashed.Version)] = new(
+        _batch.OtherStatements.AddRange(
+            rows.Select(statement => BatchStatement.ForEventRow(item, statement, position))
+        );
+        _written.Add((hashed.Stream, hashed.Version));
+        _tails[hashed.Stream] = _known[(hashed.Stream, hashed.Version)] = new(
             hashed.Stream,
             hashed.Version,
             position,
@@ -242,7 +244,7 @@ internal sealed class BatchCommit(
 
     private async ValueTask<FailedItem?> Commit(ISession session, List<BatchStatement> steps)
     {
-        var isRecorded = batch.Events.Count > 0;
+        var isRecorded = _batch.Events.Count > 0;
         FailurePoint.TriggerIfSelected("in-transaction", isRecorded);
         try
         {
@@ -269,8 +271,8 @@ internal sealed class BatchCommit(
     }
 
     /// <summary>What it means that a statement affected too few rows.</summary>
-    private static FailedItem FailureForUnmetExpectation(BatchStatement step) =>
-        step switch
+    private static FailedItem FailureForUnmetExpectation(BatchStatement statement) =>
+        statement switch
         {
             { Expectation: Expectation.AssumedBasis } => FailedItem.OutdatedBasis,
             { ItemIndex: null } => new(ItemIndex: null, Result: null, Error: null),

@@ -12,10 +12,10 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// </summary>
 internal sealed class CommitQueue : IAsyncDisposable
 {
-    private const int LargestBatch = 256;
+    private const int MaxBatchSize = 256;
     private const int ShareOfCommitToWait = 8;
     private const int RememberedStreams = 20_000;
-    private static readonly TimeSpan mostToWait = TimeSpan.FromMicroseconds(250);
+    private static readonly TimeSpan maxWait = TimeSpan.FromMicroseconds(250);
 
     /// <summary>
     /// One second, in ticks of the stopwatch. After a longer pause, another silo may well have appended.
@@ -26,46 +26,46 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// More than this waits only if the database cannot keep up. Further items are refused at once, because their
     /// callers would not wait that long.
     /// </summary>
-    private const int MostWaiting = 10_000;
+    private const int MaxWaiting = 10_000;
 
-    private readonly Channel<WriteItem> waiting = Channel.CreateUnbounded<WriteItem>();
-    private readonly StreamHeads heads = new(RememberedStreams);
-    private readonly IDatabase database;
-    private readonly JournalKey key;
-    private readonly DatabaseClaim claim;
-    private readonly Diagnostics diagnostics;
-    private readonly Task loop;
+    private readonly Channel<WriteItem> _waiting = Channel.CreateUnbounded<WriteItem>();
+    private readonly StreamHeads _heads = new(RememberedStreams);
+    private readonly IDatabase _database;
+    private readonly JournalKey _key;
+    private readonly DatabaseClaim _claim;
+    private readonly Diagnostics _diagnostics;
+    private readonly Task _loop;
 
     /// <summary>False if the last append of this process found that another one had appended before it.</summary>
-    private bool isOnlyWriter;
+    private bool _isOnlyWriter;
 
     /// <summary>Until this timestamp, the next batch is sent without reading its basis.</summary>
-    private long assumesUntil;
+    private long _assumesUntil;
 
     public CommitQueue(IDatabase database, JournalKey key, DatabaseClaim claim, Diagnostics diagnostics)
     {
-        this.database = database;
-        this.key = key;
-        this.claim = claim;
-        this.diagnostics = diagnostics;
-        loop = RunLoop();
+        _database = database;
+        _key = key;
+        _claim = claim;
+        _diagnostics = diagnostics;
+        _loop = RunLoop();
     }
 
     public Task<AppendResult> Add(WriteItem item, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
         return
-            !claim.ClaimLostToken.IsCancellationRequested
-            && waiting.Reader.Count < MostWaiting
-            && waiting.Writer.TryWrite(item)
+            !_claim.ClaimLostToken.IsCancellationRequested
+            && _waiting.Reader.Count < MaxWaiting
+            && _waiting.Writer.TryWrite(item)
             ? item.WaitForResult(cancellation)
             : throw DatabaseFault.Unavailable.ToException();
     }
 
     public async ValueTask DisposeAsync()
     {
-        waiting.Writer.TryComplete();
-        await loop;
+        _waiting.Writer.TryComplete();
+        await _loop;
     }
 
     private async Task RunLoop()
@@ -75,7 +75,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         Activity.Current = null;
         var batch = new List<WriteItem>();
         var took = TimeSpan.Zero;
-        while (await waiting.Reader.WaitToReadAsync())
+        while (await _waiting.Reader.WaitToReadAsync())
         {
             await WaitForReturningCallers(batch.Count, took);
             var began = Stopwatch.GetTimestamp();
@@ -90,10 +90,10 @@ internal sealed class CommitQueue : IAsyncDisposable
     private void MoveWaitingToBatch(List<WriteItem> batch, Func<WriteItem, bool> fits)
     {
         while (
-            batch.Count < LargestBatch
-            && waiting.Reader.TryPeek(out var item)
+            batch.Count < MaxBatchSize
+            && _waiting.Reader.TryPeek(out var item)
             && fits(item)
-            && waiting.Reader.TryRead(out _)
+            && _waiting.Reader.TryRead(out _)
         )
         {
             if (item.TryTakeForBatch())
@@ -113,8 +113,8 @@ internal sealed class CommitQueue : IAsyncDisposable
     {
         var began = Stopwatch.GetTimestamp();
         var wait = commit / ShareOfCommitToWait;
-        wait = wait < mostToWait ? wait : mostToWait;
-        while (waiting.Reader.Count < callers && Stopwatch.GetElapsedTime(began) < wait)
+        wait = wait < maxWait ? wait : maxWait;
+        while (_waiting.Reader.Count < callers && Stopwatch.GetElapsedTime(began) < wait)
         {
             await Task.Yield();
         }
@@ -170,7 +170,7 @@ internal sealed class CommitQueue : IAsyncDisposable
 
     private async Task<BatchCommit.FailedItem?> TryCommit(List<WriteItem> items, bool mayGrow)
     {
-        using var span = diagnostics.BeginCommit(CallerTraceContexts(items));
+        using var span = _diagnostics.BeginCommit(CallerTraceContexts(items));
         try
         {
             FailurePoint.TriggerIfSelected(
@@ -179,7 +179,7 @@ internal sealed class CommitQueue : IAsyncDisposable
             );
             var taken = items.Count;
             var (commit, outcome) = await CommitOnAssumedBasis(items)
-                ?? await database.WriteWithRetry(session => ReadBasisAndCommit(items, mayGrow, session));
+                ?? await _database.WriteWithRetry(session => ReadBasisAndCommit(items, mayGrow, session));
             foreach (var late in CallerTraceContexts(items.Skip(taken)))
             {
                 span?.AddLink(new(late));
@@ -187,21 +187,21 @@ internal sealed class CommitQueue : IAsyncDisposable
 
             if (outcome.Failed is { } failed)
             {
-                commit.EvictHeads(heads);
+                commit.EvictHeads(_heads);
                 if (failed is not { MayBeDuplicate: true, ItemIndex: { } repeated })
                 {
                     return failed;
                 }
 
-                var result = await database.WriteWithRetry(session =>
+                var result = await _database.WriteWithRetry(session =>
                     commit.ReadDuplicateResultOrStale(session, repeated)
                 );
                 return failed with { Result = result };
             }
 
-            commit.CacheNewHeads(heads, claim.KnownJournalState);
-            isOnlyWriter = commit.Basis.JournalEndPosition is null ? isOnlyWriter : !commit.Basis.FoundOtherWriter;
-            assumesUntil = isOnlyWriter ? BusyUntilTimestamp() : 0;
+            commit.CacheNewHeads(_heads, _claim.KnownJournalState);
+            _isOnlyWriter = commit.Basis.JournalEndPosition is null ? _isOnlyWriter : !commit.Basis.FoundOtherWriter;
+            _assumesUntil = _isOnlyWriter ? BusyUntilTimestamp() : 0;
             for (var i = 0; i < items.Count; i++)
             {
                 items[i].Complete(outcome.Results[i]);
@@ -228,7 +228,7 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// <summary>
     /// The timestamp until which this process counts as busy. There is no limit while writes are waiting.
     /// </summary>
-    private long BusyUntilTimestamp() => waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
+    private long BusyUntilTimestamp() => _waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
 
     /// <summary>
     /// Commits in one round trip, if this process is busy and nobody else has appended; otherwise null, and nothing is
@@ -239,15 +239,15 @@ internal sealed class CommitQueue : IAsyncDisposable
         List<WriteItem> items
     )
     {
-        var basis = Stopwatch.GetTimestamp() < assumesUntil ? BatchBasis.AssumeFromCache(items, heads, claim) : null;
-        assumesUntil = 0;
+        var basis = Stopwatch.GetTimestamp() < _assumesUntil ? BatchBasis.AssumeFromCache(items, _heads, _claim) : null;
+        _assumesUntil = 0;
         if (basis is null)
         {
             return null;
         }
 
         var attempts = 0;
-        var (commit, outcome) = await database.WriteWithRetry(session =>
+        var (commit, outcome) = await _database.WriteWithRetry(session =>
         {
             // Only one attempt can find that the log ends as assumed.
             attempts++;
@@ -273,7 +273,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         ISession session
     )
     {
-        var basis = await BatchBasis.LockAndRead(session, items, heads, claim);
+        var basis = await BatchBasis.LockAndRead(session, items, _heads, _claim);
         if (mayGrow && basis.JournalEndPosition is not null)
         {
             MoveWaitingToBatch(items, basis.TryAddFromCache);
@@ -294,7 +294,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         ISession session
     )
     {
-        BatchCommit commit = new(items, basis, key.Bytes, database.BatchInsertBuilder);
+        BatchCommit commit = new(items, basis, _key.Bytes, _database.BatchInsertBuilder);
         return (commit, await commit.Run(session));
     }
 

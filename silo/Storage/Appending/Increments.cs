@@ -17,18 +17,18 @@ internal static class Increments
         foreach (var next in statements)
         {
             var (sql, values, _) = next.Statement;
-            var text = SqlStatementAnalysis.Of(sql);
+            var analysis = SqlStatementAnalysis.Of(sql);
             if (next.Statement.IncrementIndex is not { } place)
             {
-                counting = counting is not null && text.MayTouchTable(counting.Inserted!.Table) ? null : counting;
+                counting = counting is not null && analysis.MayTouchTable(counting.Inserted!.Table) ? null : counting;
                 result.Add(next);
                 continue;
             }
 
-            if (text != counting)
+            if (analysis != counting)
             {
                 indexOfKey.Clear();
-                counting = text;
+                counting = analysis;
             }
 
             if (indexOfKey.TryGetValue(values[0]!, out var index))

@@ -10,12 +10,12 @@ internal static class JournalSql
     /// Takes the lock of all appends, and reads the end of the log. It is held until the commit, so positions become
     /// visible in order.
     /// </summary>
-    /// <param name="known">An event that the log must contain.</param>
-    public static Statement LockAndReadEnd(KnownEvent known) =>
+    /// <param name="knownEvent">An event that the log must contain.</param>
+    public static Statement LockAndReadEnd(KnownEvent knownEvent) =>
         Statement.Of(
             $"""
             UPDATE journal_head SET holder = holder
-            RETURNING NULL AS stream, position, holder, (SELECT hash FROM journal WHERE position = {known.Position}) AS known
+            RETURNING NULL AS stream, position, holder, (SELECT hash FROM journal WHERE position = {knownEvent.Position}) AS known
             """
         );
 
@@ -73,8 +73,8 @@ internal static class JournalSql
     /// <summary>Distinguishes the row of LockAndReadEnd from those of events.</summary>
     public static bool IsLockRow(IRow row) => row.TextOrNull("stream") is null;
 
-    public static JournalEnd ToJournalEnd(DatabaseRow row, KnownEvent known) =>
-        JournalEnd.FromComparison(row.Long("position"), row.Text("holder"), known, row.BytesOrNull("known"));
+    public static JournalEnd ToJournalEnd(DatabaseRow row, KnownEvent knownEvent) =>
+        JournalEnd.FromComparison(row.Long("position"), row.Text("holder"), knownEvent, row.BytesOrNull("known"));
 
     public static RecordedCommand ToCommand(IRow row) =>
         new(row.Text("id"), row.Text("stream"), row.Text("fingerprint"), row.Long("version"), row.Long("position"));

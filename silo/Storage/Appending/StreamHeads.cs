@@ -6,50 +6,50 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// </summary>
 internal sealed class StreamHeads(int capacity)
 {
-    private readonly Dictionary<string, LinkedListNode<StreamHead>> heads = new(StringComparer.Ordinal);
-    private readonly LinkedList<StreamHead> byUse = new();
+    private readonly Dictionary<string, LinkedListNode<StreamHead>> _heads = new(StringComparer.Ordinal);
+    private readonly LinkedList<StreamHead> _byUse = new();
 
     /// <summary>Other processes may have appended to streams whose cached event is not after this position.</summary>
-    private long doubtful;
+    private long _doubtful;
 
     public StreamHead? FindAtVersion(string stream, long version)
     {
-        if (!heads.TryGetValue(stream, out var node) || node.Value.Version != version)
+        if (!_heads.TryGetValue(stream, out var node) || node.Value.Version != version)
         {
             return null;
         }
 
-        byUse.Remove(node);
-        byUse.AddFirst(node);
+        _byUse.Remove(node);
+        _byUse.AddFirst(node);
         return node.Value;
     }
 
     /// <summary>The last event of a stream; null if another process may have appended since.</summary>
     public StreamHead? FindLastIfCurrent(string stream) =>
-        heads.TryGetValue(stream, out var node) && node.Value.Position > doubtful
+        _heads.TryGetValue(stream, out var node) && node.Value.Position > _doubtful
             ? FindAtVersion(stream, node.Value.Version)
             : null;
 
     /// <summary>Notes that another process has appended, up to this position.</summary>
-    public void NoteOtherWriterUpTo(long position) => doubtful = position;
+    public void NoteOtherWriterUpTo(long position) => _doubtful = position;
 
     public void Set(StreamHead head)
     {
         Evict(head.Stream);
-        if (heads.Count >= capacity)
+        if (_heads.Count >= capacity)
         {
-            heads.Remove(byUse.Last!.Value.Stream);
-            byUse.RemoveLast();
+            _heads.Remove(_byUse.Last!.Value.Stream);
+            _byUse.RemoveLast();
         }
 
-        heads[head.Stream] = byUse.AddFirst(head);
+        _heads[head.Stream] = _byUse.AddFirst(head);
     }
 
     public void Evict(string stream)
     {
-        if (heads.Remove(stream, out var old))
+        if (_heads.Remove(stream, out var old))
         {
-            byUse.Remove(old);
+            _byUse.Remove(old);
         }
     }
 }

@@ -8,8 +8,8 @@ internal abstract class WriteItem
     private const int Waiting = 0;
     private const int Taken = 1;
     private const int Withdrawn = 2;
-    private readonly TaskCompletionSource<AppendResult> done = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private int state = Waiting;
+    private readonly TaskCompletionSource<AppendResult> _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private int _state = Waiting;
 
     /// <summary>The span of the caller.</summary>
     public ActivityContext? CallerTraceContext { get; } = Activity.Current?.Context;
@@ -21,19 +21,19 @@ internal abstract class WriteItem
     {
         await using var withdrawal = cancellation.Register(() =>
         {
-            if (Interlocked.CompareExchange(ref state, Withdrawn, Waiting) == Waiting)
+            if (Interlocked.CompareExchange(ref _state, Withdrawn, Waiting) == Waiting)
             {
-                done.TrySetCanceled(cancellation);
+                _done.TrySetCanceled(cancellation);
             }
         });
-        return await done.Task;
+        return await _done.Task;
     }
 
-    public bool TryTakeForBatch() => Interlocked.CompareExchange(ref state, Taken, Waiting) == Waiting;
+    public bool TryTakeForBatch() => Interlocked.CompareExchange(ref _state, Taken, Waiting) == Waiting;
 
-    public void Complete(AppendResult result) => done.TrySetResult(result);
+    public void Complete(AppendResult result) => _done.TrySetResult(result);
 
-    public void Fail(Exception error) => done.TrySetException(error);
+    public void Fail(Exception error) => _done.TrySetException(error);
 }
 
 internal sealed class AppendItem(AppendRequest request) : WriteItem

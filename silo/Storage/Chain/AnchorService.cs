@@ -80,10 +80,10 @@ internal sealed partial class AnchorService(
 
     private async Task<bool> TryWriteFinalAnchor()
     {
-        using CancellationTokenSource late = new(atTheStop, clock);
+        using CancellationTokenSource timeout = new(atTheStop, clock);
         try
         {
-            return await TryWriteAnchor(late.Token);
+            return await TryWriteAnchor(timeout.Token);
         }
         catch (OperationCanceledException error)
         {

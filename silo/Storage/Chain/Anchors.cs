@@ -20,21 +20,21 @@ internal sealed class Anchors(
     public const string Unreadable = "a line at the end of that file is unreadable";
 
     private const int Page = 10_000;
-    private readonly SemaphoreSlim writing = new(1);
-    private readonly AnchorFile file = new(Path.Combine(options.DataFolder, DataFiles.Anchors));
+    private readonly SemaphoreSlim _writing = new(1);
+    private readonly AnchorFile _file = new(Path.Combine(options.DataFolder, DataFiles.Anchors));
 
     /// <summary>The position of the last anchor; 0 for none.</summary>
-    public long LastAnchoredPosition() => file.ReadLastTwoAnchors() is [.., { } last] ? last.Position : 0;
+    public long LastAnchoredPosition() => _file.ReadLastTwoAnchors() is [.., { } last] ? last.Position : 0;
 
     /// <summary>Adds an anchor at the end of the event log, if there are new events.</summary>
     /// <exception cref="InvalidDataException">The log is shorter than its last anchor.</exception>
     public async Task AddAnchor(CancellationToken cancellation)
     {
-        await writing.WaitAsync(cancellation);
+        await _writing.WaitAsync(cancellation);
         try
         {
-            var last = file.ReadLastTwoAnchors() is [.., var line]
-                ? line ?? throw new InvalidDataException("the last line of anchors.log is unreadable")
+            var last = _file.ReadLastTwoAnchors() is [.., var anchor]
+                ? anchor ?? throw new InvalidDataException("the last line of anchors.log is unreadable")
                 : Anchor.BeforeFirst;
             var head = await ReadHeadPosition(cancellation);
             if (head < last.Position)
@@ -44,19 +44,19 @@ internal sealed class Anchors(
 
             if (head > last.Position && await ComputeDigest(last, head, cancellation) is { } digest)
             {
-                file.AppendLine($"{head} {digest} {clock.GetUtcNow():O}");
+                _file.AppendLine($"{head} {digest} {clock.GetUtcNow():O}");
             }
         }
         finally
         {
-            writing.Release();
+            _writing.Release();
         }
     }
 
     /// <summary>How the event log differs from its last anchor, as half a sentence; null if it matches.</summary>
     public async Task<string?> DescribeMismatch(CancellationToken cancellation)
     {
-        var lines = file.ReadLastTwoAnchors();
+        var lines = _file.ReadLastTwoAnchors();
         if (lines.Contains(null))
         {
             return Unreadable;
@@ -88,30 +88,30 @@ internal sealed class Anchors(
             ?? throw new StartRefusedException(
                 "The event log in this database is not intact: --verify shows the first problem."
             );
-        file.AppendLine($"{head} {digest} {clock.GetUtcNow():O} restored {epoch}");
+        _file.AppendLine($"{head} {digest} {clock.GetUtcNow():O} restored {epoch}");
     }
 
     /// <summary>Compares the event log with the anchors since the last restore, beginning after one of them.</summary>
     /// <param name="after">The position of the last compared anchor; 0 to begin.</param>
-    /// <param name="largest">Anchors over more events than this are skipped.</param>
+    /// <param name="maxEvents">Anchors over more events than this are skipped.</param>
     /// <param name="isLate">Called after each anchor; true stops.</param>
     /// <param name="cancellation">Stops the comparison.</param>
     /// <returns>The position to continue after, if there are more; a skipped anchor; and the first mismatch.</returns>
     public async Task<(long? Next, long? Left, JournalBreak? Break)> VerifyAgainstJournal(
         long after,
-        long largest,
+        long maxEvents,
         Func<bool> isLate,
         CancellationToken cancellation
     )
     {
         // In this order: anchors that are added meanwhile may be beyond this head.
-        var length = due.ApplicableAnchorsLength ?? file.Length();
+        var length = due.ApplicableAnchorsLength ?? _file.Length();
         var head = await ReadHeadPosition(cancellation);
         var last = Anchor.BeforeFirst;
         long? left = null;
-        foreach (var line in file.ReadAnchorsUpToLength(length).Skip(IndexOfLastRestore(length)))
+        foreach (var lastAnchor in _file.ReadAnchorsUpToLength(length).Skip(IndexOfLastRestore(length)))
         {
-            if (line is not { } anchor)
+            if (lastAnchor is not { } anchor)
             {
                 return (
                     null,
@@ -146,7 +146,7 @@ internal sealed class Anchors(
                     return (last.Position, left, null);
                 }
 
-                if (anchor.Position - last.Position > largest)
+                if (anchor.Position - last.Position > maxEvents)
                 {
                     left ??= anchor.Position;
                 }
@@ -171,10 +171,11 @@ internal sealed class Anchors(
         return (null, left, null);
     }
 
-    public void Dispose() => writing.Dispose();
+    public void Dispose() => _writing.Dispose();
 
     private int IndexOfLastRestore(long length) =>
-        file.ReadAnchorsUpToLength(length)
+        _file
+            .ReadAnchorsUpToLength(length)
             .Index()
             .Where(it => it.Item is { StartsChain: true })
             .Select(it => it.Index)

@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// <summary>The key of the event log's hash chain, stored outside of the database.</summary>
 internal sealed class JournalKey(StorageOptions options, IDatabase database)
 {
-    private readonly VerifiedSecret secret = new(
+    private readonly VerifiedSecret _secret = new(
         "journal-key",
         Path.Combine(options.DataFolder, DataFiles.JournalKey),
         options.JournalKey
@@ -18,16 +18,16 @@ internal sealed class JournalKey(StorageOptions options, IDatabase database)
         MalformedMessage = "The journal key must be 64 hex digits.",
     };
 
-    private byte[]? key;
+    private byte[]? _key;
 
-    public byte[] Bytes => key ?? throw new InvalidOperationException("the storage has not been prepared");
+    public byte[] Bytes => _key ?? throw new InvalidOperationException("the storage has not been prepared");
 
     /// <summary>Reads the key, or creates one for an empty event log, and checks that it belongs to this log.</summary>
     /// <exception cref="StartRefusedException">The key is missing, malformed or the wrong one.</exception>
-    public async Task LoadOrCreate() => key = await secret.FindOrCreate(database);
+    public async Task LoadOrCreate() => _key = await _secret.FindOrCreate(database);
 
     /// <inheritdoc cref="VerifiedSecret.VerifyOrRestoreFile"/>
-    public SecretFileState EnsureKeyFile() => secret.VerifyOrRestoreFile(Bytes);
+    public SecretFileState EnsureKeyFile() => _secret.VerifyOrRestoreFile(Bytes);
 
     /// <summary>
     /// Replaces a lost key. Execute the returned statement in the transaction that computes all hashes again.
@@ -35,7 +35,7 @@ internal sealed class JournalKey(StorageOptions options, IDatabase database)
     /// <exception cref="StartRefusedException">The right key is available.</exception>
     public async Task<Statement> ReplaceLostKey()
     {
-        (key, var proof) = await secret.ReplaceLost(
+        (_key, var proof) = await _secret.ReplaceLost(
             database,
             "The journal key is the right one, so there is nothing to replace."
         );
@@ -45,6 +45,6 @@ internal sealed class JournalKey(StorageOptions options, IDatabase database)
     /// <summary>Reads the key of an existing event log.</summary>
     /// <exception cref="StartRefusedException">The key is missing, malformed or the wrong one.</exception>
     public async Task LoadExisting() =>
-        key = await secret.ReadAndVerify(database)
+        _key = await _secret.ReadAndVerify(database)
             ?? throw new StartRefusedException("The database has no event log with a key.");
 }

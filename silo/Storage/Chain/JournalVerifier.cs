@@ -39,7 +39,7 @@ internal sealed partial class JournalVerifier(
     /// <summary>
     /// In events. An anchor has one digest over all its events, and larger ones take too long for a request.
     /// </summary>
-    private const long LargestAnchor = 100_000;
+    private const long DefaultMaxEventsPerAnchor = 100_000;
 
     /// <summary>The parts of a verification, in order.</summary>
     private enum VerificationPart
@@ -57,7 +57,7 @@ internal sealed partial class JournalVerifier(
     /// <param name="seen">Called after each event with their number so far.</param>
     public async Task<JournalVerificationResult> Verify(CancellationToken cancellation, Action<long>? seen = null)
     {
-        VerificationProgress walk = new(
+        VerificationProgress progress = new(
             new VerificationCursor(VerificationPart.Chains, 0, ""),
             await ReadHeadPosition(cancellation),
             null,
@@ -67,96 +67,109 @@ internal sealed partial class JournalVerifier(
         {
             OnEventVerified = seen,
         };
-        while (walk is { Break: null, Cursor.Part: not VerificationPart.End })
+        while (progress is { Break: null, Cursor.Part: not VerificationPart.End })
         {
-            await VerifyNextSlice(walk, cancellation);
+            await VerifyNextSlice(progress, cancellation);
         }
 
-        return new(walk.EventCount, walk.StreamCount, walk.TextCount, walk.Break);
+        return new(progress.EventCount, progress.StreamCount, progress.TextCount, progress.Break);
     }
 
     public async Task<VerifiedSlice> Verify(string? stream, string? place, CancellationToken cancellation)
     {
         var began = clock.GetTimestamp();
         var from =
-            VerificationCursor.Parse(place) is { } known
-            && (stream is null || known is { Part: VerificationPart.Chains } && known.StreamOrLastTextKey == stream)
-                ? known
+            VerificationCursor.Parse(place) is { } knownCursor
+            && (
+                stream is null
+                || knownCursor is { Part: VerificationPart.Chains } && knownCursor.StreamOrLastTextKey == stream
+            )
+                ? knownCursor
                 : new(VerificationPart.Chains, 0, stream ?? ""); // a caller who may see one stream cannot continue in another
-        VerificationProgress walk = new(from, await ReadHeadPosition(cancellation), stream, LargestAnchor, () =>
-            clock.GetElapsedTime(began) >= options.VerificationSliceTimeout
+        VerificationProgress progress = new(
+            from,
+            await ReadHeadPosition(cancellation),
+            stream,
+            DefaultMaxEventsPerAnchor,
+            () => clock.GetElapsedTime(began) >= options.VerificationSliceTimeout
         );
         do
         {
-            await VerifyNextSlice(walk, cancellation);
-        } while (walk is { Break: null, Cursor.Part: not VerificationPart.End } && !walk.IsOutOfTime());
+            await VerifyNextSlice(progress, cancellation);
+        } while (progress is { Break: null, Cursor.Part: not VerificationPart.End } && !progress.IsOutOfTime());
 
         return new(
-            walk.StreamCount,
-            walk.EventCount,
-            walk.TextCount,
+            progress.StreamCount,
+            progress.EventCount,
+            progress.TextCount,
             from is { Part: VerificationPart.Chains, StreamOrLastTextKey: { Length: > 0 } name } ? name : null,
-            walk is { Break: null, Cursor.Part: not VerificationPart.End } ? walk.Cursor.ToString() : null,
-            walk.Break is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.Problem) : null,
-            walk.SkippedAnchorNote
+            progress is { Break: null, Cursor.Part: not VerificationPart.End } ? progress.Cursor.ToString() : null,
+            progress.Break is { } journalBreak
+                ? new(journalBreak.Stream, journalBreak.Version, journalBreak.Position, journalBreak.Problem)
+                : null,
+            progress.SkippedAnchorNote
         );
     }
 
-    private Task VerifyNextSlice(VerificationProgress walk, CancellationToken cancellation) =>
-        walk.Cursor.Part switch
+    private Task VerifyNextSlice(VerificationProgress progress, CancellationToken cancellation) =>
+        progress.Cursor.Part switch
         {
-            VerificationPart.Chains => VerifyChains(walk, cancellation),
-            VerificationPart.Positions => VerifyPositions(walk, cancellation),
-            VerificationPart.Anchors => VerifyAnchors(walk, cancellation),
-            VerificationPart.Texts => VerifyTexts(walk, cancellation),
-            _ => VerifyRevisionTextsExist(walk, cancellation),
+            VerificationPart.Chains => VerifyChains(progress, cancellation),
+            VerificationPart.Positions => VerifyPositions(progress, cancellation),
+            VerificationPart.Anchors => VerifyAnchors(progress, cancellation),
+            VerificationPart.Texts => VerifyTexts(progress, cancellation),
+            _ => VerifyRevisionTextsExist(progress, cancellation),
         };
 
-    private async Task VerifyChains(VerificationProgress walk, CancellationToken cancellation)
+    private async Task VerifyChains(VerificationProgress progress, CancellationToken cancellation)
     {
-        var last = walk.LastLink
-            ?? await chains.ReadLinkAt(walk.Cursor.StreamOrLastTextKey, walk.Cursor.VersionOrPosition, cancellation);
+        var last = progress.LastLink
+            ?? await chains.ReadLinkAt(
+                progress.Cursor.StreamOrLastTextKey,
+                progress.Cursor.VersionOrPosition,
+                cancellation
+            );
         if (last is null)
         {
-            walk.Break = new(
+            progress.Break = new(
                 null,
-                walk.Cursor.StreamOrLastTextKey,
-                walk.Cursor.VersionOrPosition,
-                $"Version {walk.Cursor.VersionOrPosition} is missing."
+                progress.Cursor.StreamOrLastTextKey,
+                progress.Cursor.VersionOrPosition,
+                $"Version {progress.Cursor.VersionOrPosition} is missing."
             );
             return;
         }
 
-        var page = await chains.VerifyNextPage(last, walk.OnlyStream, cancellation);
+        var page = await chains.VerifyNextPage(last, progress.OnlyStream, cancellation);
         for (var i = 0; i < page.IntactEventCount; i++)
         {
-            walk.EventCount++;
-            walk.OnEventVerified?.Invoke(walk.EventCount);
+            progress.EventCount++;
+            progress.OnEventVerified?.Invoke(progress.EventCount);
         }
 
-        walk.LastLink = page.LastIntactLink;
-        walk.StreamCount += page.NewStreamCount;
-        walk.Break = page.FirstBreak;
-        if (walk is { OnlyStream: { } stream, Break: null })
+        progress.LastLink = page.LastIntactLink;
+        progress.StreamCount += page.NewStreamCount;
+        progress.Break = page.FirstBreak;
+        if (progress is { OnlyStream: { } stream, Break: null })
         {
-            var (compared, wrong) = await texts.Verify(
+            var (compared, journalBreak) = await texts.Verify(
                 stream,
                 page.Payloads.SelectMany(it => HashPattern().Matches(it)).Select(it => it.Value),
                 cancellation
             );
-            walk.TextCount += compared;
-            walk.Break = wrong;
+            progress.TextCount += compared;
+            progress.Break = journalBreak;
         }
 
-        walk.Cursor = !page.IsLastPage
+        progress.Cursor = !page.IsLastPage
             ? new(VerificationPart.Chains, page.LastIntactLink.Version, page.LastIntactLink.Stream)
-            : new(walk.OnlyStream is null ? VerificationPart.Positions : VerificationPart.End, 0, "");
+            : new(progress.OnlyStream is null ? VerificationPart.Positions : VerificationPart.End, 0, "");
     }
 
-    private async Task VerifyPositions(VerificationProgress walk, CancellationToken cancellation)
+    private async Task VerifyPositions(VerificationProgress progress, CancellationToken cancellation)
     {
-        var after = walk.Cursor.VersionOrPosition;
-        var until = Math.Min(walk.Cursor.VersionOrPosition + PositionsAtOnce, walk.HeadPosition);
+        var after = progress.Cursor.VersionOrPosition;
+        var until = Math.Min(progress.Cursor.VersionOrPosition + PositionsAtOnce, progress.HeadPosition);
         var found = await database.Read(
             Statement.Of(
                 $"SELECT position FROM journal WHERE position > {after} AND position <= {until} ORDER BY position"
@@ -172,45 +185,50 @@ internal sealed partial class JournalVerifier(
                 .Select(it => after + it.Index + 1)
                 .DefaultIfEmpty(after + found.Length + 1)
                 .First();
-            walk.Break = new(missing, Stream: null, Version: null, "An event is missing: positions have no gaps.");
+            progress.Break = new(missing, Stream: null, Version: null, "An event is missing: positions have no gaps.");
         }
 
-        walk.Cursor =
-            until < walk.HeadPosition
+        progress.Cursor =
+            until < progress.HeadPosition
                 ? new(VerificationPart.Positions, until, "")
                 : new(VerificationPart.Anchors, 0, "");
     }
 
-    private async Task VerifyAnchors(VerificationProgress walk, CancellationToken cancellation)
+    private async Task VerifyAnchors(VerificationProgress progress, CancellationToken cancellation)
     {
         var found = await anchors.VerifyAgainstJournal(
-            walk.Cursor.VersionOrPosition,
-            walk.MaxEventsPerAnchor,
-            walk.IsOutOfTime,
+            progress.Cursor.VersionOrPosition,
+            progress.MaxEventsPerAnchor,
+            progress.IsOutOfTime,
             cancellation
         );
-        walk.Break = found.Break;
-        walk.SkippedAnchorNote ??= found.Left is { } position
+        progress.Break = found.Break;
+        progress.SkippedAnchorNote ??= found.Left is { } position
             ? $"The anchor at {position} covers too many events for a request: --verify compares it."
             : null;
-        walk.Cursor = found.Next is { } next
+        progress.Cursor = found.Next is { } next
             ? new(VerificationPart.Anchors, next, "")
             : new(VerificationPart.Texts, 0, "");
     }
 
-    private async Task VerifyTexts(VerificationProgress walk, CancellationToken cancellation)
+    private async Task VerifyTexts(VerificationProgress progress, CancellationToken cancellation)
     {
-        var page = await texts.VerifyNextPage(walk.Cursor.StreamOrLastTextKey, cancellation);
-        walk.TextCount += page.Texts;
-        walk.Break = page.Break;
-        walk.Cursor = page.Last is { } last ? new(VerificationPart.Texts, 0, last) : new(VerificationPart.Said, 0, "");
+        var page = await texts.VerifyNextPage(progress.Cursor.StreamOrLastTextKey, cancellation);
+        progress.TextCount += page.Texts;
+        progress.Break = page.Break;
+        progress.Cursor = page.Last is { } last
+            ? new(VerificationPart.Texts, 0, last)
+            : new(VerificationPart.Said, 0, "");
     }
 
-    private async Task VerifyRevisionTextsExist(VerificationProgress walk, CancellationToken cancellation)
+    private async Task VerifyRevisionTextsExist(VerificationProgress progress, CancellationToken cancellation)
     {
-        var (last, found) = await texts.VerifyNextRevisionTexts(walk.Cursor.StreamOrLastTextKey, cancellation);
-        walk.Break = found;
-        walk.Cursor = last is null ? new(VerificationPart.End, 0, "") : new(VerificationPart.Said, 0, last);
+        var (last, journalBreak) = await texts.VerifyNextRevisionTexts(
+            progress.Cursor.StreamOrLastTextKey,
+            cancellation
+        );
+        progress.Break = journalBreak;
+        progress.Cursor = last is null ? new(VerificationPart.End, 0, "") : new(VerificationPart.Said, 0, last);
     }
 
     private async Task<long> ReadHeadPosition(CancellationToken cancellation)
@@ -240,16 +258,16 @@ internal sealed partial class JournalVerifier(
             }
 
             if (
-                !Enum.TryParse<VerificationPart>(part, out var known)
-                || !Enum.IsDefined(known)
-                || known == VerificationPart.End
+                !Enum.TryParse<VerificationPart>(part, out var knownPart)
+                || !Enum.IsDefined(knownPart)
+                || knownPart == VerificationPart.End
             )
             {
                 return null;
             }
 
             return long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                ? new(known, value, name)
+                ? new(knownPart, value, name)
                 : null;
         }
 
@@ -262,7 +280,7 @@ internal sealed partial class JournalVerifier(
         VerificationCursor at,
         long head,
         string? only,
-        long largestAnchor,
+        long maxEventsPerAnchor,
         Func<bool> isLate
     )
     {
@@ -273,7 +291,7 @@ internal sealed partial class JournalVerifier(
         /// <summary>The only stream to verify; null for all.</summary>
         public string? OnlyStream => only;
 
-        public long MaxEventsPerAnchor => largestAnchor;
+        public long MaxEventsPerAnchor => maxEventsPerAnchor;
 
         public Func<bool> IsOutOfTime => isLate;
 

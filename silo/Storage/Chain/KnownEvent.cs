@@ -29,18 +29,18 @@ internal sealed record JournalEnd(long Position, string HolderName, string? Mism
 {
     /// <param name="position">The last position.</param>
     /// <param name="holder">The name of the process that may write.</param>
-    /// <param name="known">An event that the log must contain.</param>
+    /// <param name="knownEvent">An event that the log must contain.</param>
     /// <param name="there">The hash of the event at that position, if there is one.</param>
-    public static JournalEnd FromComparison(long position, string holder, KnownEvent known, byte[]? there) =>
+    public static JournalEnd FromComparison(long position, string holder, KnownEvent knownEvent, byte[]? there) =>
         new(
             position,
             holder,
-            known.Position switch
+            knownEvent.Position switch
             {
                 0 => null,
                 var last when position < last =>
                     $"the event log ends at position {position}, but had events up to {last}",
-                var last => there is not null && known.Hash.AsSpan().SequenceEqual(there)
+                var last => there is not null && knownEvent.Hash.AsSpan().SequenceEqual(there)
                     ? null
                     : $"the event at position {last} is not the one that was written",
             }

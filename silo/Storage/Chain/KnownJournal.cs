@@ -29,20 +29,20 @@ internal sealed partial class KnownJournal(
     private const string InCluster =
         "In a cluster, first join the erased.log files of all silos: see docs/operate/cluster.md#lost-commits.";
 
-    private readonly string file = Path.Combine(options.DataFolder, DataFiles.Newest);
-    private readonly Lock keeping = new();
-    private volatile KnownEvent newest = KnownEvent.None;
-    private KnownEvent kept = KnownEvent.None;
-    private bool hasBegun;
+    private readonly string _file = Path.Combine(options.DataFolder, DataFiles.Newest);
+    private readonly Lock _keeping = new();
+    private volatile KnownEvent _newest = KnownEvent.None;
+    private KnownEvent _keptEvent = KnownEvent.None;
+    private bool _hasBegun;
 
     /// <summary>The newest event that this process knows.</summary>
-    public KnownEvent NewestKnownEvent => newest;
+    public KnownEvent NewestKnownEvent => _newest;
 
     /// <summary>Compares the event log with the anchors and with what an earlier process knew.</summary>
     /// <exception cref="StartRefusedException">It is an older copy, or was changed.</exception>
     public async Task VerifyAtStart(CancellationToken cancellation)
     {
-        StartRefusedException.ThrowIfReasonGiven(await FindContradiction($"'{file}'", ReadSavedEvent(), cancellation));
+        StartRefusedException.ThrowIfReasonGiven(await FindContradiction($"'{_file}'", ReadSavedEvent(), cancellation));
 
         await AdoptCurrentJournal(cancellation);
     }
@@ -55,13 +55,13 @@ internal sealed partial class KnownJournal(
     }
 
     /// <summary>Called after the commit of an event.</summary>
-    public void RememberNewest(KnownEvent known) => newest = known;
+    public void RememberNewest(KnownEvent knownEvent) => _newest = knownEvent;
 
     /// <summary>
     /// Why nothing may be recorded on the database any more, as a sentence; null if the event log matches.
     /// </summary>
     public async Task<string?> FindContradiction(CancellationToken cancellation) =>
-        hasBegun ? await FindContradiction(Process, newest, cancellation) : null;
+        _hasBegun ? await FindContradiction(Process, _newest, cancellation) : null;
 
     /// <summary>The same for the end of the log that an append has seen.</summary>
     public string? FindContradiction(JournalEnd end) =>
@@ -80,19 +80,19 @@ internal sealed partial class KnownJournal(
     {
         try
         {
-            lock (keeping)
+            lock (_keeping)
             {
-                var known = newest;
-                if (known.Position > 0 && known != kept)
+                var knownEvent = _newest;
+                if (knownEvent.Position > 0 && knownEvent != _keptEvent)
                 {
-                    PrivateFile.Write(file, known.ToString());
-                    kept = known;
+                    PrivateFile.Write(_file, knownEvent.ToString());
+                    _keptEvent = knownEvent;
                 }
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            NotKept(error, newest.Position);
+            NotKept(error, _newest.Position);
         }
     }
 
@@ -103,10 +103,10 @@ internal sealed partial class KnownJournal(
         siloEpoch.ReadEpochFromFile() is null ? AfterRestore : $"{AfterRestore} {InCluster}";
 
     /// <summary>Also stops the other silos if events are missing.</summary>
-    private async Task<string?> FindContradiction(string who, KnownEvent known, CancellationToken cancellation)
+    private async Task<string?> FindContradiction(string who, KnownEvent knownEvent, CancellationToken cancellation)
     {
         var remedy = await siloEpoch.IsOutdated(cancellation) ? AfterRestoreElsewhere : RemedyAdvice();
-        var end = await CompareAndMarkLoss(known, lacksAnchor: false);
+        var end = await CompareAndMarkLoss(knownEvent, lacksAnchor: false);
         if (end.MismatchDescription is { } doubt)
         {
             return FormatMismatch(who, doubt, remedy);
@@ -114,7 +114,7 @@ internal sealed partial class KnownJournal(
 
         if (await anchors.DescribeMismatch(cancellation) is { } anchored)
         {
-            await CompareAndMarkLoss(known, lacksAnchor: anchored != Anchors.Unreadable);
+            await CompareAndMarkLoss(knownEvent, lacksAnchor: anchored != Anchors.Unreadable);
             return FormatMismatch($"'{Path.Combine(options.DataFolder, DataFiles.Anchors)}'", anchored, remedy);
         }
 
@@ -122,11 +122,13 @@ internal sealed partial class KnownJournal(
     }
 
     /// <summary>Uses a write transaction in any case, because a standby does not accept one.</summary>
-    private Task<JournalEnd> CompareAndMarkLoss(KnownEvent known, bool lacksAnchor) =>
+    private Task<JournalEnd> CompareAndMarkLoss(KnownEvent knownEvent, bool lacksAnchor) =>
         database.RunInTransaction(async session =>
         {
             var end = (
-                await session.Query([JournalSql.LockAndReadEnd(known)], row => JournalSql.ToJournalEnd(row, known))
+                await session.Query([JournalSql.LockAndReadEnd(knownEvent)], row =>
+                    JournalSql.ToJournalEnd(row, knownEvent)
+                )
             )[0];
             var lacksEvents = lacksAnchor || end.MismatchDescription is not null;
             if (lacksEvents && siloEpoch.ReadEpochFromFile() is { } epoch)
@@ -144,11 +146,11 @@ internal sealed partial class KnownJournal(
             row => new KnownEvent(row.Long("position"), row.Bytes("hash")),
             cancellation
         );
-        newest = events.FirstOrDefault(KnownEvent.None);
+        _newest = events.FirstOrDefault(KnownEvent.None);
         await siloEpoch.SaveCurrentEpochToFile(cancellation);
-        File.Delete(file);
-        kept = KnownEvent.None;
-        hasBegun = true;
+        File.Delete(_file);
+        _keptEvent = KnownEvent.None;
+        _hasBegun = true;
     }
 
     /// <summary>The newest event that an earlier process left in the file.</summary>
@@ -156,12 +158,12 @@ internal sealed partial class KnownJournal(
     {
         try
         {
-            return File.Exists(file) ? KnownEvent.Parse(File.ReadAllText(file)) : KnownEvent.None;
+            return File.Exists(_file) ? KnownEvent.Parse(File.ReadAllText(_file)) : KnownEvent.None;
         }
         catch (FormatException error)
         {
             throw new StartRefusedException(
-                FormatMismatch($"'{file}'", "the file cannot be read", AfterRestore),
+                FormatMismatch($"'{_file}'", "the file cannot be read", AfterRestore),
                 error
             );
         }

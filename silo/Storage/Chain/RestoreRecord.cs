@@ -89,7 +89,7 @@ internal sealed class RestoreRecord(
             row => row.Text("type"),
             cancellation
         );
-        return !open.IsEmpty && now - last.PeriodLost?.Until < LastRestore.LongestDoubt;
+        return !open.IsEmpty && now - last.PeriodLost?.Until < LastRestore.MaxDoubtPeriod;
     }
 
     private Task<bool> ExecuteAndCommit(Statement[] statements) =>

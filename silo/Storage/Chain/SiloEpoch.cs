@@ -9,17 +9,17 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// </summary>
 internal sealed class SiloEpoch(StorageOptions options, IDatabase database)
 {
-    private readonly string file = Path.Combine(options.DataFolder, DataFiles.Epoch);
+    private readonly string _file = Path.Combine(options.DataFolder, DataFiles.Epoch);
 
     /// <summary>Null if the folder has not been part of a cluster.</summary>
     public long? ReadEpochFromFile()
     {
-        if (options.PostgresConnectionString is null || !File.Exists(file))
+        if (options.PostgresConnectionString is null || !File.Exists(_file))
         {
             return null;
         }
 
-        return long.TryParse(File.ReadAllText(file), CultureInfo.InvariantCulture, out var epoch) ? epoch : null;
+        return long.TryParse(File.ReadAllText(_file), CultureInfo.InvariantCulture, out var epoch) ? epoch : null;
     }
 
     /// <summary>True if another silo has begun a new epoch since this one ran.</summary>
@@ -31,14 +31,14 @@ internal sealed class SiloEpoch(StorageOptions options, IDatabase database)
     {
         if (options.IsSingleProcess || options.PostgresConnectionString is null)
         {
-            File.Delete(file);
+            File.Delete(_file);
             return;
         }
 
         var current = await ReadFromDatabase(cancellation);
         if (current != ReadEpochFromFile())
         {
-            PrivateFile.Write(file, current.ToString(CultureInfo.InvariantCulture));
+            PrivateFile.Write(_file, current.ToString(CultureInfo.InvariantCulture));
         }
     }
 

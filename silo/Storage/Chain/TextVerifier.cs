@@ -38,8 +38,8 @@ internal sealed class TextVerifier(IDatabase database)
             ),
             cancellation
         );
-        return FirstBreakIn(page) is { } found
-            ? (0, null, found)
+        return FirstBreakIn(page) is { } journalBreak
+            ? (0, null, journalBreak)
             : (page.Length, page.Length == Page ? $"{page[^1].Hash} {page[^1].Stream}" : null, null);
     }
 
@@ -58,9 +58,9 @@ internal sealed class TextVerifier(IDatabase database)
                 new Statement($"{Select} WHERE stream = @p0 AND hash IN ({places})", [stream, .. some]),
                 cancellation
             );
-            if (FirstBreakIn(page) is { } found)
+            if (FirstBreakIn(page) is { } journalBreak)
             {
-                return (texts, found);
+                return (texts, journalBreak);
             }
 
             texts += page.Length;

@@ -29,7 +29,7 @@ internal sealed record PoolSizes(int ReadConnections, int WriteConnections)
     /// <summary>Three for a backup and five for a trial restore. A pooler keeps the former open for a while.</summary>
     private const int Spare = 8;
 
-    private const int Smallest = 2;
+    private const int MinSize = 2;
 
     public static PoolSizes Default { get; } = new(ReadConnections: 32, WriteConnections: 4);
 
@@ -44,8 +44,8 @@ internal sealed record PoolSizes(int ReadConnections, int WriteConnections)
                 : limits.AvailableConnections;
         var processes = isAlone || chosenReads is not null ? 1 : Math.Max(AssumedSilos, limits.RunningSilos + 1);
         var share = (available - Math.Min(Spare, available / 2)) / processes;
-        var writes = Math.Clamp(share / 4, Smallest, Default.WriteConnections);
-        var reads = Math.Max(Smallest, share - writes - 1);
+        var writes = Math.Clamp(share / 4, MinSize, Default.WriteConnections);
+        var reads = Math.Max(MinSize, share - writes - 1);
         return new(Math.Min(reads, chosenReads ?? Default.ReadConnections), writes);
     }
 }

@@ -9,31 +9,31 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal sealed class PostgresArrayInsert(InsertedRow row)
 {
-    private readonly Type?[] types = new Type?[row.Values.Max(it => it.Place ?? 0) + 1];
-    private string? sql;
+    private readonly Type?[] _types = new Type?[row.Values.Max(it => it.Place ?? 0) + 1];
+    private string? _sql;
 
     /// <param name="rows">The values of each row, in the order of the single-row statement.</param>
     /// <param name="rule">The rule of the single-row statement.</param>
     public Statement BuildInsert(IReadOnlyList<ImmutableArray<object?>> rows, string? rule)
     {
-        for (var place = 0; place < types.Length; place++)
+        for (var place = 0; place < _types.Length; place++)
         {
             if (
-                types[place] is null
+                _types[place] is null
                 && rows.Select(values => values[place]).FirstOrDefault(it => it is not null) is { } value
             )
             {
-                types[place] = value.GetType();
-                sql = null;
+                _types[place] = value.GetType();
+                _sql = null;
             }
         }
 
-        sql ??= BuildSql();
-        return new(sql, [.. TypedColumnIndexes.Select(place => BuildColumnArray(types[place]!, rows, place))], rule);
+        _sql ??= BuildSql();
+        return new(_sql, [.. TypedColumnIndexes.Select(place => BuildColumnArray(_types[place]!, rows, place))], rule);
     }
 
     private IEnumerable<int> TypedColumnIndexes =>
-        Enumerable.Range(0, types.Length).Where(place => types[place] is not null);
+        Enumerable.Range(0, _types.Length).Where(place => _types[place] is not null);
 
     private string BuildSql()
     {
@@ -41,7 +41,7 @@ internal sealed class PostgresArrayInsert(InsertedRow row)
             value.Place switch
             {
                 null => value.Text,
-                int place when types[place] is null => "NULL",
+                int place when _types[place] is null => "NULL",
                 int place => string.Create(CultureInfo.InvariantCulture, $"n.v{place}"),
             }
         );

@@ -13,21 +13,21 @@ internal sealed partial class PostgresDatabase : IDatabase
     /// <summary>The SQLSTATE with which PostgreSQL ends a transaction that was idle for too long.</summary>
     private const string IdleInTransaction = "25P03";
 
-    private readonly ILogger<PostgresDatabase> log;
-    private readonly StorageOptions options;
-    private readonly PostgresPool writers;
-    private readonly PostgresPool locks;
-    private PostgresLock? held;
-    private bool isSized;
+    private readonly ILogger<PostgresDatabase> _log;
+    private readonly StorageOptions _options;
+    private readonly PostgresPool _writers;
+    private readonly PostgresPool _locks;
+    private PostgresLock? _heldLock;
+    private bool _isSized;
 
     public PostgresDatabase(StorageOptions options, ILogger<PostgresDatabase> log)
     {
-        this.options = options;
-        this.log = log;
+        _options = options;
+        _log = log;
         ConnectionString = PostgresDialect.ReaderConnectionSettings(options).ConnectionString;
         ReadPool = PostgresPool.ForReads(options);
-        writers = PostgresPool.ForWrites(options);
-        locks = PostgresPool.ForLocks(options);
+        _writers = PostgresPool.ForWrites(options);
+        _locks = PostgresPool.ForLocks(options);
     }
 
     public string Dialect => "postgres";
@@ -48,17 +48,17 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public async Task Open(CancellationToken cancellation)
     {
-        var limits = await PostgresInspection.InspectAndReadLimits(options, cancellation);
-        if (isSized)
+        var limits = await PostgresInspection.InspectAndReadLimits(_options, cancellation);
+        if (_isSized)
         {
             return;
         }
 
-        isSized = true;
-        var sizes = PoolSizes.FitToLimits(limits, options.IsSingleProcess, PostgresDialect.ChosenPoolSize(options));
+        _isSized = true;
+        var sizes = PoolSizes.FitToLimits(limits, _options.IsSingleProcess, PostgresDialect.ChosenPoolSize(_options));
         MaxConcurrentReads = sizes.ReadConnections;
         await ReadPool.ShrinkTo(sizes.ReadConnections);
-        await writers.ShrinkTo(sizes.WriteConnections);
+        await _writers.ShrinkTo(sizes.WriteConnections);
         Sized(limits.AvailableConnections, sizes.ReadConnections, sizes.WriteConnections);
     }
 
@@ -66,16 +66,16 @@ internal sealed partial class PostgresDatabase : IDatabase
     {
         try
         {
-            held = await PostgresLock.TryAcquire(locks.DataSource, alone, cancellation);
-            if (held is not null)
+            _heldLock = await PostgresLock.TryAcquire(_locks.DataSource, alone, cancellation);
+            if (_heldLock is not null)
             {
                 // The lock notices a lost primary within seconds, so no request has to search for the new one.
-                locks.SendNewConnectionsToPrimary(held.Endpoint);
-                writers.SendNewConnectionsToPrimary(held.Endpoint);
-                ReadPool.SendNewConnectionsToPrimary(held.Endpoint);
+                _locks.SendNewConnectionsToPrimary(_heldLock.Endpoint);
+                _writers.SendNewConnectionsToPrimary(_heldLock.Endpoint);
+                ReadPool.SendNewConnectionsToPrimary(_heldLock.Endpoint);
             }
 
-            return held;
+            return _heldLock;
         }
         catch (Exception error) when (PostgresDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
         {
@@ -105,18 +105,18 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public async ValueTask DisposeAsync()
     {
-        await writers.DisposeAsync();
-        await locks.DisposeAsync();
+        await _writers.DisposeAsync();
+        await _locks.DisposeAsync();
         await ReadPool.DisposeAsync();
     }
 
     private async Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit, bool mayRetry)
     {
-        var source = writers.DataSource;
+        var source = _writers.DataSource;
         PostgresSession? session = null;
         try
         {
-            await using (session = await PostgresSession.Begin(source, hasNoTimeLimit, held))
+            await using (session = await PostgresSession.Begin(source, hasNoTimeLimit, _heldLock))
             {
                 if (hasNoTimeLimit)
                 {
@@ -162,7 +162,7 @@ internal sealed partial class PostgresDatabase : IDatabase
     private async Task<bool> EndStalledSessions()
     {
         var places = await Read(
-            StalledSessions.TerminateStatement(options.IdleTransactionTimeout),
+            StalledSessions.TerminateStatement(_options.IdleTransactionTimeout),
             row => row.Text("place"),
             CancellationToken.None
         );

@@ -9,23 +9,23 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal sealed class PostgresInsertMerger
 {
-    private readonly InsertedRow row;
-    private readonly Statement first;
+    private readonly InsertedRow _row;
+    private readonly Statement _first;
 
     /// <summary>One statement each: PostgreSQL refuses an upsert with the same key twice.</summary>
-    private readonly List<List<BatchStatement>> rounds = [];
-    private readonly Dictionary<string, int> roundsOfKeys = new(StringComparer.Ordinal);
+    private readonly List<List<BatchStatement>> _rounds = [];
+    private readonly Dictionary<string, int> _roundsOfKeys = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Updates and deletes since the first row: the column and value that select their rows, and their item.
     /// </summary>
-    private readonly List<(int Column, string Value, int? Item)> between = [];
-    private bool isClosed;
+    private readonly List<(int Column, string Value, int? Item)> _between = [];
+    private bool _isClosed;
 
     private PostgresInsertMerger(InsertedRow row, Statement first)
     {
-        this.row = row;
-        this.first = first;
+        _row = row;
+        _first = first;
     }
 
     /// <summary>Merges the inserts among the statements of a batch.</summary>
@@ -40,23 +40,23 @@ internal sealed class PostgresInsertMerger
         Dictionary<string, PostgresInsertMerger> open = new(StringComparer.Ordinal);
         foreach (var statement in statements)
         {
-            var text = SqlStatementAnalysis.Of(statement.Statement.Sql);
-            if (text.Inserted is { } inserted)
+            var analysis = SqlStatementAnalysis.Of(statement.Statement.Sql);
+            if (analysis.Inserted is { } inserted)
             {
-                if (!open.TryGetValue(inserted.Table, out var rows) || !rows.TryMergeInsert(statement))
+                if (!open.TryGetValue(inserted.Table, out var merger) || !merger.TryMergeInsert(statement))
                 {
-                    rows = new(inserted, statement.Statement);
-                    rows.TryMergeInsert(statement);
-                    open[inserted.Table] = rows;
-                    steps.Add((null, rows));
+                    merger = new(inserted, statement.Statement);
+                    merger.TryMergeInsert(statement);
+                    open[inserted.Table] = merger;
+                    steps.Add((null, merger));
                 }
             }
             else
             {
                 steps.Add((statement, null));
-                foreach (var rows in open.Values.Where(rows => text.MayTouchTable(rows.row.Table)))
+                foreach (var merger in open.Values.Where(merger => analysis.MayTouchTable(merger._row.Table)))
                 {
-                    rows.NoteInterveningStatement(text.Changed, statement);
+                    merger.NoteInterveningStatement(analysis.Changed, statement);
                 }
             }
         }
@@ -68,16 +68,16 @@ internal sealed class PostgresInsertMerger
     {
         var values = statement.Statement.Values;
         if (
-            isClosed
-            || statement.Statement.Sql != first.Sql
-            || statement.Statement.ConstraintName != first.ConstraintName
+            _isClosed
+            || statement.Statement.Sql != _first.Sql
+            || statement.Statement.ConstraintName != _first.ConstraintName
         )
         {
             return false;
         }
 
         if (
-            between.Any(change =>
+            _between.Any(change =>
                 change.Item == statement.ItemIndex || ColumnValue(values, change.Column) as string == change.Value
             )
         )
@@ -86,24 +86,24 @@ internal sealed class PostgresInsertMerger
         }
 
         var round = 0;
-        if (row.IsUpsert)
+        if (_row.IsUpsert)
         {
             var key = string.Join(
                 '\n',
-                row.ConflictColumnIndexes.Select(column =>
+                _row.ConflictColumnIndexes.Select(column =>
                     Convert.ToString(ColumnValue(values, column), CultureInfo.InvariantCulture)
                 )
             );
-            round = roundsOfKeys.GetValueOrDefault(key);
-            roundsOfKeys[key] = round + 1;
+            round = _roundsOfKeys.GetValueOrDefault(key);
+            _roundsOfKeys[key] = round + 1;
         }
 
-        if (round == rounds.Count)
+        if (round == _rounds.Count)
         {
-            rounds.Add([]);
+            _rounds.Add([]);
         }
 
-        rounds[round].Add(statement);
+        _rounds[round].Add(statement);
         return true;
     }
 
@@ -114,28 +114,28 @@ internal sealed class PostgresInsertMerger
     /// </summary>
     private void NoteInterveningStatement(ChangedRows? changed, BatchStatement statement)
     {
-        var column = changed is null ? -1 : row.Columns.IndexOf(changed.Column);
+        var column = changed is null ? -1 : _row.Columns.IndexOf(changed.Column);
         var isComparable =
             column >= 0
-            && row.Values[column].Place is not null
-            && (row.ConflictColumnIndexes.IsEmpty || row.ConflictColumnIndexes.Contains(column));
+            && _row.Values[column].Place is not null
+            && (_row.ConflictColumnIndexes.IsEmpty || _row.ConflictColumnIndexes.Contains(column));
         if (isComparable && statement.Statement.Values[changed!.ValueIndex] is string value)
         {
-            between.Add((column, value, statement.ItemIndex));
+            _between.Add((column, value, statement.ItemIndex));
         }
         else
         {
-            isClosed = true;
+            _isClosed = true;
         }
     }
 
-    private object? ColumnValue(ImmutableArray<object?> values, int column) => values[row.Values[column].Place!.Value];
+    private object? ColumnValue(ImmutableArray<object?> values, int column) => values[_row.Values[column].Place!.Value];
 
     private IEnumerable<BatchStatement> ToMergedStatements(Func<string, InsertedRow, PostgresArrayInsert> columns) =>
-        rounds.Select(rows => new BatchStatement(
+        _rounds.Select(rows => new BatchStatement(
             rows.All(it => it.ItemIndex == rows[0].ItemIndex) ? rows[0].ItemIndex : null,
             rows[0].Expectation,
-            columns(first.Sql, row).BuildInsert([.. rows.Select(it => it.Statement.Values)], first.ConstraintName),
+            columns(_first.Sql, _row).BuildInsert([.. rows.Select(it => it.Statement.Values)], _first.ConstraintName),
             rows.Count
         ));
 }

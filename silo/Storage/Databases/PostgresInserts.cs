@@ -28,7 +28,7 @@ internal sealed class PostgresInserts : IBatchInsertBuilder
     private const string InsertMessages =
         "INSERT INTO untold (stream, version, message, at) SELECT * FROM unnest(@p0, @p1, @p2, @p3)";
 
-    private readonly Dictionary<string, PostgresArrayInsert> columns = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PostgresArrayInsert> _columns = new(StringComparer.Ordinal);
 
     public IEnumerable<BatchStatement> StatementsForCommands(IReadOnlyList<CommandRow> rows) =>
         BuildInsert(
@@ -92,19 +92,19 @@ internal sealed class PostgresInserts : IBatchInsertBuilder
 
     public IEnumerable<BatchStatement> StatementsForOtherRows(IReadOnlyList<BatchStatement> rows) =>
         PostgresInsertMerger.MergeInserts(rows, (sql, row) =>
-            columns.TryGetValue(sql, out var known) ? known : columns[sql] = new(row)
+            _columns.TryGetValue(sql, out var knownInsert) ? knownInsert : _columns[sql] = new(row)
         );
 
     private static IEnumerable<BatchStatement> BuildInsert<TRow>(
         string sql,
-        Expectation demand,
+        Expectation expectation,
         IReadOnlyList<TRow> rows,
         Func<TRow, int> work,
         params object?[] columns
     ) =>
         rows.Count == 0
             ? []
-            : [new BatchStatement(CommonItemIndex(rows, work), demand, new(sql, [.. columns]), rows.Count)];
+            : [new BatchStatement(CommonItemIndex(rows, work), expectation, new(sql, [.. columns]), rows.Count)];
 
     /// <summary>The index of the item that all rows belong to; null if there are several.</summary>
     private static int? CommonItemIndex<TRow>(IReadOnlyList<TRow> rows, Func<TRow, int> work) =>

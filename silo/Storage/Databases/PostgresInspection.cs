@@ -5,7 +5,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <summary>Looks at a PostgreSQL database before it is used. Only what endangers data is refused.</summary>
 internal static class PostgresInspection
 {
-    private const int OldestVersion = 150000;
+    private const int MinVersion = 150000;
 
     /// <summary>What the smallest plans leave of their 20 connections.</summary>
     private const int AssumedAvailable = 17;
@@ -159,7 +159,7 @@ internal static class PostgresInspection
         var sentence = (name, setting) switch
         {
             ("server_version_num", _)
-                when int.Parse(setting, System.Globalization.CultureInfo.InvariantCulture) < OldestVersion =>
+                when int.Parse(setting, System.Globalization.CultureInfo.InvariantCulture) < MinVersion =>
                 "The PostgreSQL database is older than version 15: upgrade it.",
             ("server_encoding", not "UTF8") =>
                 $"The PostgreSQL database has the encoding {setting}, which cannot store every text: create it again with ENCODING 'UTF8'.",

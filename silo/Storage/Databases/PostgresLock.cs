@@ -21,15 +21,15 @@ internal sealed class PostgresLock : IProcessLock
     private const int SecondsToAnswer = 3;
     private static readonly TimeSpan probeInterval = TimeSpan.FromSeconds(2);
 
-    private readonly NpgsqlConnection connection;
-    private bool isInterrupted;
+    private readonly NpgsqlConnection _connection;
+    private bool _isInterrupted;
 
     private PostgresLock(NpgsqlConnection connection, int session)
     {
-        this.connection = connection;
+        _connection = connection;
         SessionProcessId = session;
         Endpoint = new(connection.Host!.Trim('[', ']'), connection.Port);
-        connection.Notification += (_, notice) => isInterrupted |= notice.Payload != $"{session}";
+        connection.Notification += (_, notice) => _isInterrupted |= notice.Payload != $"{session}";
     }
 
     /// <summary>The host that granted it.</summary>
@@ -54,13 +54,13 @@ internal sealed class PostgresLock : IProcessLock
             command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = PostgresDialect.ProcessLock });
             if (await command.ExecuteScalarAsync(cancellation) is true)
             {
-                PostgresLock held = new(
+                PostgresLock heldLock = new(
                     connection,
                     await PostgresInspection.ReadSessionProcessId(connection, cancellation)
                 );
                 await using NpgsqlCommand listen = new($"LISTEN {Channel}", connection);
                 await listen.ExecuteNonQueryAsync(cancellation);
-                return held;
+                return heldLock;
             }
         }
         catch
@@ -78,10 +78,10 @@ internal sealed class PostgresLock : IProcessLock
     {
         try
         {
-            while (!isInterrupted)
+            while (!_isInterrupted)
             {
-                await connection.WaitAsync(probeInterval, cancellation);
-                await using var command = connection.CreateCommand();
+                await _connection.WaitAsync(probeInterval, cancellation);
+                await using var command = _connection.CreateCommand();
                 command.CommandText = "SELECT 1";
                 command.CommandTimeout = SecondsToAnswer;
                 await command.ExecuteNonQueryAsync(cancellation);
@@ -94,5 +94,5 @@ internal sealed class PostgresLock : IProcessLock
         }
     }
 
-    public ValueTask DisposeAsync() => connection.DisposeAsync();
+    public ValueTask DisposeAsync() => _connection.DisposeAsync();
 }

@@ -17,26 +17,26 @@ internal sealed class PostgresPool : DbDataSource
         END $$;
         """;
 
-    private readonly string purpose;
-    private readonly NpgsqlConnectionStringBuilder target;
-    private readonly string? settings;
+    private readonly string _purpose;
+    private readonly NpgsqlConnectionStringBuilder _target;
+    private readonly string? _settings;
 
     /// <summary>Those of former primaries stay, because callers may still use them.</summary>
-    private readonly Dictionary<PostgresEndpoint, NpgsqlDataSource> byPrimary = [];
-    private NpgsqlDataSource initial;
+    private readonly Dictionary<PostgresEndpoint, NpgsqlDataSource> _byPrimary = [];
+    private NpgsqlDataSource _initial;
 
     private PostgresPool(string purpose, NpgsqlConnectionStringBuilder target, string? settings)
     {
-        this.purpose = purpose;
-        this.target = target;
-        this.settings = settings;
+        _purpose = purpose;
+        _target = target;
+        _settings = settings;
         if (target.Pooling && target.TargetSessionAttributes == "primary")
         {
-            this.settings = RefuseStandby + settings;
+            _settings = RefuseStandby + settings;
         }
 
-        initial = BuildDataSource(target, purpose);
-        DataSource = initial;
+        _initial = BuildDataSource(target, purpose);
+        DataSource = _initial;
     }
 
     public NpgsqlDataSource DataSource { get; private set; }
@@ -84,13 +84,13 @@ internal sealed class PostgresPool : DbDataSource
     /// <summary>Lowers the number of connections. Call it before the pool is used.</summary>
     public async Task ShrinkTo(int size)
     {
-        if (size < target.MaxPoolSize)
+        if (size < _target.MaxPoolSize)
         {
-            target.MinPoolSize = Math.Min(target.MinPoolSize, size);
-            target.MaxPoolSize = size;
-            var larger = initial;
-            initial = BuildDataSource(target, purpose);
-            DataSource = initial;
+            _target.MinPoolSize = Math.Min(_target.MinPoolSize, size);
+            _target.MaxPoolSize = size;
+            var larger = _initial;
+            _initial = BuildDataSource(_target, _purpose);
+            DataSource = _initial;
             await larger.DisposeAsync();
         }
     }
@@ -100,15 +100,15 @@ internal sealed class PostgresPool : DbDataSource
     /// </summary>
     public void SendNewConnectionsToPrimary(PostgresEndpoint primary)
     {
-        if (!PostgresDialect.HasSeveralHosts(target))
+        if (!PostgresDialect.HasSeveralHosts(_target))
         {
             return;
         }
 
-        if (!byPrimary.TryGetValue(primary, out var source))
+        if (!_byPrimary.TryGetValue(primary, out var source))
         {
-            source = BuildDataSource(ConnectionStringFor(primary), $"{purpose} {primary}");
-            byPrimary.Add(primary, source);
+            source = BuildDataSource(ConnectionStringFor(primary), $"{_purpose} {primary}");
+            _byPrimary.Add(primary, source);
         }
 
         DataSource = source;
@@ -127,7 +127,7 @@ internal sealed class PostgresPool : DbDataSource
 
     protected override async ValueTask DisposeAsyncCore()
     {
-        foreach (var source in byPrimary.Values.Append(initial))
+        foreach (var source in _byPrimary.Values.Append(_initial))
         {
             await source.DisposeAsync();
         }
@@ -151,8 +151,8 @@ internal sealed class PostgresPool : DbDataSource
 
     private NpgsqlConnectionStringBuilder ConnectionStringFor(PostgresEndpoint primary)
     {
-        NpgsqlConnectionStringBuilder narrowed = new(target.ConnectionString);
-        if (target.Pooling)
+        NpgsqlConnectionStringBuilder narrowed = new(_target.ConnectionString);
+        if (_target.Pooling)
         {
             // The driver would try the other hosts whenever the pool is full, and wait for a silent one.
             narrowed.Host = primary.Host;
@@ -162,7 +162,7 @@ internal sealed class PostgresPool : DbDataSource
         else
         {
             // The lock's connection has to find the next primary, too.
-            narrowed.Host = string.Join(',', PostgresEndpoint.ParseAll(target).OrderBy(it => it != primary));
+            narrowed.Host = string.Join(',', PostgresEndpoint.ParseAll(_target).OrderBy(it => it != primary));
         }
 
         return narrowed;
@@ -174,7 +174,7 @@ internal sealed class PostgresPool : DbDataSource
         // The metrics of pools with the same name would hide each other.
         var builder = new NpgsqlDataSourceBuilder(connection.ConnectionString) { Name = name };
         builder.ConfigureTypeLoading(types => types.EnableTypeLoading(false));
-        if (settings is not null)
+        if (_settings is not null)
         {
             builder.UsePhysicalConnectionInitializer(ApplySettingsBlocking, ApplySettings);
         }
@@ -192,5 +192,5 @@ internal sealed class PostgresPool : DbDataSource
     /// It has the time limit for connecting, because a full pooler accepts a client and lets its first statement wait.
     /// </summary>
     private NpgsqlCommand SettingsCommand(NpgsqlConnection connection) =>
-        new(settings, connection) { CommandTimeout = target.Timeout };
+        new(_settings, connection) { CommandTimeout = _target.Timeout };
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <param name="connection">The connection, used by this session only.</param>
 /// <param name="hasNoTimeLimit">True for statements without a time limit.</param>
-/// <param name="held">The lock of this process, if it has one.</param>
+/// <param name="heldLock">The lock of this process, if it has one.</param>
 /// <remarks>
 /// <para>With a synchronous standby, a commit waits until the standby has received it. Npgsql, the PostgreSQL driver,
 /// normally cancels that wait after its <c>Command Timeout</c>, and then reports success, although a failover could
@@ -22,10 +22,10 @@ internal sealed class PostgresSession(
     NpgsqlConnection connection,
     NpgsqlTransaction transaction,
     bool hasNoTimeLimit,
-    PostgresLock? held
+    PostgresLock? heldLock
 ) : ISession, IAsyncDisposable
 {
-    private const int MostTexts = 5_000;
+    private const int MaxTexts = 5_000;
 
     /// <summary>The SQLSTATE that the function <c>too_few_rows</c> raises.</summary>
     private const string TooFewRows = "NB001";
@@ -36,22 +36,26 @@ internal sealed class PostgresSession(
     private static readonly ConcurrentDictionary<string, string> byPlace = [];
     private static readonly Statement commit = new("COMMIT", []);
 
-    private Task? committing;
-    private bool hasFailedBeforeCommit;
-    private bool isRepeatAllowed;
+    private Task? _committing;
+    private bool _hasFailedBeforeCommit;
+    private bool _isRepeatAllowed;
 
     /// <summary>
     /// True as long as PostgreSQL cannot have committed the transaction, or if a second one would do no harm.
     /// </summary>
-    public bool CanBeRetried => committing is null || hasFailedBeforeCommit || isRepeatAllowed;
+    public bool CanBeRetried => _committing is null || _hasFailedBeforeCommit || _isRepeatAllowed;
 
     /// <summary>Begins a transaction, which has its connection to itself until it is disposed.</summary>
-    public static async Task<PostgresSession> Begin(NpgsqlDataSource writers, bool hasNoTimeLimit, PostgresLock? held)
+    public static async Task<PostgresSession> Begin(
+        NpgsqlDataSource writers,
+        bool hasNoTimeLimit,
+        PostgresLock? heldLock
+    )
     {
         var connection = await writers.OpenConnectionAsync();
         try
         {
-            return new(connection, await connection.BeginTransactionAsync(), hasNoTimeLimit, held);
+            return new(connection, await connection.BeginTransactionAsync(), hasNoTimeLimit, heldLock);
         }
         catch
         {
@@ -60,7 +64,7 @@ internal sealed class PostgresSession(
         }
     }
 
-    public void AllowRetryAfterCommitSent() => isRepeatAllowed = true;
+    public void AllowRetryAfterCommitSent() => _isRepeatAllowed = true;
 
     public async ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
     {
@@ -106,7 +110,7 @@ internal sealed class PostgresSession(
 
     public async ValueTask<ImmutableArray<string>> ReadOtherLockHolders()
     {
-        var own = held?.SessionProcessId ?? 0;
+        var own = heldLock?.SessionProcessId ?? 0;
         var processes = await this.Query(
             $"""
             SELECT coalesce(host(a.client_addr), 'the machine of the database') AS place, l.granted
@@ -123,7 +127,7 @@ internal sealed class PostgresSession(
     }
 
     public ValueTask MakeOtherProcessesRelock() =>
-        RunScript($"NOTIFY {PostgresLock.Channel}, '{held?.SessionProcessId}'");
+        RunScript($"NOTIFY {PostgresLock.Channel}, '{heldLock?.SessionProcessId}'");
 
     public async ValueTask Commit() => await Commit([]);
 
@@ -135,7 +139,7 @@ internal sealed class PostgresSession(
 
     public async ValueTask DisposeAsync()
     {
-        if (committing is { IsCompleted: false } goingOn)
+        if (_committing is { IsCompleted: false } goingOn)
         {
             _ = CloseAfterCommit(goingOn);
         }
@@ -162,10 +166,10 @@ internal sealed class PostgresSession(
     /// The same statement, but it fails if it affects too few rows. PostgreSQL then skips the rest, also the commit,
     /// and releases the locks.
     /// </summary>
-    private static Statement WithRowCountCheck(BatchStatement step) =>
+    private static Statement WithRowCountCheck(BatchStatement statement) =>
         new(
-            $"WITH done AS ({step.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{step.Statement.Values.Length}",
-            step.Statement.Values.Add(step.ExpectedRows)
+            $"WITH done AS ({statement.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{statement.Statement.Values.Length}",
+            statement.Statement.Values.Add(statement.ExpectedRows)
         );
 
     private static int? FailedStatementIndex(NpgsqlBatch batch, PostgresException error) =>
@@ -183,7 +187,7 @@ internal sealed class PostgresSession(
         string? warning = null;
         connection.Notice += (_, it) => warning = it.Notice.MessageText;
         var sent = SendCommitWithoutTimeout([.. before, commit]);
-        committing = sent;
+        _committing = sent;
         var unmet = await sent.WaitAsync(
             hasNoTimeLimit || connection.CommandTimeout == 0
                 ? Timeout.InfiniteTimeSpan
@@ -212,7 +216,7 @@ internal sealed class PostgresSession(
                 && failed < statements.Count - 1
             )
         {
-            hasFailedBeforeCommit = true;
+            _hasFailedBeforeCommit = true;
             if (error.SqlState == TooFewRows)
             {
                 return failed;
@@ -293,7 +297,7 @@ internal sealed class PostgresSession(
 
     private static string ToPositionalParameters(string sql)
     {
-        if (byPlace.Count > MostTexts)
+        if (byPlace.Count > MaxTexts)
         {
             byPlace.Clear();
         }

@@ -11,10 +11,10 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal sealed partial class SqlStatementAnalysis
 {
-    private const int MostTexts = 5_000;
+    private const int MaxTexts = 5_000;
     private static readonly ConcurrentDictionary<string, SqlStatementAnalysis> known = new(StringComparer.Ordinal);
 
-    private readonly FrozenSet<string> words = [];
+    private readonly FrozenSet<string> _words = [];
 
     private SqlStatementAnalysis(string sql)
     {
@@ -26,7 +26,7 @@ internal sealed partial class SqlStatementAnalysis
 
         if (Inserted is null && Changed is null)
         {
-            words = WordPattern().Matches(sql).Select(it => it.Value).ToFrozenSet(StringComparer.Ordinal);
+            _words = WordPattern().Matches(sql).Select(it => it.Value).ToFrozenSet(StringComparer.Ordinal);
         }
     }
 
@@ -38,7 +38,7 @@ internal sealed partial class SqlStatementAnalysis
 
     public static SqlStatementAnalysis Of(string sql) => known.GetOrAdd(sql, static text =>
         {
-            if (known.Count > MostTexts)
+            if (known.Count > MaxTexts)
             {
                 known.Clear();
             }
@@ -50,7 +50,7 @@ internal sealed partial class SqlStatementAnalysis
     public bool MayTouchTable(string table)
     {
         var writtenTable = Inserted?.Table ?? Changed?.Table;
-        return writtenTable is not null ? writtenTable == table : words.Contains(table);
+        return writtenTable is not null ? writtenTable == table : _words.Contains(table);
     }
 
     [GeneratedRegex(

@@ -18,19 +18,19 @@ internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncD
     private const int PagesBetween = 8192;
 
     private const int CacheWrites = 9; // SQLITE_DBSTATUS_CACHE_WRITE
-    private int written;
-    private Task running = Task.CompletedTask;
-    private PreparedConnection? connection;
+    private int _written;
+    private Task _running = Task.CompletedTask;
+    private PreparedConnection? _connection;
 
     /// <summary>Called on the writer's thread after each transaction.</summary>
     public void CheckpointIfDueAfterCommit(sqlite3 writer)
     {
         _ = raw.sqlite3_db_status(writer, CacheWrites, out var pages, out _, 1);
-        written += pages;
-        if (written >= PagesBetween && running.IsCompleted)
+        _written += pages;
+        if (_written >= PagesBetween && _running.IsCompleted)
         {
-            written = 0;
-            running = Task.Factory.StartNew(
+            _written = 0;
+            _running = Task.Factory.StartNew(
                 RunCheckpoint,
                 CancellationToken.None,
                 TaskCreationOptions.LongRunning,
@@ -41,22 +41,22 @@ internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncD
 
     public async ValueTask DisposeAsync()
     {
-        await running;
-        connection?.Dispose();
+        await _running;
+        _connection?.Dispose();
     }
 
     private void RunCheckpoint()
     {
         try
         {
-            connection ??= open();
-            connection.RunScript("PRAGMA wal_checkpoint(PASSIVE)");
+            _connection ??= open();
+            _connection.RunScript("PRAGMA wal_checkpoint(PASSIVE)");
         }
         catch (SqliteException)
         {
             // The writer copies what is left, and reports an error that lasts.
-            connection?.Dispose();
-            connection = null;
+            _connection?.Dispose();
+            _connection = null;
         }
     }
 }

@@ -6,8 +6,8 @@ namespace NetworkBackend.Silo.Storage.Databases;
 internal sealed class PreparedConnection : IDisposable
 {
     private const int Enough = 500;
-    private readonly Dictionary<string, SqliteCommand> commands = [];
-    private readonly Dictionary<string, SqliteWriteStatement> writes = [];
+    private readonly Dictionary<string, SqliteCommand> _commands = [];
+    private readonly Dictionary<string, SqliteWriteStatement> _writes = [];
 
     public PreparedConnection(string connectionString, string settings)
     {
@@ -41,15 +41,15 @@ internal sealed class PreparedConnection : IDisposable
     /// <summary>Runs a statement within a transaction, and returns the number of rows that it changed.</summary>
     public int ExecuteInTransaction(Statement statement)
     {
-        if (!writes.TryGetValue(statement.Sql, out var write))
+        if (!_writes.TryGetValue(statement.Sql, out var write))
         {
-            if (writes.Count >= Enough)
+            if (_writes.Count >= Enough)
             {
                 ClearPreparedCommands();
             }
 
             write = new(Connection.Handle!, statement.Sql, statement.Values.Length);
-            writes.Add(statement.Sql, write);
+            _writes.Add(statement.Sql, write);
         }
 
         return write.Execute(statement.Values);
@@ -73,9 +73,9 @@ internal sealed class PreparedConnection : IDisposable
 
     private SqliteCommand PrepareAndBind(Statement statement)
     {
-        if (!commands.TryGetValue(statement.Sql, out var command))
+        if (!_commands.TryGetValue(statement.Sql, out var command))
         {
-            if (commands.Count >= Enough)
+            if (_commands.Count >= Enough)
             {
                 ClearPreparedCommands();
             }
@@ -89,7 +89,7 @@ internal sealed class PreparedConnection : IDisposable
                 command.Parameters.Add(new SqliteParameter { ParameterName = $"@p{i}" });
             }
 
-            commands.Add(statement.Sql, command);
+            _commands.Add(statement.Sql, command);
         }
 
         for (var i = 0; i < statement.Values.Length; i++)
@@ -102,18 +102,18 @@ internal sealed class PreparedConnection : IDisposable
 
     private void ClearPreparedCommands()
     {
-        foreach (var command in commands.Values)
+        foreach (var command in _commands.Values)
         {
             command.Dispose();
         }
 
-        commands.Clear();
-        foreach (var write in writes.Values)
+        _commands.Clear();
+        foreach (var write in _writes.Values)
         {
             write.Dispose();
         }
 
-        writes.Clear();
+        _writes.Clear();
     }
 
     private sealed class SqliteRow(SqliteDataReader reader) : DatabaseRow(reader)

@@ -11,14 +11,14 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <summary>One file, one writer with its own thread, and some readers that never wait for it.</summary>
 internal sealed partial class SqliteDatabase : IDatabase
 {
-    private const int MostReaders = 16;
-    private readonly SqliteThread thread = new();
-    private readonly ConcurrentBag<PreparedConnection> readers = [];
-    private readonly SemaphoreSlim readersLeft = new(MostReaders);
-    private readonly StorageOptions options;
-    private readonly ILogger<SqliteDatabase> log;
-    private readonly SqliteCheckpoints checkpoints;
-    private PreparedConnection? writer;
+    private const int MaxReaders = 16;
+    private readonly SqliteThread _thread = new();
+    private readonly ConcurrentBag<PreparedConnection> _readers = [];
+    private readonly SemaphoreSlim _readersLeft = new(MaxReaders);
+    private readonly StorageOptions _options;
+    private readonly ILogger<SqliteDatabase> _log;
+    private readonly SqliteCheckpoints _checkpoints;
+    private PreparedConnection? _writer;
 
     /// <summary>
     /// Configures the library for the whole process, before its first connection. Each connection has one user at a
@@ -34,8 +34,8 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public SqliteDatabase(StorageOptions options, ILogger<SqliteDatabase> log)
     {
-        this.options = options;
-        this.log = log;
+        _options = options;
+        _log = log;
         ConnectionString = new SqliteConnectionStringBuilder
         {
             DataSource = Path.Combine(Path.GetFullPath(options.DataFolder), DataFiles.Sqlite),
@@ -43,7 +43,7 @@ internal sealed partial class SqliteDatabase : IDatabase
             DefaultTimeout = (int)options.StatementTimeout.TotalSeconds,
         }.ToString();
         OrleansDataSource = new SecureDeleteDataSource(ConnectionString);
-        checkpoints = new(() => new(UnpooledConnectionString, SqliteDialect.ConnectionPragmas(options)));
+        _checkpoints = new(() => new(UnpooledConnectionString, SqliteDialect.ConnectionPragmas(options)));
     }
 
     /// <summary>
@@ -61,12 +61,12 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public DbDataSource? OrleansDataSource { get; }
 
-    public int MaxConcurrentReads => MostReaders;
+    public int MaxConcurrentReads => MaxReaders;
 
     public IBatchInsertBuilder BatchInsertBuilder { get; } = new SqliteInserts();
 
     public Task Open(CancellationToken cancellation) =>
-        thread.RunOnThread<object?>(() =>
+        _thread.RunOnThread<object?>(() =>
         {
             try
             {
@@ -81,21 +81,21 @@ internal sealed partial class SqliteDatabase : IDatabase
             catch (SqliteException error) when (SqliteDialect.ToFault(error) == DatabaseFault.Full)
             {
                 throw new StartRefusedException(
-                    $"The disk with the data folder '{options.DataFolder}' is full: make room, and start again.",
+                    $"The disk with the data folder '{_options.DataFolder}' is full: make room, and start again.",
                     error
                 );
             }
             catch (SqliteException error)
             {
                 throw new StartRefusedException(
-                    $"The SQLite file in '{options.DataFolder}' cannot be opened: {error.Message}",
+                    $"The SQLite file in '{_options.DataFolder}' cannot be opened: {error.Message}",
                     error
                 );
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
                 throw new StartRefusedException(
-                    $"The SQLite file in '{options.DataFolder}' cannot be made private: {error.Message}",
+                    $"The SQLite file in '{_options.DataFolder}' cannot be made private: {error.Message}",
                     error
                 );
             }
@@ -112,7 +112,7 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     /// <summary>The writer's thread does not inherit the caller's span.</summary>
     private Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, Activity? callerSpan) =>
-        thread.RunOnThread(() =>
+        _thread.RunOnThread(() =>
         {
             try
             {
@@ -124,7 +124,7 @@ internal sealed partial class SqliteDatabase : IDatabase
                     var result = running.IsCompleted
                         ? running.GetAwaiter().GetResult()
                         : throw new InvalidOperationException("work on SQLite may await its session only");
-                    checkpoints.CheckpointIfDueAfterCommit(WriterConnection.Connection.Handle!);
+                    _checkpoints.CheckpointIfDueAfterCommit(WriterConnection.Connection.Handle!);
                     return result;
                 }
                 finally
@@ -143,11 +143,11 @@ internal sealed partial class SqliteDatabase : IDatabase
         });
 
     public Task<bool> TryPurgeErased() =>
-        thread.RunOnThread(() =>
+        _thread.RunOnThread(() =>
         {
             try
             {
-                return SqliteDialect.TryCheckpointAndTruncateWal(WriterConnection.Connection, options);
+                return SqliteDialect.TryCheckpointAndTruncateWal(WriterConnection.Connection, _options);
             }
             catch (SqliteException error)
             {
@@ -175,37 +175,37 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public async ValueTask DisposeAsync()
     {
-        await thread.RunOnThread<object?>(() =>
+        await _thread.RunOnThread<object?>(() =>
         {
             CloseWriter();
             return null;
         });
-        await thread.DisposeAsync();
-        await checkpoints.DisposeAsync();
-        while (readers.TryTake(out var reader))
+        await _thread.DisposeAsync();
+        await _checkpoints.DisposeAsync();
+        while (_readers.TryTake(out var reader))
         {
             reader.Dispose();
         }
 
-        readersLeft.Dispose();
+        _readersLeft.Dispose();
         using var closed = new SqliteConnection(ConnectionString);
         SqliteConnection.ClearPool(closed);
     }
 
     private PreparedConnection WriterConnection =>
-        writer ??= new(UnpooledConnectionString, SqliteDialect.WriterPragmas(options));
+        _writer ??= new(UnpooledConnectionString, SqliteDialect.WriterPragmas(_options));
 
     private async ValueTask<T> Read<T>(Func<PreparedConnection, ValueTask<T>> work, CancellationToken cancellation)
     {
-        await readersLeft.WaitAsync(cancellation);
+        await _readersLeft.WaitAsync(cancellation);
         PreparedConnection? reader = null;
         try
         {
-            reader = readers.TryTake(out var free)
+            reader = _readers.TryTake(out var free)
                 ? free
-                : new(UnpooledConnectionString, SqliteDialect.ConnectionPragmas(options) + "PRAGMA query_only = 1;");
+                : new(UnpooledConnectionString, SqliteDialect.ConnectionPragmas(_options) + "PRAGMA query_only = 1;");
             var answer = await work(reader);
-            readers.Add(reader);
+            _readers.Add(reader);
             reader = null;
             return answer;
         }
@@ -218,7 +218,7 @@ internal sealed partial class SqliteDatabase : IDatabase
         finally
         {
             reader?.Dispose();
-            readersLeft.Release();
+            _readersLeft.Release();
         }
     }
 
@@ -227,7 +227,7 @@ internal sealed partial class SqliteDatabase : IDatabase
     /// </summary>
     private void RestrictFilesToOwner()
     {
-        var file = Path.Combine(options.DataFolder, DataFiles.Sqlite);
+        var file = Path.Combine(_options.DataFolder, DataFiles.Sqlite);
         if (!File.Exists(file))
         {
             PrivateFile.Open(file, FileMode.OpenOrCreate, FileShare.ReadWrite).Dispose();
@@ -241,8 +241,8 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     private void CloseWriter()
     {
-        writer?.Dispose();
-        writer = null;
+        _writer?.Dispose();
+        _writer = null;
     }
 
     /// <summary>Never breaks: the process holds the lock on the data folder as long as it runs.</summary>

@@ -8,8 +8,8 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal sealed class SqliteThread : IAsyncDisposable
 {
-    private readonly BlockingCollection<Action> work = [];
-    private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly BlockingCollection<Action> _work = [];
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public SqliteThread()
     {
@@ -20,7 +20,7 @@ internal sealed class SqliteThread : IAsyncDisposable
     public Task<T> RunOnThread<T>(Func<T> action)
     {
         var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        work.Add(() =>
+        _work.Add(() =>
         {
             try
             {
@@ -36,18 +36,18 @@ internal sealed class SqliteThread : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        work.CompleteAdding();
-        await ended.Task;
-        work.Dispose();
+        _work.CompleteAdding();
+        await _ended.Task;
+        _work.Dispose();
     }
 
     private void RunQueuedWork()
     {
-        foreach (var action in work.GetConsumingEnumerable())
+        foreach (var action in _work.GetConsumingEnumerable())
         {
             action();
         }
 
-        ended.SetResult();
+        _ended.SetResult();
     }
 }

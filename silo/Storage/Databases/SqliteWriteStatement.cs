@@ -10,25 +10,25 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal sealed class SqliteWriteStatement : IDisposable
 {
-    private readonly sqlite3 database;
-    private readonly sqlite3_stmt statement;
+    private readonly sqlite3 _database;
+    private readonly sqlite3_stmt _statement;
 
     /// <summary>SQLite's index of each value; 0 for one that the text does not use.</summary>
-    private readonly int[] places;
+    private readonly int[] _places;
 
-    private byte[] text = new byte[256];
+    private byte[] _text = new byte[256];
 
     /// <param name="database">The open connection.</param>
     /// <param name="sql">One statement, with its values as <c>@p0</c>, <c>@p1</c>, …</param>
     /// <param name="values">The number of values.</param>
     public SqliteWriteStatement(sqlite3 database, string sql, int values)
     {
-        this.database = database;
-        ThrowIfFailed(raw.sqlite3_prepare_v3(database, sql, raw.SQLITE_PREPARE_PERSISTENT, out statement));
-        places = [.. Enumerable.Range(0, values).Select(i => raw.sqlite3_bind_parameter_index(statement, $"@p{i}"))];
-        if (places.Count(place => place > 0) < raw.sqlite3_bind_parameter_count(statement))
+        _database = database;
+        ThrowIfFailed(raw.sqlite3_prepare_v3(database, sql, raw.SQLITE_PREPARE_PERSISTENT, out _statement));
+        _places = [.. Enumerable.Range(0, values).Select(i => raw.sqlite3_bind_parameter_index(_statement, $"@p{i}"))];
+        if (_places.Count(place => place > 0) < raw.sqlite3_bind_parameter_count(_statement))
         {
-            statement.Dispose();
+            _statement.Dispose();
             throw new ArgumentException($"a value is missing for: {sql}");
         }
     }
@@ -38,53 +38,53 @@ internal sealed class SqliteWriteStatement : IDisposable
     {
         try
         {
-            for (var i = 0; i < places.Length; i++)
+            for (var i = 0; i < _places.Length; i++)
             {
-                if (places[i] > 0)
+                if (_places[i] > 0)
                 {
-                    ThrowIfFailed(Bind(places[i], SqliteDialect.ToParameter(values[i])));
+                    ThrowIfFailed(Bind(_places[i], SqliteDialect.ToParameter(values[i])));
                 }
             }
 
             int result;
             do
             {
-                result = raw.sqlite3_step(statement);
+                result = raw.sqlite3_step(_statement);
                 ThrowIfFailed(result);
             } while (result == raw.SQLITE_ROW);
 
-            return raw.sqlite3_changes(database);
+            return raw.sqlite3_changes(_database);
         }
         finally
         {
             // Returns the error of the last step again.
-            _ = raw.sqlite3_reset(statement);
+            _ = raw.sqlite3_reset(_statement);
         }
     }
 
-    public void Dispose() => statement.Dispose();
+    public void Dispose() => _statement.Dispose();
 
     private int Bind(int place, object value) =>
         value switch
         {
-            string { Length: 0 } => raw.sqlite3_bind_text(statement, place, ""),
+            string { Length: 0 } => raw.sqlite3_bind_text(_statement, place, ""),
             string text => BindText(place, text),
-            long number => raw.sqlite3_bind_int64(statement, place, number),
-            int number => raw.sqlite3_bind_int64(statement, place, number),
-            byte[] bytes => raw.sqlite3_bind_blob(statement, place, bytes),
-            _ => raw.sqlite3_bind_null(statement, place),
+            long number => raw.sqlite3_bind_int64(_statement, place, number),
+            int number => raw.sqlite3_bind_int64(_statement, place, number),
+            byte[] bytes => raw.sqlite3_bind_blob(_statement, place, bytes),
+            _ => raw.sqlite3_bind_null(_statement, place),
         };
 
     private int BindText(int place, string value)
     {
         var maxBytes = Encoding.UTF8.GetMaxByteCount(value.Length);
-        if (text.Length < maxBytes)
+        if (_text.Length < maxBytes)
         {
-            text = new byte[maxBytes];
+            _text = new byte[maxBytes];
         }
 
-        return raw.sqlite3_bind_text(statement, place, text.AsSpan(0, Encoding.UTF8.GetBytes(value, text)));
+        return raw.sqlite3_bind_text(_statement, place, _text.AsSpan(0, Encoding.UTF8.GetBytes(value, _text)));
     }
 
-    private void ThrowIfFailed(int result) => SqliteException.ThrowExceptionForRC(result, database);
+    private void ThrowIfFailed(int result) => SqliteException.ThrowExceptionForRC(result, _database);
 }

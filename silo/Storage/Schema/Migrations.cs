@@ -147,8 +147,8 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScr
                 $"The database has the schema migration {applied.Number:D4}-{applied.Name}, which this version lacks.",
             null when form > Form =>
                 $"The database has the schema migration {applied.Number:D4}-{applied.Name} of a newer version, and needs compatibility level {form}; this version has {Form}.",
-            { } known when known.Checksum != checksum =>
-                $"The schema migration {known.Number:D4}-{known.Name} was changed after it was applied.",
+            { } knownScript when knownScript.Checksum != checksum =>
+                $"The schema migration {knownScript.Number:D4}-{knownScript.Name} was changed after it was applied.",
             _ => null,
         };
         StartRefusedException.ThrowIfReasonGiven(sentence);

@@ -12,8 +12,8 @@ internal sealed record Progress(string What, int Done, int Of);
 internal sealed class Load(HttpClient client, Size size, Action<Progress> report)
 {
     private const int AtOnce = 32;
-    private static readonly TimeSpan shortest = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan longest = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan minPause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan maxWait = TimeSpan.FromSeconds(60);
 
     private readonly Plan _plan = new(size);
 
@@ -138,7 +138,7 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
         CancellationToken cancellation
     )
     {
-        var (pause, waited) = (shortest, TimeSpan.Zero);
+        var (pause, waited) = (minPause, TimeSpan.Zero);
         while (true)
         {
             TimeSpan? wait = null;
@@ -174,7 +174,7 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
                 problem = $"{method} {address}: {e.Message}";
             }
 
-            if (waited > longest)
+            if (waited > maxWait)
             {
                 throw new LoadException(problem);
             }

@@ -27,11 +27,11 @@ internal static class LoadProgram
             return 2;
         }
 
-        using CancellationTokenSource over = new();
+        using CancellationTokenSource stopping = new();
         Console.CancelKeyPress += (_, pressed) =>
         {
             pressed.Cancel = true;
-            over.Cancel();
+            stopping.Cancel();
         };
         using HttpClient client = new(new SocketsHttpHandler { MaxConnectionsPerServer = 64 })
         {
@@ -45,7 +45,7 @@ internal static class LoadProgram
         var clock = Stopwatch.StartNew();
         try
         {
-            await new Load(client, size, Show).Run(over.Token);
+            await new Load(client, size, Show).Run(stopping.Token);
             Console.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,

@@ -6,57 +6,57 @@ namespace NetworkBackend.Tests.Access;
 /// <summary>Those who have a link from staff, and those who once had access.</summary>
 public sealed partial class AccessStory
 {
-    private string ActivityPath => $"/v1/activities/{names["activity"]}";
+    private string ActivityPath => $"/v1/activities/{_names["activity"]}";
 
-    private async Task<Asking[]> WithLinks()
+    private async Task<Asking[]> CreateLinkHolders()
     {
-        using var organiser = await Visitor.For(gateway, names["home"]);
-        await organiser.Open($"/desk/{names["home"]}/aktiviteter/{names["activity"]}/folk");
+        using var organiser = await Visitor.SignInAt(gateway, _names["home"]);
+        await organiser.Open($"/desk/{_names["home"]}/aktiviteter/{_names["activity"]}/folk");
         await organiser.Follow("Egen lenke");
-        await organiser.Press("Vis personens egen lenke", ("hvem", names["registration"]));
+        await organiser.Press("Vis personens egen lenke", ("hvem", _names["registration"]));
         var seatCode = organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!.Split('/')[^1];
 
-        var formerVolunteer = await Volunteer("former door link");
-        await gateway.Operator.Post($"{ActivityPath}/organisers/{names["left"]}/leave", null).IsStatus(200);
+        var formerVolunteer = await CreateVolunteer("former door link");
+        await gateway.Operator.Post($"{ActivityPath}/organisers/{_names["left"]}/leave", null).IsStatus(200);
         return
         [
-            new("seat link", null, "", names["home"], seatCode),
-            await Volunteer("door link"),
-            new("former link", null, "", names["home"], replacedCode),
+            new("seat link", null, "", _names["home"], seatCode),
+            await CreateVolunteer("door link"),
+            new("former link", null, "", _names["home"], _replacedCode),
             formerVolunteer,
         ];
     }
 
-    private async Task<Asking[]> Former()
+    private async Task<Asking[]> CreateFormerStaff()
     {
-        var key = await gateway.KeyFor(names["home"], "leader");
+        var key = await gateway.IssueKeyFor(_names["home"], "leader");
         await gateway.Operator.Delete($"/v1/keys/{KeyId.In(key.Key!)}").IsStatus(204);
-        using var signedOut = await Visitor.For(gateway, names["home"], "leader");
+        using var signedOut = await Visitor.SignInAt(gateway, _names["home"], "leader");
         var cookies = signedOut.Cookies;
-        await signedOut.Open($"/desk/{names["home"]}/meg");
+        await signedOut.Open($"/desk/{_names["home"]}/meg");
         await signedOut.Press("Logg ut");
         return
         [
-            new("former key", key.Key, "", names["home"], null),
-            new("former session", null, cookies, names["home"], null),
-            await FormerPartner(),
-            await Leader("former organiser", names["left"]),
+            new("former key", key.Key, "", _names["home"], null),
+            new("former session", null, cookies, _names["home"], null),
+            await CreateFormerPartner(),
+            await SignInLeader("former organiser", _names["left"]),
         ];
     }
 
-    private async Task<Asking> Volunteer(string name)
+    private async Task<Asking> CreateVolunteer(string name)
     {
         var link = (await gateway.Operator.Post($"{ActivityPath}/door-link", null)).IsStatus(201).Text("link");
         using Visitor volunteer = new(gateway.Public.Http.BaseAddress!);
         await volunteer.Send(
             new(HttpMethod.Post, link) { Content = new FormUrlEncodedContent([new("knapp", "apne")]) }
         );
-        return new(name, null, volunteer.CookiesFor(link), names["home"], link.Split('/')[^1]);
+        return new(name, null, volunteer.CookiesFor(link), _names["home"], link.Split('/')[^1]);
     }
 
-    private async Task<Asking> FormerPartner()
+    private async Task<Asking> CreateFormerPartner()
     {
-        var municipality = await gateway.Member();
+        var municipality = await gateway.CreateMember();
         async Task Partners(params object[] more) =>
             await gateway
                 .Operator.Patch(
@@ -67,7 +67,7 @@ public sealed partial class AccessStory
                         {
                             kind = "course",
                             title = "Kurs",
-                            partners = (object[])[new { id = names["partner"], role = "commissioner" }, .. more],
+                            partners = (object[])[new { id = _names["partner"], role = "commissioner" }, .. more],
                         },
                     },
                     IfMatch.Any
@@ -75,7 +75,7 @@ public sealed partial class AccessStory
                 .IsStatus(200);
 
         await Partners(new { id = municipality, role = "co-organiser" });
-        var leader = await Leader("former partner", municipality);
+        var leader = await SignInLeader("former partner", municipality);
         var sent = await gateway
             .Public.With(leader.Key)
             .Post(

@@ -39,10 +39,10 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         ("meeting", "hemmelig-rom"),
     ];
 
-    private readonly Dictionary<string, string> names = [];
-    private readonly List<IDisposable> visitors = [];
-    private Receiver? receiver;
-    private string? replacedCode;
+    private readonly Dictionary<string, string> _names = [];
+    private readonly List<IDisposable> _visitors = [];
+    private Receiver? _receiver;
+    private string? _replacedCode;
 
     internal ImmutableArray<Asking> Callers { get; private set; } = [];
 
@@ -50,44 +50,50 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     {
         foreach (var centre in new[] { "home", "elsewhere", "declined", "left" })
         {
-            names[centre] = await gateway.Centre();
+            _names[centre] = await gateway.CreateCentre();
         }
 
-        (names["partner"], names["network"]) = (await gateway.Member(), await gateway.Network());
-        var members = new[] { new { member = names["home"], role = "member" } };
-        await gateway.Operator.Put($"/v1/networks/{names["network"]}/members:sync", new { members }).IsStatus(200);
-        await Person();
-        await Drafts();
-        await Response("drafted", "Utkastet til svar.");
-        await Submitted();
-        var (participant, left, key) = await Activity();
-        await Corrected();
-        await Others();
+        (_names["partner"], _names["network"]) = (await gateway.CreateMember(), await gateway.CreateNetwork());
+        var members = new[] { new { member = _names["home"], role = "member" } };
+        await gateway.Operator.Put($"/v1/networks/{_names["network"]}/members:sync", new { members }).IsStatus(200);
+        await CreatePerson();
+        await CreateDrafts();
+        await CreateResponse("drafted", "Utkastet til svar.");
+        await CreateSubmitted();
+        var (participant, left, key) = await CreateActivity();
+        await CreateCorrected();
+        await CreateOthers();
         Callers =
         [
-            .. await Everybody(participant, left, key),
-            .. await WithLinks(),
-            .. await Former(),
-            .. await Members(),
+            .. await CreateAllCallers(participant, left, key),
+            .. await CreateLinkHolders(),
+            .. await CreateFormerStaff(),
+            .. await CreateMembers(),
         ];
-        await gateway.Begin($"/v1/activities/{names["activity"]}");
+        await gateway.Begin($"/v1/activities/{_names["activity"]}");
         await gateway
-            .Operator.Post($"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend", null)
+            .Operator.Post($"/v1/activities/{_names["activity"]}/registrations/{_names["registration"]}/attend", null)
             .IsStatus(200);
     }
 
     public async Task DisposeAsync()
     {
-        visitors.ForEach(it => it.Dispose());
-        await (receiver?.DisposeAsync() ?? ValueTask.CompletedTask);
+        _visitors.ForEach(it => it.Dispose());
+        await (_receiver?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
 
     /// <summary>A key of the centre's leader with one permission.</summary>
-    internal async Task<Asking> With(string permission) =>
-        new(permission, (await gateway.KeyFor(names["home"], "leader", permission)).Key, "", names["home"], null);
+    internal async Task<Asking> IssueKeyWith(string permission) =>
+        new(
+            permission,
+            (await gateway.IssueKeyFor(_names["home"], "leader", permission)).Key,
+            "",
+            _names["home"],
+            null
+        );
 
     /// <summary>The words for the secrets in a response.</summary>
-    internal async Task<string> Sees(Asking who, string request)
+    internal async Task<string> FindVisibleSecrets(Asking who, string request)
     {
         if (who.Code is null && request.Contains("{code}", StringComparison.Ordinal))
         {
@@ -139,7 +145,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                 {
                     "self" => who.Self,
                     "code" => who.Code!,
-                    var name => names[name],
+                    var name => _names[name],
                 });
 
     /// <summary>The words as a cell of the table has them.</summary>
@@ -167,60 +173,60 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         return text.ToString();
     }
 
-    private async Task<string> Made(string path, object body) =>
+    private async Task<string> Create(string path, object body) =>
         (await gateway.Operator.Post(path, body)).IsStatus(201).Text("id");
 
-    private async Task Person()
+    private async Task CreatePerson()
     {
-        names["person"] = await Made(
+        _names["person"] = await Create(
             "/v1/persons",
             new { name = "Karianne Fjell", email = "karianne.fjell@senteret.example" }
         );
         await gateway
-            .Operator.Put($"/v1/centres/{names["home"]}/staff/{names["person"]}", new { role = "editor" })
+            .Operator.Put($"/v1/centres/{_names["home"]}/staff/{_names["person"]}", new { role = "editor" })
             .IsStatus(200);
     }
 
-    private async Task Drafts()
+    private async Task CreateDrafts()
     {
-        var (home, declined) = (names["home"], names["declined"]);
+        var (home, declined) = (_names["home"], _names["declined"]);
         var picture = await gateway.Operator.Send(
             "POST",
             $"/v1/pictures?owner={home}&alt=Utkastet",
             new ByteArrayContent(Drawings.Png(8, 6)) { Headers = { ContentType = new("image/png") } }
         );
-        names["picture"] = picture.IsStatus(201).Text("id");
+        _names["picture"] = picture.IsStatus(201).Text("id");
         var file = await gateway.Operator.Send(
             "POST",
             $"/v1/files?owner={home}&name=Utkastet.pdf",
             new ByteArrayContent(Papers.Pdf("Utkastet")) { Headers = { ContentType = new("application/pdf") } }
         );
-        names["file"] = file.IsStatus(201).Text("id");
-        names["draft"] = await Made(
+        _names["file"] = file.IsStatus(201).Text("id");
+        _names["draft"] = await Create(
             "/v1/updates",
             new
             {
                 owner = home,
                 inviteCentres = new[] { declined },
-                picture = names["picture"],
-                files = new[] { names["file"] },
+                picture = _names["picture"],
+                files = new[] { _names["file"] },
                 material = new { kind = "report" },
                 texts = ExampleItems.InBokmal("Utkastet til en sak", "Tekst."),
             }
         );
         var recommended = new { items = new[] { new { text = "Utkastet", name = "Klinikken" } } };
-        await gateway.Operator.Put($"/v1/updates/{names["draft"]}/recommendations", recommended, isNew).IsStatus(201);
+        await gateway.Operator.Put($"/v1/updates/{_names["draft"]}/recommendations", recommended, isNew).IsStatus(201);
         await gateway
-            .Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" })
+            .Operator.Post($"/v1/updates/{_names["draft"]}/consents/{declined}", new { answer = "decline" })
             .IsStatus(200);
         var post = new { publish = false, texts = ExampleItems.InBokmal("Utkastet fra nettstedet", "") };
         await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post).IsStatus(201);
         await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post).IsStatus(201);
-        names["deleted"] = (await RunningGateway.Draft(gateway.Operator, home, "Utkastet som ble slettet")).Text("id");
-        using var editor = await Visitor.For(gateway, home);
-        await editor.Open($"/desk/{home}/saker/{names["deleted"]}/fjern");
+        _names["deleted"] = (await RunningGateway.Draft(gateway.Operator, home, "Utkastet som ble slettet")).Text("id");
+        using var editor = await Visitor.SignInAt(gateway, home);
+        await editor.Open($"/desk/{home}/saker/{_names["deleted"]}/fjern");
         await editor.Press("Slett utkastet");
-        names["proposed"] = await Made(
+        _names["proposed"] = await Create(
             "/v1/activities",
             new
             {
@@ -231,16 +237,16 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                 starts = later,
                 ends = later.AddHours(1),
                 organisers = new[] { declined },
-                partners = new[] { new { id = names["partner"], role = "speaker" } },
+                partners = new[] { new { id = _names["partner"], role = "speaker" } },
                 pools = new { digital = new { } },
             }
         );
         var edit = new { summary = "Endret etter invitasjonen." };
-        await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch($"/v1/activities/{_names["proposed"]}", edit, IfMatch.Any).IsStatus(200);
         await gateway
-            .Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null)
+            .Operator.Post($"/v1/activities/{_names["proposed"]}/organisers/{declined}/leave", null)
             .IsStatus(200);
-        names["offering"] = await Made(
+        _names["offering"] = await Create(
             "/v1/offerings",
             new
             {
@@ -253,27 +259,27 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     }
 
     /// <summary>A joint response that is being written.</summary>
-    private async Task<string> Response(string name, string text)
+    private async Task<string> CreateResponse(string name, string text)
     {
-        names[name] = await Made("/v1/consultations", ExampleItems.Consultation(names["home"]));
-        var there = $"/v1/consultations/{names[name]}";
-        await gateway.Operator.Post($"{there}/open", null).IsStatus(200);
+        _names[name] = await Create("/v1/consultations", ExampleItems.Consultation(_names["home"]));
+        var path = $"/v1/consultations/{_names[name]}";
+        await gateway.Operator.Post($"{path}/open", null).IsStatus(200);
         await gateway
             .Operator.Post(
-                $"{there}/response",
+                $"{path}/response",
                 new
                 {
-                    lead = names["home"],
+                    lead = _names["home"],
                     centres = Array.Empty<string>(),
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                     sections = new[] { new { title = "En", text } },
                 }
             )
             .IsStatus(201);
-        await gateway.Operator.Post($"{there}/response/sections/1/comments", new { text }).IsStatus(201);
+        await gateway.Operator.Post($"{path}/response/sections/1/comments", new { text }).IsStatus(201);
         await gateway
             .Operator.Post(
-                $"{there}/response/sections/1/amendments",
+                $"{path}/response/sections/1/amendments",
                 new
                 {
                     basedOn = 1,
@@ -283,30 +289,30 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
                 }
             )
             .IsStatus(201);
-        return there;
+        return path;
     }
 
     /// <summary>A joint response whose text was corrected before it was submitted.</summary>
-    private async Task Submitted()
+    private async Task CreateSubmitted()
     {
-        var there = $"{await Response("submitted", "Uredigert mening.")}/response";
-        await gateway.Operator.Post($"{there}/amendments/1/reject", new { reason = "Nei" }).IsStatus(200);
-        await gateway.Operator.Post($"{there}/comments/1/resolve", null).IsStatus(200);
-        var version = (await gateway.Operator.Get($"{there}/sections/1")).Tag!;
+        var path = $"{await CreateResponse("submitted", "Uredigert mening.")}/response";
+        await gateway.Operator.Post($"{path}/amendments/1/reject", new { reason = "Nei" }).IsStatus(200);
+        await gateway.Operator.Post($"{path}/comments/1/resolve", null).IsStatus(200);
+        var version = (await gateway.Operator.Get($"{path}/sections/1")).Tag!;
         await gateway
-            .Operator.Put($"{there}/sections/1", new { title = "En", text = "Rettet mening." }, ("If-Match", version))
+            .Operator.Put($"{path}/sections/1", new { title = "En", text = "Rettet mening." }, ("If-Match", version))
             .IsStatus(200);
-        var leader = await gateway.PersonFor(names["home"], "leader");
-        await leader.Post($"{there}/freeze", null).IsStatus(200);
-        await leader.Post($"{there}/signing", null).IsStatus(200);
-        var hash = (await leader.Get($"{there}/sections/1")).Text("hash");
+        var leader = await gateway.CreatePersonFor(_names["home"], "leader");
+        await leader.Post($"{path}/freeze", null).IsStatus(200);
+        await leader.Post($"{path}/signing", null).IsStatus(200);
+        var hash = (await leader.Get($"{path}/sections/1")).Text("hash");
         await leader
             .Put(
-                $"{there}/verdicts/{names["home"]}",
+                $"{path}/verdicts/{_names["home"]}",
                 new { verdict = "sign", read = new[] { new { section = 1, hash } } }
             )
             .IsStatus(200);
-        names["hash"] = (await leader.Post($"{there}/submit", new { channel = "regjeringen.no" }))
+        _names["hash"] = (await leader.Post($"{path}/submit", new { channel = "regjeringen.no" }))
             .IsStatus(201)
             .Text("sha256");
     }
@@ -314,48 +320,48 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// <summary>
     /// An activity with somebody who signed up and somebody who signed off again, both with a private link.
     /// </summary>
-    private async Task<(string Participant, string Left, string? Key)> Activity()
+    private async Task<(string Participant, string Left, string? Key)> CreateActivity()
     {
-        var seat = await gateway.PersonFor(names["elsewhere"], "reader");
+        var seat = await gateway.CreatePersonFor(_names["elsewhere"], "reader");
         var starts = TestClock.Now.AddDays(1);
-        names["activity"] = await Made(
+        _names["activity"] = await Create(
             "/v1/activities",
             new
             {
-                owner = names["home"],
+                owner = _names["home"],
                 kind = "course",
                 title = "Kurs",
                 format = "physical",
                 starts,
                 ends = starts.AddHours(1),
-                organisers = new[] { names["declined"], names["left"] },
-                partners = new[] { new { id = names["partner"], role = "commissioner" } },
+                organisers = new[] { _names["declined"], _names["left"] },
+                partners = new[] { new { id = _names["partner"], role = "commissioner" } },
                 pools = new { physical = new { capacity = 10 } },
             }
         );
-        var there = $"/v1/activities/{names["activity"]}";
-        await gateway.Operator.Post($"{there}/organisers/{names["declined"]}/leave", null).IsStatus(200);
-        await gateway.Operator.Post($"{there}/organisers/{names["left"]}/accept", null).IsStatus(200);
-        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
-        await seat.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
+        var path = $"/v1/activities/{_names["activity"]}";
+        await gateway.Operator.Post($"{path}/organisers/{_names["declined"]}/leave", null).IsStatus(200);
+        await gateway.Operator.Post($"{path}/organisers/{_names["left"]}/accept", null).IsStatus(200);
+        await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        await seat.Post($"{path}/registrations", new { mode = "physical" }).IsStatus(201);
         using var participant = await SignUp("Perolav Strand", "perolav@senteret.example");
-        replacedCode = CodeOf(participant);
+        _replacedCode = CodeOf(participant);
         await participant.Press("Lag ny lenke");
         using var left = await SignUp("Olaug Vik", "olaug@senteret.example");
         await left.Press("Jeg kan ikke komme");
-        names["registration"] = (await gateway.Operator.Get($"{there}/registrations"))
+        _names["registration"] = (await gateway.Operator.Get($"{path}/registrations"))
             .Items.First(it => it.ToString().Contains("Perolav Strand", StringComparison.Ordinal))
             .GetProperty("id")
             .GetString()!;
-        await Minutes(there);
+        await CreateMinutes(path);
         return (CodeOf(participant), CodeOf(left), seat.Key);
     }
 
     private async Task<Visitor> SignUp(string name, string contact)
     {
         Visitor visitor = new(gateway.Public.Http.BaseAddress!);
-        await visitor.Open($"/pamelding/{names["activity"]}");
+        await visitor.Open($"/pamelding/{_names["activity"]}");
         await visitor.Press("Meld meg på", ("navn", name), ("kontakt", contact), ("merknad", "Penicillinallergi"));
         return visitor;
     }
@@ -363,29 +369,25 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     private static string CodeOf(Visitor visitor) => visitor.Path.Split('/')[3];
 
     /// <summary>Minutes and notes, corrected after the first version.</summary>
-    private async Task Minutes(string there)
+    private async Task CreateMinutes(string path)
     {
         await gateway
-            .Operator.Put($"{there}/minutes", new { title = "Referat", text = "Uredigert referat." }, isNew)
+            .Operator.Put($"{path}/minutes", new { title = "Referat", text = "Uredigert referat." }, isNew)
             .IsStatus(201);
         await gateway
-            .Operator.Put(
-                $"{there}/minutes",
-                new { title = "Referat", text = "Rettet referat." },
-                ("If-Match", "\"1\"")
-            )
+            .Operator.Put($"{path}/minutes", new { title = "Referat", text = "Rettet referat." }, ("If-Match", "\"1\""))
             .IsStatus(200);
         await gateway
-            .Operator.Put($"{there}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew)
+            .Operator.Put($"{path}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew)
             .IsStatus(201);
         await gateway
-            .Operator.Put($"{there}/groupwork/1", new { question = "Hva er mulig?" }, ("If-Match", "\"1\""))
+            .Operator.Put($"{path}/groupwork/1", new { question = "Hva er mulig?" }, ("If-Match", "\"1\""))
             .IsStatus(200);
         await gateway
-            .Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew)
+            .Operator.Put($"{path}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew)
             .IsStatus(201);
         await gateway
-            .Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Rettet notat." }, ("If-Match", "\"1\""))
+            .Operator.Put($"{path}/groupwork/1/tables/1", new { notes = "Rettet notat." }, ("If-Match", "\"1\""))
             .IsStatus(200);
     }
 
@@ -393,60 +395,65 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// An activity whose texts were corrected before its report, and an update that was corrected before its
     /// publication.
     /// </summary>
-    private async Task Corrected()
+    private async Task CreateCorrected()
     {
-        names["reported"] = await Made(
+        _names["reported"] = await Create(
             "/v1/activities",
-            ExampleItems.Activity(names["home"], title: "Fjorårets kurs", format: "digital", period: "2020-01")
+            ExampleItems.Activity(_names["home"], title: "Fjorårets kurs", format: "digital", period: "2020-01")
         );
-        var there = $"/v1/activities/{names["reported"]}";
-        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
-        await Minutes(there);
-        await gateway.Operator.Post($"{there}/hold", null, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"{there}/report", null, IfMatch.Any).IsStatus(200);
+        var path = $"/v1/activities/{_names["reported"]}";
+        await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
+        await CreateMinutes(path);
+        await gateway.Operator.Post($"{path}/hold", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/report", null, IfMatch.Any).IsStatus(200);
 
-        names["corrected"] = (await RunningGateway.Draft(gateway.Operator, names["home"], "Uredigert sak")).Text("id");
-        var update = $"/v1/updates/{names["corrected"]}";
+        _names["corrected"] = (await RunningGateway.Draft(gateway.Operator, _names["home"], "Uredigert sak")).Text(
+            "id"
+        );
+        var updatePath = $"/v1/updates/{_names["corrected"]}";
         await gateway
-            .Operator.Patch(update, new { texts = ExampleItems.InBokmal("Rettet sak", "") }, IfMatch.Any)
+            .Operator.Patch(updatePath, new { texts = ExampleItems.InBokmal("Rettet sak", "") }, IfMatch.Any)
             .IsStatus(200);
-        await gateway.Operator.Post($"{update}/publish", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{updatePath}/publish", null, IfMatch.Any).IsStatus(200);
     }
 
     /// <summary>What operations need that show none of this.</summary>
-    private async Task Others()
+    private async Task CreateOthers()
     {
-        receiver = await Receiver.Start();
-        names["webhook"] = await Made("/v1/webhooks", new { url = receiver.Address(), organisation = names["home"] });
-        names["source"] = await Made(
-            $"/v1/centres/{names["home"]}/sources",
-            new { address = receiver.Address(), label = "Nettsiden" }
+        _receiver = await Receiver.Start();
+        _names["webhook"] = await Create(
+            "/v1/webhooks",
+            new { url = _receiver.Address(), organisation = _names["home"] }
         );
-        names["export"] = (await gateway.Public.Get("/v1/export?limit=100"))
+        _names["source"] = await Create(
+            $"/v1/centres/{_names["home"]}/sources",
+            new { address = _receiver.Address(), label = "Nettsiden" }
+        );
+        _names["export"] = (await gateway.Public.Get("/v1/export?limit=100"))
             .Items.Last()
             .GetProperty("address")
             .GetString()!;
-        names["page"] = gateway.Name("side");
+        _names["page"] = gateway.UniqueName("side");
         await gateway
             .Operator.Put(
-                $"/v1/pages/{names["page"]}",
+                $"/v1/pages/{_names["page"]}",
                 new { texts = ExampleItems.InBokmal("Om oss", "Tekst.") },
                 isNew
             )
             .IsStatus(201);
     }
 
-    private async Task<ImmutableArray<Asking>> Everybody(string participant, string left, string? key)
+    private async Task<ImmutableArray<Asking>> CreateAllCallers(string participant, string left, string? key)
     {
-        var home = names["home"];
+        var home = _names["home"];
         return
         [
-            await Leader("own leader", home),
-            await Leader("leader elsewhere", names["elsewhere"]),
-            await Leader("declined centre", names["declined"]),
-            await Leader("partner", names["partner"]),
-            await Removed(),
-            (await With("webhooks.read")) with
+            await SignInLeader("own leader", home),
+            await SignInLeader("leader elsewhere", _names["elsewhere"]),
+            await SignInLeader("declined centre", _names["declined"]),
+            await SignInLeader("partner", _names["partner"]),
+            await CreateRemoved(),
+            (await IssueKeyWith("webhooks.read")) with
             {
                 Name = "key for webhooks",
             },
@@ -456,29 +463,35 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         ];
     }
 
-    private async Task<Asking> Leader(string name, string organisation)
+    private async Task<Asking> SignInLeader(string name, string organisation)
     {
-        var visitor = await Visitor.For(gateway, organisation, "leader");
-        visitors.Add(visitor);
-        return new(name, (await gateway.PersonFor(organisation, "leader")).Key, visitor.Cookies, organisation, null);
+        var visitor = await Visitor.SignInAt(gateway, organisation, "leader");
+        _visitors.Add(visitor);
+        return new(
+            name,
+            (await gateway.CreatePersonFor(organisation, "leader")).Key,
+            visitor.Cookies,
+            organisation,
+            null
+        );
     }
 
     /// <summary>Somebody who was a leader, with the key and the session of that time.</summary>
-    private async Task<Asking> Removed()
+    private async Task<Asking> CreateRemoved()
     {
-        var staying = await Staff();
-        var leader = await Leader("removed colleague", names["home"]);
-        foreach (var person in (await Staff()).Except(staying))
+        var staying = await CreateStaff();
+        var leader = await SignInLeader("removed colleague", _names["home"]);
+        foreach (var person in (await CreateStaff()).Except(staying))
         {
-            await gateway.Operator.Delete($"/v1/centres/{names["home"]}/staff/{person}").IsStatus(204);
+            await gateway.Operator.Delete($"/v1/centres/{_names["home"]}/staff/{person}").IsStatus(204);
         }
 
         return leader;
     }
 
-    private async Task<string[]> Staff() =>
+    private async Task<string[]> CreateStaff() =>
         [
-            .. (await gateway.Operator.Get($"/v1/centres/{names["home"]}/staff?limit=100")).Items.Select(it =>
+            .. (await gateway.Operator.Get($"/v1/centres/{_names["home"]}/staff?limit=100")).Items.Select(it =>
                 it.GetProperty("person").GetString()!
             ),
         ];

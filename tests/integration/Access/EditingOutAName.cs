@@ -35,7 +35,7 @@ public sealed class EditingOutAName(RunningGateway gateway) : IClassFixture<Runn
     public async Task InitializeAsync()
     {
         _network = await SmallNetwork.Start(gateway);
-        _staff = await Visitor.For(gateway, Centre, "leader");
+        _staff = await Visitor.SignInAt(gateway, Centre, "leader");
         _routes.Ids.AddRange([Centre, _network.Id, _network.Member]);
     }
 
@@ -74,18 +74,18 @@ public sealed class EditingOutAName(RunningGateway gateway) : IClassFixture<Runn
     [Fact]
     public async Task only_a_desk_edit_hides_revisions_and_an_invited_centre_keeps_them()
     {
-        var invited = await gateway.Centre();
+        var invited = await gateway.CreateCentre();
         var id = await Create("updates", ExampleItems.Update(Centre, inviteCentres: [invited], publish: true));
-        var revisions = $"/v1/updates/{id}/revisions";
+        var revisionsPath = $"/v1/updates/{id}/revisions";
         await Revise(id, "Andre.");
-        Assert.Equal("1 2", await NumbersAt(revisions, gateway.Public));
+        Assert.Equal("1 2", await NumbersAt(revisionsPath, gateway.Public));
 
         await Save($"saker/{id}", "Lagre endringen", ("tekst-nb", "Tredje."));
         await Revise(id, "Fjerde.");
 
-        Assert.Equal("3 4", await NumbersAt(revisions, gateway.Public));
-        Assert.Equal("3 4", await NumbersAt(revisions, _network.Municipality));
-        Assert.Equal("1 2 3 4", await NumbersAt(revisions, await gateway.KeyFor(invited, "reader")));
+        Assert.Equal("3 4", await NumbersAt(revisionsPath, gateway.Public));
+        Assert.Equal("3 4", await NumbersAt(revisionsPath, _network.Municipality));
+        Assert.Equal("1 2 3 4", await NumbersAt(revisionsPath, await gateway.IssueKeyFor(invited, "reader")));
         await _staff.Open($"/desk/{Centre}/saker/{id}/versjoner");
         var rows = _staff.Page.QuerySelectorAll(".found li");
         Assert.Equal(
@@ -98,18 +98,18 @@ public sealed class EditingOutAName(RunningGateway gateway) : IClassFixture<Runn
     public async Task only_a_desk_edit_that_revises_the_announcement_hides_its_revisions()
     {
         var (id, announcement) = await Announce("Første.");
-        var revisions = $"/v1/updates/{announcement}/revisions";
+        var revisionsPath = $"/v1/updates/{announcement}/revisions";
         await Save($"aktiviteter/{id}", "Lagre", ("program", "18.00 Kaffe"));
         await Program.Patch($"/v1/activities/{id}", new { summary = "Andre." }, IfMatch.Any).IsStatus(200);
         await WaitForAnnouncement(id);
-        Assert.Equal("1 2", await NumbersAt(revisions, gateway.Public));
+        Assert.Equal("1 2", await NumbersAt(revisionsPath, gateway.Public));
 
         await Save($"aktiviteter/{id}", "Lagre", ("om", "Tredje."));
         await WaitForAnnouncement(id);
         await Program.Patch($"/v1/activities/{id}", new { summary = "Fjerde." }, IfMatch.Any).IsStatus(200);
         await WaitForAnnouncement(id);
 
-        Assert.Equal("3 4", await NumbersAt(revisions, gateway.Public));
+        Assert.Equal("3 4", await NumbersAt(revisionsPath, gateway.Public));
     }
 
     [Fact]

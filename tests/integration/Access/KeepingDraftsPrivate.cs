@@ -28,13 +28,13 @@ public sealed class KeepingDraftsPrivate(RunningGateway gateway) : IAsyncLifetim
 
     public async Task InitializeAsync()
     {
-        _centre = await gateway.Centre();
-        _otherCentre = await gateway.Centre();
-        _staff = await Visitor.For(gateway, _centre, "leader");
+        _centre = await gateway.CreateCentre();
+        _otherCentre = await gateway.CreateCentre();
+        _staff = await Visitor.SignInAt(gateway, _centre, "leader");
         _activity = await Create("activities", ExampleItems.Seminar(_centre, network: null));
         await gateway.Operator.Post($"{InApi}/confirm", null, IfMatch.Any).IsStatus(200);
         await gateway.Operator.Post($"{InApi}/open", null, IfMatch.Any).IsStatus(200);
-        _participant = await gateway.PersonFor(_otherCentre, "leader");
+        _participant = await gateway.CreatePersonFor(_otherCentre, "leader");
         await _participant.Post($"{InApi}/registrations", new { mode = "physical" }).IsStatus(201);
         _guest = new(gateway.Public.Http.BaseAddress!);
         await _guest.Open($"/pamelding/{_activity}");
@@ -55,11 +55,11 @@ public sealed class KeepingDraftsPrivate(RunningGateway gateway) : IAsyncLifetim
     public async Task neither_a_participant_nor_another_centre_reads_any_draft()
     {
         await SaveEachKindOfDraft();
-        using var otherLeader = await Visitor.For(gateway, _otherCentre, "leader");
+        using var otherLeader = await Visitor.SignInAt(gateway, _otherCentre, "leader");
         _routes.Values["organisation"] = [_otherCentre];
         _routes.Values["kode"] = [_ownPage.Split('/')[^1]];
 
-        Assert.Empty(_markers.MissingIn(await Read(await gateway.KeyFor(_centre, "leader"), "/v1/")));
+        Assert.Empty(_markers.MissingIn(await Read(await gateway.IssueKeyFor(_centre, "leader"), "/v1/")));
         Assert.Empty(_markers.FoundIn(await Read(_participant, "/v1/")));
         Assert.Empty(_markers.FoundIn(await Read(gateway.Public, "/pamelding/")));
         var desk = await Read(gateway.Public, "/desk/", otherLeader.CookiesFor(otherLeader.Path));
@@ -75,7 +75,7 @@ public sealed class KeepingDraftsPrivate(RunningGateway gateway) : IAsyncLifetim
         await gateway.Operator.Put($"{InApi}/minutes", minutes, ("If-Match", "\"1\"")).IsStatus(200);
         await _guest.Open(_ownPage);
         _guest.ShowsNo("Les referatet");
-        using var reader = await Visitor.For(gateway, _centre, "reader");
+        using var reader = await Visitor.SignInAt(gateway, _centre, "reader");
         await reader.Open($"/desk/{_centre}/aktiviteter/{_activity}/referat");
         reader.Shows("Bare arrangørene kan lese utkastet");
         reader.Shows("Vi drakk kaffe.");
@@ -127,11 +127,13 @@ public sealed class KeepingDraftsPrivate(RunningGateway gateway) : IAsyncLifetim
         await _staff.Follow(offering);
         _routes.Ids.Add(_staff.CurrentId);
 
-        var hearing = $"/v1/consultations/{await Create("consultations", ExampleItems.Consultation(_centre))}";
-        await gateway.Operator.Post($"{hearing}/open", null, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"{hearing}/response", ExampleItems.Response(_centre)).IsStatus(201);
+        var consultationPath = $"/v1/consultations/{await Create("consultations", ExampleItems.Consultation(_centre))}";
+        await gateway.Operator.Post($"{consultationPath}/open", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{consultationPath}/response", ExampleItems.Response(_centre)).IsStatus(201);
         var section = new { title = "Bolig", text = _markers.For("joint text") };
-        await gateway.Operator.Put($"{hearing}/response/sections/1", section, ("If-Match", "\"1\"")).IsStatus(200);
+        await gateway
+            .Operator.Put($"{consultationPath}/response/sections/1", section, ("If-Match", "\"1\""))
+            .IsStatus(200);
     }
 
     private async Task<(string Address, string Body)[]> Read(Client reader, string prefix, string? cookies = null)

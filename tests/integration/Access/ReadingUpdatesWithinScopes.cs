@@ -38,9 +38,9 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         bool sees
     )
     {
-        var (owner, invited) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, invited) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var draft = (await RunningGateway.Draft(gateway.Operator, owner, invite: [invited])).Text("id");
-        var key = await gateway.KeyFor(invited, "editor", permission);
+        var key = await gateway.IssueKeyFor(invited, "editor", permission);
         Assert.Equal(sees ? 200 : 404, (await key.Get($"/v1/updates/{draft}")).Status);
         Assert.Equal(sees, (await key.Get($"/v1/updates?owner={owner}")).Items.Any());
         Assert.Equal(sees, (await key.Get($"/v1/updates?owner={owner}&state=inviting")).Items.Any());
@@ -53,19 +53,19 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     [Fact]
     public async Task tasks_hide_draft_titles_from_a_key_without_the_updates_read_scope()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await RunningGateway.Draft(gateway.Operator, centre, "Hemmelig");
-        var tasks = $"/v1/centres/{centre}/waiting";
+        var tasksPath = $"/v1/centres/{centre}/waiting";
         Assert.Equal(
             "",
-            (await (await gateway.KeyFor(centre, "reader", "notices.read")).Get(tasks))
+            (await (await gateway.IssueKeyFor(centre, "reader", "notices.read")).Get(tasksPath))
                 .Items.Single()
                 .GetProperty("title")
                 .GetString()
         );
         Assert.Equal(
             "Hemmelig",
-            (await (await gateway.KeyFor(centre, "reader", "notices.read", "updates.read")).Get(tasks))
+            (await (await gateway.IssueKeyFor(centre, "reader", "notices.read", "updates.read")).Get(tasksPath))
                 .Items.Single()
                 .GetProperty("title")
                 .GetString()
@@ -75,7 +75,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     [Fact]
     public async Task drafting_from_unpublished_minutes_without_an_activities_scope_gets_404()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var proposed = ExampleItems.Activity(centre, format: "digital", period: "2020-01");
         var activity = (await gateway.Operator.Post("/v1/activities", proposed)).IsStatus(201).Text("id");
         await gateway
@@ -88,16 +88,16 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         var draft = new { owner = centre, source = new { activity, part = "minutes" } };
         Assert.Equal(
             404,
-            (await (await gateway.KeyFor(centre, "editor", "updates.write")).Post("/v1/updates", draft)).Status
+            (await (await gateway.IssueKeyFor(centre, "editor", "updates.write")).Post("/v1/updates", draft)).Status
         );
-        await (await gateway.KeyFor(centre, "editor", "updates.write", "activities.write"))
+        await (await gateway.IssueKeyFor(centre, "editor", "updates.write", "activities.write"))
             .Post("/v1/updates", draft)
             .IsStatus(201);
     }
 
     private async Task Sees(string permission, bool sees)
     {
-        var (centre, network) = (await gateway.Centre(), await gateway.Network());
+        var (centre, network) = (await gateway.CreateCentre(), await gateway.CreateNetwork());
         var members = new[] { new { member = centre, role = "member" } };
         await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members }).IsStatus(200);
         var draft = (await RunningGateway.Draft(gateway.Operator, centre)).Text("id");
@@ -109,7 +109,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         )
             .IsStatus(201)
             .Text("id");
-        var key = await gateway.KeyFor(centre, "leader", permission);
+        var key = await gateway.IssueKeyFor(centre, "leader", permission);
         foreach (
             var path in new[]
             {

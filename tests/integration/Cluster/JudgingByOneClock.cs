@@ -15,7 +15,7 @@ public class JudgingByOneClock
     [PostgresFact]
     public async Task membership_times_are_converted_between_a_skewed_silo_clock_and_the_database_clock()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         KeptMembers kept = new();
         SteppingClock ahead = new(TestClock.Real.GetUtcNow() + hour);
@@ -50,7 +50,7 @@ public class JudgingByOneClock
     [PostgresFact]
     public async Task joining_deletes_a_membership_row_with_a_future_generation_at_the_silos_own_address()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         LocalSilo silo = new();
         var later = silo.SiloAddress.Generation + 1;
@@ -69,14 +69,14 @@ public class JudgingByOneClock
 
         Assert.Equal(
             new long[] { 5, later },
-            await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation")
+            await storage.ReadNumbers("SELECT generation::bigint AS number FROM membership ORDER BY generation")
         );
     }
 
     [PostgresFact]
     public async Task cleanup_deletes_old_membership_rows_of_every_status_except_active()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         await storage.Run(
             $"""
@@ -94,7 +94,7 @@ public class JudgingByOneClock
 
         Assert.Equal(
             new long[] { 10, 20, 30, 32, 40, 50, 60 },
-            await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation")
+            await storage.ReadNumbers("SELECT generation::bigint AS number FROM membership ORDER BY generation")
         );
     }
 

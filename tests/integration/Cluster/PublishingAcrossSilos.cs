@@ -24,13 +24,13 @@ public class PublishingAcrossSilos
             ExampleItems.Update("fjord", "Åpen dag", body: "Velkommen!", inviteCentres: ["fjell"], publish: true)
         );
         var id = update.GetProperty("id").GetString()!;
-        Assert.Equal([id], await Reader.Feed(cluster.Client, "centres/fjord"));
-        Assert.Empty(await Reader.Feed(cluster.Client, "centres/fjell"));
+        Assert.Equal([id], await Reader.ReadFeed(cluster.Client, "centres/fjord"));
+        Assert.Empty(await Reader.ReadFeed(cluster.Client, "centres/fjell"));
 
         await Post(cluster, $"/v1/updates/{id}/consents/fjell", new { answer = "accept" });
 
-        Assert.Equal([id], await Reader.Feed(cluster.Client, "centres/fjell"));
-        Assert.Equal([id], await Reader.Feed(cluster.Client, "joint"));
+        Assert.Equal([id], await Reader.ReadFeed(cluster.Client, "centres/fjell"));
+        Assert.Equal([id], await Reader.ReadFeed(cluster.Client, "joint"));
     }
 
     /// <summary>A busy silo can answer 503 and still create the centre. The next attempt then gets 412.</summary>

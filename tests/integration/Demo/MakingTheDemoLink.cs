@@ -12,7 +12,7 @@ public sealed class MakingTheDemoLink
     [Theory, OnDatabases]
     public async Task an_existing_database_gets_no_demo_link_even_with_the_demo_leaders_id(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database, SiloHost.WholeDemoFile);
         var person = silo.Grains.Person(DemoLeader.LeaderId);
         await person.Register(ByOperator("register"), new("Eksempelleder", null), none).Succeeds();
@@ -24,7 +24,7 @@ public sealed class MakingTheDemoLink
     [Theory, OnDatabases]
     public async Task the_demo_link_covers_only_the_demo_roles_that_are_unchanged(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await silo.Get<DemoNetwork>().Load(SiloHost.WholeDemoFile, none);
         var events = await Events(silo);

@@ -13,23 +13,23 @@ namespace NetworkBackend.Tests.Demo;
 public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     : IClassFixture<ReadingTheDemoSite.EnglishDemo>
 {
-    private readonly AgendaOutputs site = new(gateway);
+    private readonly AgendaOutputs _site = new(gateway);
 
     [Fact]
     public async Task the_front_page_omits_centres_without_hours_or_telephone_but_the_list_of_centres_has_them()
     {
         const string Bikuben = ".doors a[href$='/bikuben']";
-        var front = await site.Page("/en");
+        var front = await _site.ReadPage("/en");
 
         Assert.Equal(5, front.QuerySelectorAll(".doors li").Length);
         Assert.Null(front.QuerySelector(Bikuben));
-        Assert.NotNull((await site.Page("/en/sentre")).QuerySelector(Bikuben));
+        Assert.NotNull((await _site.ReadPage("/en/sentre")).QuerySelector(Bikuben));
     }
 
     [Fact]
     public async Task the_front_page_has_three_days_and_begins_its_responses_with_the_newest_sent_one()
     {
-        var front = await site.Page("/en");
+        var front = await _site.ReadPage("/en");
 
         Assert.Equal(3, front.QuerySelectorAll(".days > div").Length);
         Assert.Equal(
@@ -41,7 +41,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     [Fact]
     public async Task a_regional_centres_newest_post_stands_with_its_owner_and_not_with_a_co_publisher()
     {
-        var row = (await site.Page("/en")).QuerySelector(".regional a[href$='/kbt']")!.Closest("li")!;
+        var row = (await _site.ReadPage("/en")).QuerySelector(".regional a[href$='/kbt']")!.Closest("li")!;
 
         Assert.Contains("Arendalsuka", row.TextContent, StringComparison.Ordinal);
     }
@@ -49,7 +49,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     [Fact]
     public async Task a_centres_page_names_a_daily_offering_once_and_explains_subscriptions_once()
     {
-        var page = await site.Page("/en/sentre/eksempel-mjosa");
+        var page = await _site.ReadPage("/en/sentre/eksempel-mjosa");
 
         var coffee = Assert.Single(page.QuerySelectorAll(".days li"), it =>
             it.QuerySelector("a")!.TextContent == "Morning coffee"
@@ -74,7 +74,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     {
         foreach (var prefix in (string[])["/en", ""])
         {
-            var text = (await site.Page(prefix + path)).QuerySelector($"main :is({selector})")!;
+            var text = (await _site.ReadPage(prefix + path)).QuerySelector($"main :is({selector})")!;
 
             Assert.Equal("en", text.Closest("[lang]")!.GetAttribute("lang"));
         }
@@ -84,22 +84,28 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     public async Task an_open_consultation_says_until_when_it_takes_responses() =>
         Assert.StartsWith(
             "Open for responses until ",
-            (await site.Page("/en/horingssvar")).QuerySelector("h2 + div .card .small")!.TextContent.Trim(),
+            (await _site.ReadPage("/en/horingssvar")).QuerySelector("h2 + div .card .small")!.TextContent.Trim(),
             StringComparison.Ordinal
         );
 
     [Theory, InlineData("eksempelnettverket", 1), InlineData("laeringsnettverk-rogaland", 0)]
     public async Task a_network_offers_its_calendar_until_it_has_ended(string network, int links) =>
-        Assert.Equal(links, (await site.Page($"/en/nettverk/{network}")).QuerySelectorAll("a[href^='webcal:']").Length);
+        Assert.Equal(
+            links,
+            (await _site.ReadPage($"/en/nettverk/{network}")).QuerySelectorAll("a[href^='webcal:']").Length
+        );
 
     [Fact]
     public async Task the_news_page_has_a_story_before_its_filters() =>
-        Assert.Equal("article", (await site.Page("/en/nyheter")).QuerySelector("main article, main nav")!.LocalName);
+        Assert.Equal(
+            "article",
+            (await _site.ReadPage("/en/nyheter")).QuerySelector("main article, main nav")!.LocalName
+        );
 
     [Theory, InlineData("nothing+about+us"), InlineData("ingenting")]
     public async Task search_results_for_a_series_have_their_periods_and_not_its_key(string words)
     {
-        var results = (await site.Page($"/en/sok?q={words}")).QuerySelectorAll(".found li");
+        var results = (await _site.ReadPage($"/en/sok?q={words}")).QuerySelectorAll(".found li");
 
         Assert.Equal(
             ["2023", "February 2022", "September 2022"],
@@ -111,7 +117,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     [Fact]
     public async Task past_activities_have_each_heading_once_and_a_year_without_a_month_as_such()
     {
-        var page = await site.Page("/en/aktiviteter?tidligere=ja");
+        var page = await _site.ReadPage("/en/aktiviteter?tidligere=ja");
         string[] headings = [.. page.QuerySelectorAll(".month :is(h2, h3)").Select(it => it.Text().Trim())];
 
         Assert.Equal(headings.Distinct(), headings);
@@ -122,8 +128,8 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     [Fact]
     public async Task the_front_page_counts_omitted_centres_names_a_later_activity_and_introduces_the_network()
     {
-        var front = await site.Page("/en");
-        var all = (await site.Page("/en/sentre")).QuerySelector(".doors")!.ChildElementCount;
+        var front = await _site.ReadPage("/en");
+        var all = (await _site.ReadPage("/en/sentre")).QuerySelector(".doors")!.ChildElementCount;
 
         Assert.Equal($"There are {all - 3} more centres.", front.QuerySelector(".omitted.on-phones")!.TextContent);
         Assert.StartsWith("Later: ", front.QuerySelector(".later")!.TextContent, StringComparison.Ordinal);
@@ -133,7 +139,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     [Fact]
     public async Task a_search_for_conference_finds_the_three_national_conferences()
     {
-        var titles = (await site.Page("/en/sok?q=conference")).QuerySelectorAll(".found h3");
+        var titles = (await _site.ReadPage("/en/sok?q=conference")).QuerySelectorAll(".found h3");
 
         Assert.Equal(3, titles.Count(it => it.TextContent.Trim() == "Nothing about us without us"));
     }
@@ -151,7 +157,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
     [Fact]
     public async Task an_offerings_form_names_the_language_of_each_written_title()
     {
-        using var editor = await Visitor.For(gateway, "eksempel-mjosa");
+        using var editor = await Visitor.SignInAt(gateway, "eksempel-mjosa");
         await editor.Open("/desk/eksempel-mjosa/aktiviteter?sprak=en");
         await editor.Follow("Morning coffee");
 

@@ -21,13 +21,13 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 {
     private static readonly string[] examples = ["eksempel-mjosa", "eksempel-midt", "eksempel-lagen", "eksempel-fjell"];
     private static readonly CancellationToken none = CancellationToken.None;
-    private readonly DemoGateway gateway = new();
+    private readonly DemoGateway _gateway = new();
 
-    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+    private IGrainFactory Grains => _gateway.Services.GetRequiredService<IGrainFactory>();
 
     public Task InitializeAsync() => Task.CompletedTask;
 
-    public Task DisposeAsync() => gateway.DisposeAsync();
+    public Task DisposeAsync() => _gateway.DisposeAsync();
 
     [Fact]
     public Task the_demo_walkthrough_succeeds_on_the_night_of_christmas_eve() => Try("2026-12-24T23:00+01:00");
@@ -43,24 +43,24 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task Try(string moment)
     {
-        gateway.Loaded = DateTimeOffset.Parse(moment, CultureInfo.InvariantCulture).ToUniversalTime();
-        await gateway.InitializeAsync();
-        await IsAlive();
+        _gateway.Loaded = DateTimeOffset.Parse(moment, CultureInfo.InvariantCulture).ToUniversalTime();
+        await _gateway.InitializeAsync();
+        await AssertAlive();
         await MarksExamples();
-        using Visitor newcomer = new(gateway.Public.Http.BaseAddress!);
+        using Visitor newcomer = new(_gateway.Public.Http.BaseAddress!);
         await HidesExamplesFromSearchEngines(newcomer);
         await SignsInOnce(newcomer);
         await PublishesTogether(newcomer);
         await SignsTogether(newcomer);
         await OrganisesTogether(newcomer);
         await PostsAsAMunicipality(newcomer);
-        await IsNoOperator(newcomer);
+        await AssertNotOperator(newcomer);
     }
 
-    private async Task IsAlive()
+    private async Task AssertAlive()
     {
-        Assert.Contains(await Grains.DoorQueries.Now(gateway.Loaded, none), it => it.State == DoorState.Open);
-        var today = Oslo.DayOf(gateway.Loaded);
+        Assert.Contains(await Grains.DoorQueries.Now(_gateway.Loaded, none), it => it.State == DoorState.Open);
+        var today = Oslo.DayOf(_gateway.Loaded);
         foreach (var centre in examples)
         {
             var news = await Grains.FeedQueries.Page(FeedId.OfCentre(new(centre)), long.MaxValue, 100, none);
@@ -79,7 +79,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
                 tasks.Select(it => it.Type).Where(it => it != WaitingTypes.Discussion).Order(StringComparer.Ordinal)
             );
             Assert.Equal(centre == "eksempel-mjosa", tasks.Any(it => it.Type == WaitingTypes.Discussion));
-            Assert.DoesNotContain(tasks, it => it.Deadline <= gateway.Loaded);
+            Assert.DoesNotContain(tasks, it => it.Deadline <= _gateway.Loaded);
             var course = tasks.Single(it => it.Type == WaitingTypes.Call).Activity!.Value;
             Assert.Equal(1, (await Grains.Activity(course).Get(Caller.System, none)).Value!.Pools.Single().Waiting);
         }
@@ -90,25 +90,25 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         foreach (var centre in examples)
         {
             Assert.All(await ItemsInFeed(centre), it => Assert.Matches(ExampleSentence(), it));
-            AreMarked(await InCalendar($"centres/{centre}", "DESCRIPTION"), "oppdiktet eksempel");
+            AssertMarked(await InCalendar($"centres/{centre}", "DESCRIPTION"), "oppdiktet eksempel");
             Assert.DoesNotContain(await TitlesInFeed(centre), it =>
                 it.StartsWith("Eksempel", StringComparison.Ordinal)
             );
 
             // Discreet calendars leave the title out.
-            AreMarked(await InCalendar($"centres/{centre}/offerings", "LOCATION"));
+            AssertMarked(await InCalendar($"centres/{centre}/offerings", "LOCATION"));
         }
 
         Assert.DoesNotContain(await ItemsInFeed("sagatun"), it => it.Contains("oppdikt", StringComparison.Ordinal));
-        var open = (await gateway.Public.Get("/v1/activities?state=open")).Items.First().GetProperty("id");
-        AreMarked(await InCalendar($"appointments/{open}", "LOCATION"));
+        var open = (await _gateway.Public.Get("/v1/activities?state=open")).Items.First().GetProperty("id");
+        AssertMarked(await InCalendar($"appointments/{open}", "LOCATION"));
         Assert.Contains(
             "Ikke skriv ekte navn",
-            await gateway.Public.Http.GetStringAsync($"/pamelding/{open}"),
+            await _gateway.Public.Http.GetStringAsync($"/pamelding/{open}"),
             StringComparison.Ordinal
         );
 
-        static void AreMarked(string[] texts, string mark = "eksempel")
+        static void AssertMarked(string[] texts, string mark = "eksempel")
         {
             Assert.NotEmpty(texts);
             Assert.All(texts, it => Assert.Contains(mark, it, StringComparison.OrdinalIgnoreCase));
@@ -117,8 +117,8 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task SignsInOnce(Visitor newcomer)
     {
-        var codes = (await gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(none))!;
-        using Visitor second = new(gateway.Public.Http.BaseAddress!);
+        var codes = (await _gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(none))!;
+        using Visitor second = new(_gateway.Public.Http.BaseAddress!);
         await second.Open(DemoSignInPages.SignInPathFor(codes, "nb"));
         await newcomer.Open(DemoSignInPages.SignInPathFor(codes, "nn"));
         await newcomer.Press("Logg inn");
@@ -185,7 +185,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task OrganisesTogether(Visitor newcomer)
     {
-        var day = gateway.Loaded.AddDays(10).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var day = _gateway.Loaded.AddDays(10).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await newcomer.Open("/desk/eksempel-fjell");
         await newcomer.Follow("Arranger noe sammen");
         Assert.Equal("eksempel-lagen", newcomer.Page.QuerySelector("input[name=spor]")!.GetAttribute("value"));
@@ -214,7 +214,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         newcomer.Shows("Hilsen fra rådhuset");
     }
 
-    private async Task IsNoOperator(Visitor newcomer)
+    private async Task AssertNotOperator(Visitor newcomer)
     {
         foreach (var page in new[] { "/desk/sagatun", "/drift" })
         {
@@ -223,7 +223,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         }
 
         await newcomer.Open(
-            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(none)}"
+            $"/logg-inn?kode={await _gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(none)}"
         );
         await newcomer.Press("Logg inn");
         newcomer.Shows("Demonettverket er lastet inn");
@@ -231,19 +231,19 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
 
     private async Task<string[]> TitlesInFeed(string centre)
     {
-        var feed = XDocument.Parse(await gateway.Public.Http.GetStringAsync($"/feeds/centres/{centre}.rss"));
+        var feed = XDocument.Parse(await _gateway.Public.Http.GetStringAsync($"/feeds/centres/{centre}.rss"));
         return [.. feed.Descendants("item").Select(it => it.Element("title")!.Value)];
     }
 
     private async Task<string[]> ItemsInFeed(string centre)
     {
-        var feed = XDocument.Parse(await gateway.Public.Http.GetStringAsync($"/feeds/centres/{centre}.rss"));
+        var feed = XDocument.Parse(await _gateway.Public.Http.GetStringAsync($"/feeds/centres/{centre}.rss"));
         return [.. feed.Descendants("item").Select(it => it.Value)];
     }
 
     private async Task<string[]> InCalendar(string calendar, string property)
     {
-        var folded = await gateway.Public.Http.GetStringAsync($"/calendars/{calendar}.ics");
+        var folded = await _gateway.Public.Http.GetStringAsync($"/calendars/{calendar}.ics");
         var lines = folded.Replace("\r\n ", "", StringComparison.Ordinal).Split('\n');
         return [.. lines.Where(it => it.StartsWith(property, StringComparison.Ordinal))];
     }

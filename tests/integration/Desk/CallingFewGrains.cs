@@ -14,10 +14,10 @@ public class CallingFewGrains(CallingFewGrains.RecordingGateway gateway)
     [Fact]
     public async Task the_list_of_updates_names_co_publishers_without_calling_any_update()
     {
-        var owner = await gateway.Centre();
-        var invited = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var invited = await gateway.CreateCentre();
         await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
-        using var editor = await Visitor.For(gateway, owner);
+        using var editor = await Visitor.SignInAt(gateway, owner);
         gateway.CalledInterfaces.Clear();
 
         await editor.Open($"/desk/{owner}/saker");
@@ -30,7 +30,7 @@ public class CallingFewGrains(CallingFewGrains.RecordingGateway gateway)
     [Theory, InlineData(true, "/pictures/"), InlineData(false, "/desk/")]
     public async Task only_the_thumbnail_of_a_public_photo_has_its_public_address(bool publish, string prefix)
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         using ByteArrayContent drawing = new(Drawings.Png(60, 40));
         var uploaded = await gateway.Operator.Send(
             "POST",
@@ -46,7 +46,7 @@ public class CallingFewGrains(CallingFewGrains.RecordingGateway gateway)
             publish,
         };
         await gateway.Operator.Post("/v1/updates", update).IsStatus(201);
-        using var editor = await Visitor.For(gateway, owner);
+        using var editor = await Visitor.SignInAt(gateway, owner);
         await editor.Open($"/desk/{owner}/saker");
 
         await editor.Open(editor.Page.QuerySelector("img.thumb")!.GetAttribute("src")!);
@@ -61,7 +61,7 @@ public class CallingFewGrains(CallingFewGrains.RecordingGateway gateway)
         var (_, centre, activity) = await Activities.RegisteringByName.Open(gateway, seats: 5);
         var contact = new { email = gateway.Mailbox("post") };
         await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact }, IfMatch.Any).IsStatus(200);
-        await gateway.PersonFor(centre, "leader");
+        await gateway.CreatePersonFor(centre, "leader");
         gateway.CalledInterfaces.Clear();
         await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.Start(default);
         await Waiting.Until(() => gateway.CalledInterfaces.Contains(typeof(IWaitingQueries)));
@@ -71,7 +71,7 @@ public class CallingFewGrains(CallingFewGrains.RecordingGateway gateway)
         {
             var address = gateway.Mailbox("gjest");
             using var guest = await gateway.SignUp(activity, name, address);
-            await gateway.Mail(address);
+            await gateway.WaitForMail(address);
         }
 
         // The regular round still lists them every minute.

@@ -84,7 +84,7 @@ public class ChangingTheSame(RunningGateway gateway)
     [Fact]
     public async Task a_conflict_with_ones_own_other_tab_is_attributed_to_oneself()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Open($"{writer.Path}/senteret");
         var tab = writer.Page;
         await writer.Press("Lagre", ("om", "Åpent for alle."), ("telefon", "62 00 00 00"));
@@ -182,7 +182,7 @@ public class ChangingTheSame(RunningGateway gateway)
         var (one, other) = await Colleagues();
         using var disposed = one;
         using var alsoDisposed = other;
-        var (first, second) = (gateway.Name("vaffel"), gateway.Name("bolle"));
+        var (first, second) = (gateway.UniqueName("vaffel"), gateway.UniqueName("bolle"));
         await one.Open($"{one.Path}/hjelpeord");
         await other.Open(one.Address);
         await Entry(one, "", ("ord", first), ("til-0", "116 123"));
@@ -215,8 +215,8 @@ public class ChangingTheSame(RunningGateway gateway)
 
     private async Task<(Visitor One, Visitor Other)> Colleagues()
     {
-        var centre = await gateway.Centre();
-        return (await Visitor.For(gateway, centre), await Visitor.For(gateway, centre));
+        var centre = await gateway.CreateCentre();
+        return (await Visitor.SignInAt(gateway, centre), await Visitor.SignInAt(gateway, centre));
     }
 
     /// <summary>What the page shows of both versions.</summary>

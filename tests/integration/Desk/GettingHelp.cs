@@ -9,7 +9,7 @@ public class GettingHelp(RunningGateway gateway)
     [InlineData("Nynorsk")]
     public async Task each_desk_page_links_to_its_own_help_section(string language)
     {
-        using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        using var leader = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
         if (language == "Nynorsk")
         {
             await leader.Follow(language);
@@ -44,8 +44,8 @@ public class GettingHelp(RunningGateway gateway)
     [Fact]
     public async Task a_page_without_topics_of_its_own_links_to_the_help_of_its_section()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Follow("La brukere evaluere en tjeneste");
 
         var help = leader.Page.QuerySelectorAll("header nav a").Single(it => it.TextContent == "Hjelp");
@@ -56,7 +56,7 @@ public class GettingHelp(RunningGateway gateway)
     [Fact]
     public async Task the_help_page_lists_every_topic_in_its_table_of_contents()
     {
-        using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        using var leader = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
 
         await leader.Follow("Hjelp");
 
@@ -71,8 +71,8 @@ public class GettingHelp(RunningGateway gateway)
     [Fact]
     public async Task a_member_organisations_help_omits_the_sections_for_centres()
     {
-        var member = await gateway.Member();
-        using var partner = await Visitor.For(gateway, member, "reader");
+        var member = await gateway.CreateMember();
+        using var partner = await Visitor.SignInAt(gateway, member, "reader");
 
         await partner.Follow("Hjelp");
 

@@ -11,8 +11,8 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     [InlineData("senteret", "Opplysningene er lagret."), InlineData("apningstider", "Åpningstidene er lagret.")]
     public async Task one_save_stores_the_phone_number_the_summary_and_the_opening_hours(string page, string done)
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/{page}");
         foreach (var (number, opens) in new[] { ("62 00 00 01", "09:00"), ("62 00 00 02", "10:00") })
         {
@@ -40,8 +40,8 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     ]
     public async Task a_refused_profile_or_opening_hours_field_saves_neither(string page, string field, string wrong)
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/{page}");
         var closes = field == "til-alle" ? wrong : "16:00";
         var email = field == "epost" ? wrong : "";
@@ -66,8 +66,8 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     [Fact]
     public async Task editing_an_offering_warns_of_its_unchanged_translation()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/ny");
         await kari.Press(
             "Publiser",
@@ -86,7 +86,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     [Fact]
     public async Task editing_an_update_warns_of_its_unchanged_translation()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await kari.Follow("Skriv en sak");
         await kari.Press("nynorsk", ("tittel-nb", "Fest"), ("tekst-nb", "Fredag."));
         await kari.Press("Publiser", ("tittel-nn", "Fest"), ("tekst-nn", "Fredag, ikkje før."));
@@ -99,20 +99,20 @@ public class LeavingNothingOutdated(RunningGateway gateway)
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task renaming_a_centre_updates_only_announcements_with_unedited_text(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var owner = await on.Centre();
+            var owner = await host.CreateCentre();
             var tagged = await Announce(new { tags = new[] { owner } });
             var edited = await Announce(new { texts = ExampleItems.InBokmal("Fagdag", "Egne ord.") });
 
-            await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, IfMatch.Any).IsStatus(200);
+            await host.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, IfMatch.Any).IsStatus(200);
 
-            Assert.Contains("Nyhuset", $"{(await on.Public.Get(tagged)).Json}", StringComparison.Ordinal);
-            Assert.Contains("Egne ord.", $"{(await on.Public.Get(edited)).Json}", StringComparison.Ordinal);
+            Assert.Contains("Nyhuset", $"{(await host.Public.Get(tagged)).Json}", StringComparison.Ordinal);
+            Assert.Contains("Egne ord.", $"{(await host.Public.Get(edited)).Json}", StringComparison.Ordinal);
 
             async Task<string> Announce(object change)
             {
-                var activity = await on.Operator.Post(
+                var activity = await host.Operator.Post(
                     "/v1/activities",
                     ExampleItems.Activity(
                         owner,
@@ -124,10 +124,10 @@ public class LeavingNothingOutdated(RunningGateway gateway)
                     )
                 );
                 var id = activity.IsStatus(201).Text("id");
-                await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
+                await host.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
                 var path = $"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}";
-                await Tests.Waiting.Until(async () => (await on.Public.Get(path)).Status == 200);
-                await on.Operator.Patch(path, change, IfMatch.Any).IsStatus(200);
+                await Tests.Waiting.Until(async () => (await host.Public.Get(path)).Status == 200);
+                await host.Operator.Patch(path, change, IfMatch.Any).IsStatus(200);
                 return path;
             }
         });

@@ -9,8 +9,8 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
     [Fact]
     public async Task the_desk_compresses_only_requests_that_no_other_site_can_have_caused()
     {
-        var centre = await gateway.Centre();
-        using var editor = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var editor = await Visitor.SignInAt(gateway, centre);
         using HttpClient browser = new(new SocketsHttpHandler(), disposeHandler: true);
         browser.BaseAddress = gateway.Public.Http.BaseAddress;
 
@@ -37,8 +37,8 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
     [InlineData("/hjelp")]
     public async Task a_first_visit_to_a_desk_page_downloads_at_most_70_kilobytes(string page)
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         using HttpClient browser = new(new SocketsHttpHandler(), disposeHandler: true);
         browser.BaseAddress = gateway.Public.Http.BaseAddress;
         browser.DefaultRequestHeaders.Add("Cookie", leader.Cookies);
@@ -58,7 +58,7 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
     [Fact]
     public async Task only_the_public_page_of_an_update_offers_its_largest_picture()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         using ByteArrayContent drawing = new(Drawings.Png(1600, 40));
         var uploaded = await gateway.Operator.Send(
             "POST",
@@ -80,7 +80,7 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
                 }
             )
         ).Text("id");
-        using var editor = await Visitor.For(gateway, owner);
+        using var editor = await Visitor.SignInAt(gateway, owner);
 
         Assert.Equal("1600w", await WidestOn($"/nyheter/{id}"));
 

@@ -11,7 +11,7 @@ public class PressingButtons(RunningGateway gateway)
     [Fact]
     public async Task a_form_without_a_button_saves_a_draft_and_an_unknown_button_changes_nothing()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await kari.Follow("Skriv en sak");
         await kari.Press("Publiser", ("knapp", null), ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."));
         var item = kari.Path;
@@ -31,8 +31,8 @@ public class PressingButtons(RunningGateway gateway)
     [Fact]
     public async Task abandoning_a_response_needs_its_own_button_and_the_erase_buttons_erase_texts()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/svar/ny");
         await kari.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Departementet"), ("frist", "2099-01-19"));
         await kari.Press("Skriv sammen først", ("med", null));
@@ -66,8 +66,8 @@ public class PressingButtons(RunningGateway gateway)
     [Fact]
     public async Task a_course_is_published_with_all_its_dates_in_one_step_or_not_saved()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var kari = await Visitor.For(gateway, centre);
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Det som skjer");
         await kari.Follow("Flere ganger");
         await kari.PublishActivity(
@@ -101,8 +101,8 @@ public class PressingButtons(RunningGateway gateway)
     [Fact]
     public async Task staff_can_print_certificates_and_erase_texts_and_evaluation_answers_after_an_activity()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         var (starts, ends) = (TypedTime.Of(TypedTime.Soon), TypedTime.Of(TypedTime.Soon.AddHours(3)));
         await kari.PublishActivity(("tittel", "Tur"), ("om", "Med Navngitt"), ("fra", starts), ("til", ends));
@@ -145,8 +145,8 @@ public class PressingButtons(RunningGateway gateway)
     [Fact]
     public async Task staff_can_erase_an_ended_offering_and_correct_a_withdrawal_reason()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/ny");
         await kari.Press("Publiser", ("tittel-nb", "Hos Navngitt"), ("uten-tider", "on"), ("nett", "on"));
         await kari.Follow("Hos Navngitt");

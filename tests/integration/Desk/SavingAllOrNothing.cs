@@ -16,10 +16,10 @@ public class SavingAllOrNothing(RunningGateway gateway)
 
     [Theory, OnDatabases]
     public Task a_new_alt_text_and_file_version_become_public_only_when_the_update_is_saved(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var centre = await on.Centre();
-            using var kari = await Visitor.For(on, centre);
+            var centre = await host.CreateCentre();
+            using var kari = await Visitor.SignInAt(host, centre);
             var (picture, file) = await PublishWithAttachments(kari);
 
             await kari.Press("Forhåndsvis", ("alt", "Et fjell"), ($"fil-ny-{file}", Pdf("andre")));
@@ -38,9 +38,9 @@ public class SavingAllOrNothing(RunningGateway gateway)
 
             async Task<(string, int)> Shown()
             {
-                var alt = await AltOf(on, picture);
-                Assert.Equal(alt, await AltInFeed(on, centre));
-                var files = on.Services.GetRequiredService<IGrainFactory>().FileQueries;
+                var alt = await AltOf(host, picture);
+                Assert.Equal(alt, await AltInFeed(host, centre));
+                var files = host.Services.GetRequiredService<IGrainFactory>().FileQueries;
                 return (alt, (await files.Serve(Caller.Public, new(file), number: null, default))!.File.Number);
             }
         });
@@ -48,8 +48,8 @@ public class SavingAllOrNothing(RunningGateway gateway)
     [Fact]
     public async Task a_new_alt_text_reaches_the_feeds_after_a_crash_following_the_commit()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         var (picture, _) = await PublishWithAttachments(kari);
         Assert.Equal("Et bål", await AltInFeed(gateway, centre));
         var (store, stream) = (gateway.Services.GetRequiredService<IEventStore>(), $"picture/b:{picture}");
@@ -77,9 +77,9 @@ public class SavingAllOrNothing(RunningGateway gateway)
     [Fact]
     public async Task a_co_organiser_can_save_an_activity_but_not_change_the_owners_alt_text()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var kari = await Visitor.For(gateway, centre);
-        using var ola = await Visitor.For(gateway, other);
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var kari = await Visitor.SignInAt(gateway, centre);
+        using var ola = await Visitor.SignInAt(gateway, other);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press("Lagre", ("tittel", "Tur"), ("spor", other), ("bilde", WritingTogether.Picture()));
         await kari.Press("Lagre", ("alt", "Et bål"));
@@ -101,8 +101,8 @@ public class SavingAllOrNothing(RunningGateway gateway)
     [Fact]
     public async Task the_alt_text_of_a_centres_picture_is_saved_only_with_a_valid_profile()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/senteret");
         await kari.PressEnter(("alt", "Huset"), ("bilde", WritingTogether.Picture()));
         var picture = Typist.ValueOf(kari, "bilde-id")!;
@@ -116,13 +116,13 @@ public class SavingAllOrNothing(RunningGateway gateway)
     [Fact]
     public async Task drafting_news_from_minutes_is_idempotent_and_a_refusal_saves_neither()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press("Lagre", ("tittel", "Møte"));
         PartSource source = new(new(kari.CurrentId), PartId.Minutes, Version: 0);
         var (minutes, update) = (Grains.Proceedings(source.Activity), Grains.Update(new("upd-fromminutes1")));
-        Command command = new(TestCaller.Editor(new(centre)), gateway.Name("minutes"), "");
+        Command command = new(TestCaller.Editor(new(centre)), gateway.UniqueName("minutes"), "");
         PartText text = new("Referat", "Første.");
 
         // The command was interrupted after its first step, and somebody has written on.
@@ -147,14 +147,14 @@ public class SavingAllOrNothing(RunningGateway gateway)
     [Fact]
     public async Task news_drafted_from_minutes_includes_the_group_work()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press("Lagre", ("tittel", "Møte"));
-        var minutes = $"/desk/{centre}/aktiviteter/{kari.CurrentId}/referat";
+        var minutesPath = $"/desk/{centre}/aktiviteter/{kari.CurrentId}/referat";
         foreach (var (part, title) in new[] { ("/1", "Hva"), ("/2", "Hvem"), ("/1-1", "Bord"), ("", "Referat") })
         {
-            await kari.Open(minutes + part);
+            await kari.Open(minutesPath + part);
             await kari.Press("Lagre", ("tittel-tekst", title), ("tekst-tekst", $"Om {title}"));
         }
 
@@ -169,8 +169,8 @@ public class SavingAllOrNothing(RunningGateway gateway)
     [Fact]
     public async Task a_copy_of_a_withdrawn_update_has_the_attachments_that_still_exist()
     {
-        var owner = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, owner);
+        var owner = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, owner);
         var (picture, file) = await PublishWithAttachments(kari);
         var copyOf = kari.CurrentId;
         await kari.Follow("Trekk saken tilbake");
@@ -192,14 +192,14 @@ public class SavingAllOrNothing(RunningGateway gateway)
         ).IsStatus(201).Json;
         Assert.Equal("Ny dato.", copy.GetProperty("texts")[0].GetProperty("body").GetString());
         Assert.Equal((1, false), (copy.GetProperty("files").GetArrayLength(), copy.TryGetProperty("picture", out _)));
-        var foreign = await gateway.Operator.Post("/v1/updates", new { owner = await gateway.Centre(), copyOf });
+        var foreign = await gateway.Operator.Post("/v1/updates", new { owner = await gateway.CreateCentre(), copyOf });
         Assert.Equal("update.not_owner", foreign.Text("code"));
     }
 
     [Fact]
     public async Task the_api_requires_a_body_or_a_change_kind_only_when_the_request_opts_in()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var empty = await gateway.Operator.Post(
             "/v1/updates",
             new
@@ -263,13 +263,13 @@ public class SavingAllOrNothing(RunningGateway gateway)
             "/v1/updates",
             new
             {
-                owner = await gateway.Centre(),
+                owner = await gateway.CreateCentre(),
                 texts = Texts("Les."),
                 material = new { kind = "report" },
             }
         );
         var list = Grains.Recommendations(new(report.IsStatus(201).Text("id")));
-        Command command = new(Caller.System, gateway.Name("recommend"), "");
+        Command command = new(Caller.System, gateway.UniqueName("recommend"), "");
 
         await Task.WhenAll(
             "abca".Select(it => list.Put(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default))
@@ -296,11 +296,11 @@ public class SavingAllOrNothing(RunningGateway gateway)
         return (Typist.ValueOf(writer, "bilde-id")!, Typist.ValueOf(writer, "fil-id")!);
     }
 
-    private static async Task<string> AltOf(RunningGateway on, string picture) =>
-        (await on.Operator.Get($"/v1/pictures/{picture}")).Text("alt");
+    private static async Task<string> AltOf(RunningGateway host, string picture) =>
+        (await host.Operator.Get($"/v1/pictures/{picture}")).Text("alt");
 
-    private static async Task<string?> AltInFeed(RunningGateway on, string centre) =>
-        (await on.Public.Get($"/v1/feeds/centres/{centre}"))
+    private static async Task<string?> AltInFeed(RunningGateway host, string centre) =>
+        (await host.Public.Get($"/v1/feeds/centres/{centre}"))
             .Items.Single()
             .GetProperty("picture")
             .GetProperty("alt")

@@ -18,8 +18,8 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     [Fact]
     public async Task unsaved_text_sent_by_a_page_of_the_previous_release_is_restored()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Skriv en sak");
         var item = kari.Address;
         Dictionary<string, string> fields = new()
@@ -47,7 +47,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     [Fact]
     public async Task a_news_form_of_an_earlier_release_saves_its_changes_and_keeps_newer_fields()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         var form = await NewsForm(kari);
 
         await Post(
@@ -76,7 +76,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     [Fact]
     public async Task a_news_form_of_an_earlier_release_keeps_later_saves_and_conflicts_only_on_texts()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         var form = await NewsForm(kari);
         await kari.Press(
             SaveDraft,
@@ -111,8 +111,8 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     [Fact]
     public async Task a_scripted_post_with_a_version_clears_omitted_checkboxes_but_keeps_tags()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press(
             "Lagre",

@@ -25,7 +25,7 @@ public enum TextStage
 internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lead, OrganisationId party)
 {
     private static readonly CancellationToken none = CancellationToken.None;
-    private IConsultationGrain text = null!;
+    private IConsultationGrain _grain = null!;
 
     public JointTextKind Kind { get; init; }
 
@@ -37,16 +37,16 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
     public async Task<ConsultationId> Create(TextStage stage)
     {
         ConsultationId id = new($"con-{Guid.NewGuid():N}"[..24]);
-        text = gateway.Services.GetRequiredService<IGrainFactory>().Consultation(id);
+        _grain = gateway.Services.GetRequiredService<IGrainFactory>().Consultation(id);
         var now = gateway.Services.GetRequiredService<TimeProvider>().GetUtcNow();
         var deadline = IsLate ? now.AddSeconds(2) : now.AddDays(60);
         var profile = Example.Profile with { Kind = Kind, Reference = null };
-        await Done(text.Discover(By(lead), new(lead, profile, new(deadline, null), PlanRule.Usual), none));
+        await Done(_grain.Discover(By(lead), new(lead, profile, new(deadline, null), PlanRule.Usual), none));
         await Reach(stage);
         if (IsLate)
         {
             ((AgeingSessions)gateway).Clock.Now = deadline.AddSeconds(1);
-            await text.AsReference<IActsWhenDue>().Act(none);
+            await _grain.AsReference<IActsWhenDue>().Act(none);
         }
 
         return id;
@@ -57,7 +57,7 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
         switch (stage)
         {
             case TextStage.Closed:
-                await Done(text.Close(By(lead), none));
+                await Done(_grain.Close(By(lead), none));
                 break;
             case TextStage.Empty:
                 await Begin("");
@@ -68,12 +68,12 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 break;
             case TextStage.Frozen:
                 await Reach(TextStage.Discussed);
-                await Done(text.Freeze(By(lead), none));
+                await Done(_grain.Freeze(By(lead), none));
                 break;
             case TextStage.Asked:
                 await Begin("Vi støtter forslaget.");
-                await (LeadFinishes ? Discuss() : Done(text.Freeze(By(lead), none)));
-                await Done(text.BeginSigning(By(lead), none));
+                await (LeadFinishes ? Discuss() : Done(_grain.Freeze(By(lead), none)));
+                await Done(_grain.BeginSigning(By(lead), none));
                 break;
             case TextStage.WithSignature:
                 await Reach(TextStage.Asked);
@@ -85,21 +85,21 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 break;
             case TextStage.SignOffEnded:
                 await Reach(TextStage.WithSignature);
-                await Done(text.EndSigning(By(lead), none));
+                await Done(_grain.EndSigning(By(lead), none));
                 break;
             case TextStage.FileFixed:
                 await Reach(LeadFinishes ? TextStage.WithSignature : TextStage.Ready);
                 await Done(
-                    text.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none)
+                    _grain.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none)
                 );
                 break;
             case TextStage.Submitted:
                 await Reach(TextStage.Ready);
-                await Done(text.Submit(By(lead), Example.Sent, none));
+                await Done(_grain.Submit(By(lead), Example.Sent, none));
                 break;
             case TextStage.Abandoned:
                 await Reach(TextStage.Discussed);
-                await Done(text.Abandon(By(lead), "For sent", none));
+                await Done(_grain.Abandon(By(lead), "For sent", none));
                 break;
         }
     }
@@ -114,20 +114,20 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
             OpensConsultation = true,
             LeadFinishes = LeadFinishes,
         };
-        await Done(text.BeginResponse(By(lead), response, none));
+        await Done(_grain.BeginResponse(By(lead), response, none));
     }
 
     private async Task Discuss()
     {
-        await Done(text.Comment(By(party), section: 1, thread: null, "Bra.", none));
-        await Done(text.Propose(By(party), section: 1, new(BasedOn: 1, From: 0, To: 2, "Alle"), none));
+        await Done(_grain.Comment(By(party), section: 1, thread: null, "Bra.", none));
+        await Done(_grain.Propose(By(party), section: 1, new(BasedOn: 1, From: 0, To: 2, "Alle"), none));
     }
 
     private async Task Sign(OrganisationId signer)
     {
-        var response = await Done(text.Response(Example.Leader(signer), none));
+        var response = await Done(_grain.Response(Example.Leader(signer), none));
         var read = response.Sections.Select(it => new ReadSection(it.Number, it.Hash));
-        await Done(text.Judge(By(signer), signer, new(Verdict.Sign, Except: [], Text: null, [.. read]), none));
+        await Done(_grain.Judge(By(signer), signer, new(Verdict.Sign, Except: [], Text: null, [.. read]), none));
     }
 
     private static Command By(OrganisationId centre) => new(Example.Leader(centre), $"{Guid.NewGuid()}", "");

@@ -80,7 +80,7 @@ public class AskingForWhatIsNotThere(RunningGateway gateway)
     [Fact]
     public async Task a_percent_encoded_id_finds_the_resource()
     {
-        var id = await gateway.Centre();
+        var id = await gateway.CreateCentre();
         Assert.Equal(200, (await gateway.Public.Get($"/v1/centres/%63{id[1..]}")).Status);
     }
 }

@@ -23,7 +23,7 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     [Fact]
     public async Task a_key_over_the_rate_limit_gets_429_with_retry_after()
     {
-        var key = await gateway.KeyFor(await gateway.Centre(), "reader");
+        var key = await gateway.IssueKeyFor(await gateway.CreateCentre(), "reader");
         for (var i = 4; i >= 0; i--)
         {
             var reply = await key.Get("/v1/topics");
@@ -39,8 +39,8 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     [Fact]
     public async Task a_search_costs_more_of_the_read_limit_and_does_not_limit_writes()
     {
-        var centre = await gateway.Centre();
-        var key = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var key = await gateway.IssueKeyFor(centre, "editor");
         Assert.StartsWith(
             "\"read\";r=0;t=",
             (await key.Get("/v1/search?q=nytt")).IsStatus(200).Header("RateLimit"),
@@ -69,8 +69,8 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     [Fact]
     public async Task each_key_has_its_own_rate_limit()
     {
-        var centre = await gateway.Centre();
-        var (one, other) = (await gateway.KeyFor(centre, "reader"), await gateway.KeyFor(centre, "reader"));
+        var centre = await gateway.CreateCentre();
+        var (one, other) = (await gateway.IssueKeyFor(centre, "reader"), await gateway.IssueKeyFor(centre, "reader"));
         for (var i = 0; i < 6; i++)
         {
             await one.Get("/v1/topics");

@@ -37,11 +37,11 @@ public class BoundingWhatComesIn(RunningGateway gateway)
                     )
             )
             {
-                var (name, most) = (
+                var (name, maxLength) = (
                     parameter.GetProperty("name").GetString()!,
                     parameter.GetProperty("schema").GetProperty("maxLength").GetInt32()
                 );
-                var refused = await gateway.Operator.Get($"{operation.Path}?{name}={new string('a', most + 1)}");
+                var refused = await gateway.Operator.Get($"{operation.Path}?{name}={new string('a', maxLength + 1)}");
                 Assert.True(refused.Status == 400, $"{operation} {name}: {refused.Status}");
                 asked++;
             }

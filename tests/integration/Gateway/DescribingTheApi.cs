@@ -114,13 +114,14 @@ public class DescribingTheApi(RunningGateway gateway)
 
     [Fact]
     public void every_openapi_tag_has_a_description() =>
-        Says(
+        AssertNoProblems(
             from tag in gateway.Description.Document.GetProperty("tags").EnumerateArray()
             where !tag.TryGetProperty("description", out var _)
             select $"ApiReference does not say what {tag.GetProperty("name")} is about."
         );
 
-    private static void Says(IEnumerable<string> lacks) => Assert.True(!lacks.Any(), string.Join('\n', lacks));
+    private static void AssertNoProblems(IEnumerable<string> lacks) =>
+        Assert.True(!lacks.Any(), string.Join('\n', lacks));
 
     [Fact]
     public void every_write_operation_describes_the_idempotency_key_and_if_match_headers() =>

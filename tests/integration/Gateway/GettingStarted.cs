@@ -12,8 +12,8 @@ public partial class GettingStarted(RunningGateway gateway)
     [Fact]
     public async Task the_current_key_endpoint_shows_organisation_role_and_permissions()
     {
-        var centre = await gateway.Centre();
-        var current = await (await gateway.KeyFor(centre, "editor", "updates.write", "consents.write"))
+        var centre = await gateway.CreateCentre();
+        var current = await (await gateway.IssueKeyFor(centre, "editor", "updates.write", "consents.write"))
             .Get("/v1/keys/current")
             .IsStatus(200);
         Assert.Equal((centre, "editor"), (current.Text("organisation"), current.Text("role")));
@@ -27,7 +27,7 @@ public partial class GettingStarted(RunningGateway gateway)
     [Fact]
     public async Task a_put_of_one_language_keeps_the_updates_other_languages()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         object[] both =
         [
             new
@@ -44,39 +44,39 @@ public partial class GettingStarted(RunningGateway gateway)
             },
         ];
         var draft = await gateway.Operator.Post("/v1/updates", new { owner = centre, texts = both }).IsStatus(201);
-        var there = $"/v1/updates/{draft.Text("id")}";
+        var path = $"/v1/updates/{draft.Text("id")}";
         var changed = await gateway
-            .Operator.Put($"{there}/texts/nb", new { title = "Kafé", body = "Vi stenger." }, ("If-Match", draft.Tag!))
+            .Operator.Put($"{path}/texts/nb", new { title = "Kafé", body = "Vi stenger." }, ("If-Match", draft.Tag!))
             .IsStatus(200);
         Assert.Equal(
             ["Vi stenger.", "Vi opnar."],
             changed.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("body").GetString()!.Trim())
         );
         await gateway
-            .Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, ("If-Match", draft.Tag!))
+            .Operator.Put($"{path}/texts/se", new { title = "Káfea", body = "" }, ("If-Match", draft.Tag!))
             .IsProblem(412, "precondition.failed");
-        await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Put($"{path}/texts/se", new { title = "Káfea", body = "" }, IfMatch.Any).IsStatus(200);
         await gateway
-            .Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, IfMatch.Any)
+            .Operator.Put($"{path}/texts/xx", new { title = "X", body = "" }, IfMatch.Any)
             .IsProblem(422, "update.unknown_language");
-        Assert.Equal(3, (await gateway.Operator.Get(there)).Json.GetProperty("texts").GetArrayLength());
+        Assert.Equal(3, (await gateway.Operator.Get(path)).Json.GetProperty("texts").GetArrayLength());
     }
 
     [Fact]
     public async Task a_draft_can_be_deleted_but_a_published_update_gets_409()
     {
-        var centre = await gateway.Centre();
-        var text = gateway.Name("utkast");
+        var centre = await gateway.CreateCentre();
+        var text = gateway.UniqueName("utkast");
         var draft = await RunningGateway.Draft(gateway.Operator, centre, text);
-        var there = $"/v1/updates/{draft.Text("id")}";
-        await gateway.Operator.Delete(there, ("If-Match", draft.Tag!)).IsStatus(204);
+        var path = $"/v1/updates/{draft.Text("id")}";
+        await gateway.Operator.Delete(path, ("If-Match", draft.Tag!)).IsStatus(204);
         Assert.DoesNotContain(
             text,
-            Encoding.UTF8.GetString((await gateway.Operator.Get(there)).Body),
+            Encoding.UTF8.GetString((await gateway.Operator.Get(path)).Body),
             StringComparison.Ordinal
         );
 
-        var published = await RunningGateway.Published(gateway.Operator, centre);
+        var published = await RunningGateway.PublishUpdate(gateway.Operator, centre);
         await gateway
             .Operator.Delete($"/v1/updates/{published.Text("id")}", ("If-Match", published.Tag!))
             .IsProblem(409, "update.was_published");
@@ -85,7 +85,7 @@ public partial class GettingStarted(RunningGateway gateway)
     [Fact]
     public async Task timestamps_have_six_decimals_or_whole_seconds()
     {
-        await RunningGateway.Published(gateway.Operator, await gateway.Centre());
+        await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre());
         var times = Time().Matches(Encoding.UTF8.GetString((await gateway.Public.Get("/v1/changes?limit=100")).Body));
         Assert.NotEmpty(times);
         Assert.All(times, it => Assert.Matches(@"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{6})?\+00:00$", it.Value));
@@ -94,8 +94,8 @@ public partial class GettingStarted(RunningGateway gateway)
     [Fact]
     public async Task every_change_log_entry_has_a_url_that_answers_200_404_or_410()
     {
-        var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre());
-        var end = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre());
+        var end = await gateway.Public.ReadToEnd("/v1/changes?limit=100");
         await gateway
             .Operator.Post($"/v1/updates/{update.Text("id")}/withdraw", new { reason = "r" }, ("If-Match", update.Tag!))
             .IsStatus(200);

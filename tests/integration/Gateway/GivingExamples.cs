@@ -12,7 +12,7 @@ public class GivingExamples(RunningGateway gateway)
 {
     [Fact]
     public void every_request_body_has_an_example_that_matches_its_schema() =>
-        Says(
+        AssertNoProblems(
             from operation in gateway.Description.Operations
             where operation.Operation.TryGetProperty("requestBody", out var _)
             from media in operation.Operation.GetProperty("requestBody").GetProperty("content").EnumerateObject()
@@ -26,7 +26,7 @@ public class GivingExamples(RunningGateway gateway)
 
     [Fact]
     public void every_successful_response_has_an_example() =>
-        Says(
+        AssertNoProblems(
             from operation in gateway.Description.Operations
             from response in gateway.Description.Responses(operation)
             where response.Status is "200" or "201" or "202" && response.Response.TryGetProperty("content", out var _)
@@ -40,7 +40,7 @@ public class GivingExamples(RunningGateway gateway)
 
     [Fact]
     public void every_parameter_except_enums_and_limit_has_a_valid_example() =>
-        Says(
+        AssertNoProblems(
             from operation in gateway.Description.Operations
             from parameter in operation.Operation.TryGetProperty("parameters", out var parameters)
                 ? parameters.EnumerateArray()
@@ -49,7 +49,7 @@ public class GivingExamples(RunningGateway gateway)
                 parameter.GetProperty("in").GetString() is "path" or "query"
                 && parameter.GetProperty("name").GetString() != "limit"
                 && !parameter.GetProperty("schema").TryGetProperty("enum", out var _)
-                && !IsWord(operation, parameter)
+                && !IsFeedKindParameter(operation, parameter)
                 && (
                     !parameter.TryGetProperty("example", out var example)
                     || gateway.Description.Errors(example, parameter.GetProperty("schema")).Any()
@@ -58,7 +58,7 @@ public class GivingExamples(RunningGateway gateway)
         );
 
     /// <summary>The kind of a feed is one of three words, which its address says.</summary>
-    private static bool IsWord(DescribedOperation operation, JsonElement parameter) =>
+    private static bool IsFeedKindParameter(DescribedOperation operation, JsonElement parameter) =>
         operation.Name
             is "getFeedOf"
                 or "getFeedFileOf"
@@ -74,7 +74,7 @@ public class GivingExamples(RunningGateway gateway)
         var file = JsonSerializer.Deserialize<JsonElement>(
             File.ReadAllBytes(Path.Combine(Repository.Root, "api", "examples.json"))
         );
-        var records = gateway
+        var schemaNames = gateway
             .Description.Document.GetProperty("components")
             .GetProperty("schemas")
             .EnumerateObject()
@@ -85,7 +85,7 @@ public class GivingExamples(RunningGateway gateway)
                 .Select(it => it.Name)
                 .Except(gateway.Description.Operations.Select(it => it.Name))
         );
-        Assert.Empty(file.GetProperty("responses").EnumerateObject().Select(it => it.Name).Except(records));
+        Assert.Empty(file.GetProperty("responses").EnumerateObject().Select(it => it.Name).Except(schemaNames));
     }
 
     [Fact]
@@ -106,7 +106,7 @@ public class GivingExamples(RunningGateway gateway)
     public void every_recorded_example_response_matches_its_operations_schema()
     {
         Api.Http.Documents.Examples examples = new([]);
-        Says(
+        AssertNoProblems(
             from operation in gateway.Description.Operations
             let call = examples.RecordedCallFor(operation.Name)
             where call?.Response is not null
@@ -120,5 +120,6 @@ public class GivingExamples(RunningGateway gateway)
         );
     }
 
-    internal static void Says(IEnumerable<string> lacks) => Assert.True(!lacks.Any(), string.Join('\n', lacks));
+    internal static void AssertNoProblems(IEnumerable<string> lacks) =>
+        Assert.True(!lacks.Any(), string.Join('\n', lacks));
 }

@@ -56,9 +56,15 @@ public class KeepingToTheLimits(RunningGateway gateway)
             yield break;
         }
 
-        var (least, most) = (schema.GetProperty("minimum").GetInt64(), schema.GetProperty("maximum").GetInt64());
+        var (minimum, maximum) = (schema.GetProperty("minimum").GetInt64(), schema.GetProperty("maximum").GetInt64());
         foreach (
-            var (number, isAllowed) in new[] { (least, true), (most, true), (least - 1, false), (most + 1, false) }
+            var (number, isAllowed) in new[]
+            {
+                (minimum, true),
+                (maximum, true),
+                (minimum - 1, false),
+                (maximum + 1, false),
+            }
         )
         {
             yield return (number.ToString(CultureInfo.InvariantCulture), isAllowed);

@@ -23,7 +23,7 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway)
     {
         gateway.Errors.Clear();
         using var socket = await Begun(
-            path.Replace("{centre}", await gateway.Centre(), StringComparison.Ordinal),
+            path.Replace("{centre}", await gateway.CreateCentre(), StringComparison.Ordinal),
             type
         );
         using StreamReader answer = new(new NetworkStream(socket));
@@ -45,7 +45,7 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway)
     public async Task a_connection_reset_during_the_request_body_logs_no_error(string path, string type)
     {
         gateway.Errors.Clear();
-        var address = path.Replace("{centre}", await gateway.Centre(), StringComparison.Ordinal);
+        var address = path.Replace("{centre}", await gateway.CreateCentre(), StringComparison.Ordinal);
         var memory = gateway.Services.GetRequiredService<BodyMemoryLimiter>();
 
         // Whether the request or the connection notices it first is a race.

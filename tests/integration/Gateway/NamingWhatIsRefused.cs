@@ -68,7 +68,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     };
 
     // Made anew whenever somebody asks for them.
-    private readonly RouteEndpoint[] endpoints =
+    private readonly RouteEndpoint[] _endpoints =
     [
         .. gateway.Endpoints.Where(it => it.Metadata.GetMetadata<Operation>() is not null),
     ];
@@ -120,7 +120,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "weekly.exception_past",
                 "weekly.overlap",
             ],
-            Explanations.All.Errors.Keys.Except(endpoints.SelectMany(Answered)).Order()
+            Explanations.All.Errors.Keys.Except(_endpoints.SelectMany(Answered)).Order()
         );
 
     [Fact]
@@ -169,7 +169,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     {
         Reachable reachable = new();
         var chapters = Api.ApiReferenceChapterGroups.All.Single(it => it.Name == area).Tags;
-        var unrelated = endpoints
+        var unrelated = _endpoints
             .ExceptBy(related.Split(' '), NameOf)
             .Where(it => !it.Metadata.GetRequiredMetadata<ITagsMetadata>().Tags.Any(chapters.Contains));
 
@@ -187,7 +187,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     {
         Reachable reachable = new();
         var operationLines = Lines(
-            endpoints
+            _endpoints
                 .Select(NameOf)
                 .Distinct()
                 .ToDictionary(it => it, it => Codes(reachable, it).Order(StringComparer.Ordinal))
@@ -205,7 +205,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
 
     private IEnumerable<string> Codes(Reachable reachable, string operation)
     {
-        var of = endpoints.Where(it => NameOf(it) == operation).ToArray();
+        var of = _endpoints.Where(it => NameOf(it) == operation).ToArray();
         var common = of.SelectMany(it =>
             OperationErrors.SharedCodesOf(it.Metadata.GetMetadata<Operation>()!, MethodOf(it))
         );

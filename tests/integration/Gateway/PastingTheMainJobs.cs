@@ -15,7 +15,7 @@ namespace NetworkBackend.Tests.Gateway;
 [Trait("Size", "rest")]
 public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDisposable
 {
-    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory();
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
 
     [Fact]
     public async Task the_news_examples_publish_and_correct_a_joint_update()
@@ -34,7 +34,7 @@ public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDispos
         var submission = await gateway.Public.Get($"/v1/consultations/{id}/submission").IsStatus(200);
         Assert.Equal(2, submission.Json.GetProperty("supporters").GetArrayLength());
         var letter = await gateway.Public.Get($"/v1/consultations/{id}/submission/file");
-        Assert.Equal(letter.Body, await File.ReadAllBytesAsync(Assert.Single(folder.GetFiles()).FullName));
+        Assert.Equal(letter.Body, await File.ReadAllBytesAsync(Assert.Single(_folder.GetFiles()).FullName));
     }
 
     [Fact]
@@ -48,15 +48,15 @@ public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDispos
         Assert.Single((await gateway.Operator.Get($"/v1/activities/{id}/registrations")).Items);
     }
 
-    public void Dispose() => folder.Delete(recursive: true);
+    public void Dispose() => _folder.Delete(recursive: true);
 
     private async Task<(string? Id, string Invited)> PasteJob(int number)
     {
         var html = await gateway.Public.Http.GetStringAsync("/docs");
         var steps = new HtmlParser().ParseDocument(html).QuerySelectorAll("ol.steps")[number];
         var purposes = steps.PreviousElementSibling!.TextContent.Split("The invited centre's key");
-        var owner = await gateway.Centre();
-        var invited = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var invited = await gateway.CreateCentre();
         var key = await MakeKeyAtDesk(owner, purposes[0]);
         var otherKey = purposes is [_, var others] ? await MakeKeyAtDesk(invited, others) : "";
 
@@ -70,7 +70,7 @@ public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDispos
             }
 
             var command = ExampleId()
-                .Replace(step.QuerySelector(".request")!.TextContent, found => found.Value switch
+                .Replace(step.QuerySelector(".request")!.TextContent, match => match.Value switch
                     {
                         "sagatun" => owner,
                         "kbt" => invited,
@@ -88,7 +88,7 @@ public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDispos
     {
         var english = DeskWords.ForLanguage("en");
         var named = ProgramPurpose.All.Where(it => sentence.Contains(it.Label(english), StringComparison.Ordinal));
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/programmer");
         await leader.Press("Lag nøkkel", ("navn", "Prøve"), ("formal", named.Select(it => it.FormValue).ToArray()));
         return leader.Page.QuerySelector("input[data-copy]")!.GetAttribute("value")!;
@@ -96,7 +96,7 @@ public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDispos
 
     private async Task SignAtDesk(string centre, string consultation)
     {
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/svar/{consultation}/signer");
         await leader.Press("Gi svar", ("svar", "Sign"));
     }
@@ -105,7 +105,7 @@ public sealed partial class PastingTheMainJobs(RunningGateway gateway) : IDispos
     {
         ProcessStartInfo start = new("bash", ["-c", $"{command} --silent --fail-with-body --noproxy '*'"])
         {
-            WorkingDirectory = folder.FullName,
+            WorkingDirectory = _folder.FullName,
             RedirectStandardOutput = true,
             Environment =
             {

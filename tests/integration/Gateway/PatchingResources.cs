@@ -65,7 +65,7 @@ public class PatchingResources(RunningGateway gateway)
     [Fact]
     public async Task a_patch_merges_into_a_centre_its_hours_a_member_and_a_network()
     {
-        var path = $"/v1/centres/{await gateway.Centre()}";
+        var path = $"/v1/centres/{await gateway.CreateCentre()}";
         var contact = new
         {
             telephone = "62 50 97 55 (dagtid)",
@@ -100,20 +100,20 @@ public class PatchingResources(RunningGateway gateway)
             """{ "holidays": "open", "address": "" }""",
             """{ "holidays": "open", "address": null }"""
         );
-        await Changes($"/v1/members/{await gateway.Member()}", """{ "municipality": "0301" }""");
-        await Changes($"/v1/networks/{await gateway.Network()}", """{ "goals": ["Dele"] }""");
+        await Changes($"/v1/members/{await gateway.CreateMember()}", """{ "municipality": "0301" }""");
+        await Changes($"/v1/networks/{await gateway.CreateNetwork()}", """{ "goals": ["Dele"] }""");
     }
 
     [Fact]
     public async Task a_stored_invalid_url_may_be_sent_back_but_a_new_invalid_url_gets_400()
     {
-        var id = await gateway.Centre();
+        var id = await gateway.CreateCentre();
         var (path, centre) = (
             $"/v1/centres/{id}",
             gateway.Services.GetRequiredService<IGrainFactory>().Centre(new(id))
         );
         var profile = (await centre.Get(default)).Value!.Profile with { Site = "HTTPS://example.org/a b" };
-        await centre.Put(new(Caller.System, gateway.Name("stored"), ""), profile, default).Succeeds();
+        await centre.Put(new(Caller.System, gateway.UniqueName("stored"), ""), profile, default).Succeeds();
 
         await Changes(path, """{ "place": "Hamar" }""");
         var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!;
@@ -143,7 +143,7 @@ public class PatchingResources(RunningGateway gateway)
                 "/v1/offerings",
                 new
                 {
-                    owner = await gateway.Centre(),
+                    owner = await gateway.CreateCentre(),
                     kind = "drop-in",
                     texts = ExampleItems.InBokmal("Kafé", "Kom."),
                     access = "walk-in",

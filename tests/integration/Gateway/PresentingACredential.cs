@@ -30,7 +30,7 @@ public class PresentingACredential(RunningGateway gateway)
     [Fact]
     public async Task a_key_id_with_another_keys_secret_gets_401()
     {
-        var id = (await gateway.KeyFor(await gateway.Centre(), "reader")).Key!.Split('_')[1];
+        var id = (await gateway.IssueKeyFor(await gateway.CreateCentre(), "reader")).Key!.Split('_')[1];
         var secret = gateway.Operator.Key!.Split('_')[2];
         await gateway.Public.With($"rbs_{id}_{secret}").Get("/v1/centres").IsProblem(401, "auth.invalid_key");
     }
@@ -38,7 +38,7 @@ public class PresentingACredential(RunningGateway gateway)
     [Fact]
     public async Task a_revoked_key_gets_401_from_the_next_request_on()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var issued = await gateway.Operator.Post(
             "/v1/keys",
             new
@@ -67,10 +67,10 @@ public class PresentingACredential(RunningGateway gateway)
     [Fact]
     public async Task a_403_for_an_insufficient_role_names_no_permission()
     {
-        var centre = await gateway.Centre();
-        var reader = await gateway.KeyFor(centre, "reader");
+        var centre = await gateway.CreateCentre();
+        var reader = await gateway.IssueKeyFor(centre, "reader");
         var reply = await reader
-            .Post("/v1/updates", RunningGateway.Drafted(centre))
+            .Post("/v1/updates", RunningGateway.DraftBody(centre))
             .IsProblem(403, "role.editor_required");
         Assert.False(reply.Json.TryGetProperty("permission", out var _));
     }
@@ -78,8 +78,8 @@ public class PresentingACredential(RunningGateway gateway)
     [Fact]
     public async Task a_request_outside_the_keys_scopes_gets_403_with_the_missing_permission()
     {
-        var centre = await gateway.Centre();
-        var writer = await gateway.KeyFor(centre, "editor", "updates.write");
+        var centre = await gateway.CreateCentre();
+        var writer = await gateway.IssueKeyFor(centre, "editor", "updates.write");
         var draft = await RunningGateway.Draft(writer, centre);
         var reply = await writer
             .Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
@@ -103,7 +103,7 @@ public class PresentingACredential(RunningGateway gateway)
             new
             {
                 label = "l",
-                organisation = await gateway.Centre(),
+                organisation = await gateway.CreateCentre(),
                 role,
                 scopes = new[] { scope },
             }
@@ -114,7 +114,7 @@ public class PresentingACredential(RunningGateway gateway)
     [Fact]
     public async Task key_responses_are_no_store_and_the_key_list_shows_no_secret()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var issued = await gateway.Operator.Post(
             "/v1/keys",
             new
@@ -135,7 +135,7 @@ public class PresentingACredential(RunningGateway gateway)
     [Fact]
     public async Task a_personal_key_gets_401_after_the_persons_role_is_removed()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         Assert.Equal(
             200,

@@ -13,7 +13,7 @@ public class CrowdedGateway : RunningGateway
     /// <summary>
     /// Repeats a refused request. Others hold a slot for a moment, also those that give it up to wait.
     /// </summary>
-    internal static async Task<Reply> Admitted(Func<Task<Reply>> send)
+    internal static async Task<Reply> RetryUntilAdmitted(Func<Task<Reply>> send)
     {
         Reply? reply = null;
         await Waiting.Until(async () =>
@@ -44,23 +44,26 @@ public class ReadingALot(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
     [Fact]
     public async Task writes_succeed_while_an_overload_of_reads_gets_503()
     {
-        var centre = await gateway.Centre();
-        var staff = await gateway.KeyFor(centre, "editor");
-        using CancellationTokenSource over = new();
+        var centre = await gateway.CreateCentre();
+        var staff = await gateway.IssueKeyFor(centre, "editor");
+        using CancellationTokenSource stopping = new();
         ConcurrentDictionary<int, int> statuses = new();
-        var readers = Enumerable.Range(0, 32).Select(it => Task.Run(() => Read(it, statuses, over.Token))).ToArray();
+        var readers = Enumerable
+            .Range(0, 32)
+            .Select(it => Task.Run(() => Read(it, statuses, stopping.Token)))
+            .ToArray();
         await Waiting.Until(() => statuses.ContainsKey(503));
         for (var i = 0; i < 10; i++)
         {
-            await RunningGateway.Published(staff, centre, $"Nytt {i}");
+            await RunningGateway.PublishUpdate(staff, centre, $"Nytt {i}");
         }
 
-        await over.CancelAsync();
+        await stopping.CancelAsync();
         await Task.WhenAll(readers);
         Assert.Equal([200, 503], statuses.Keys.Where(it => it != 429).Order());
     }
 
-    private async Task Read(int number, ConcurrentDictionary<int, int> statuses, CancellationToken over)
+    private async Task Read(int number, ConcurrentDictionary<int, int> statuses, CancellationToken stopping)
     {
         using SocketsHttpHandler handler = new()
         {
@@ -69,7 +72,7 @@ public class ReadingALot(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
         };
         using HttpClient http = new(handler) { BaseAddress = gateway.Public.Http.BaseAddress };
         Client client = new(http, gateway.Operator.Key);
-        for (var i = number; !over.IsCancellationRequested; i++)
+        for (var i = number; !stopping.IsCancellationRequested; i++)
         {
             var status = (await client.Get(dear[i % dear.Length])).Status;
             statuses.AddOrUpdate(status, 1, (_, times) => times + 1);

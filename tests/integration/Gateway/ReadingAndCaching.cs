@@ -9,7 +9,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     [Fact]
     public async Task an_unchanged_resource_answers_if_none_match_with_304()
     {
-        var path = $"/v1/centres/{await gateway.Centre()}";
+        var path = $"/v1/centres/{await gateway.CreateCentre()}";
         foreach (
             var there in new[]
             {
@@ -37,7 +37,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     public async Task an_authenticated_response_has_cache_control_private() =>
         Assert.Contains(
             "private",
-            (await gateway.Operator.Get($"/v1/centres/{await gateway.Centre()}")).Header("Cache-Control"),
+            (await gateway.Operator.Get($"/v1/centres/{await gateway.CreateCentre()}")).Header("Cache-Control"),
             StringComparison.Ordinal
         );
 
@@ -46,10 +46,10 @@ public class ReadingAndCaching(RunningGateway gateway)
     [InlineData("br")]
     public async Task a_large_response_is_compressed_and_its_etag_names_the_encoding(string coding)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         for (var i = 0; i < 5; i++)
         {
-            await RunningGateway.Published(gateway.Operator, centre, new string('t', 300));
+            await RunningGateway.PublishUpdate(gateway.Operator, centre, new string('t', 300));
         }
 
         foreach (var path in new[] { $"/v1/updates?owner={centre}", $"/v1/feeds/centres/{centre}", "/openapi/v1.json" })
@@ -70,8 +70,8 @@ public class ReadingAndCaching(RunningGateway gateway)
     [Fact]
     public async Task following_next_links_returns_every_item_once()
     {
-        var region = gateway.Name("region");
-        var names = Enumerable.Range(0, 7).Select(_ => gateway.Name("paged")).ToArray();
+        var region = gateway.UniqueName("region");
+        var names = Enumerable.Range(0, 7).Select(_ => gateway.UniqueName("paged")).ToArray();
         foreach (var name in names)
         {
             await gateway.Operator.Put(
@@ -102,11 +102,11 @@ public class ReadingAndCaching(RunningGateway gateway)
     [Fact]
     public async Task a_cursor_used_with_another_filter_or_list_gets_400()
     {
-        var region = gateway.Name("å region & so");
+        var region = gateway.UniqueName("å region & so");
         for (var i = 0; i < 3; i++)
         {
             await gateway.Operator.Put(
-                $"/v1/centres/{gateway.Name("bound")}",
+                $"/v1/centres/{gateway.UniqueName("bound")}",
                 new
                 {
                     kind = "local",
@@ -133,9 +133,9 @@ public class ReadingAndCaching(RunningGateway gateway)
     [Fact]
     public async Task a_read_with_if_position_includes_the_write_at_that_position()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
-        var reply = await RunningGateway.Published(editor, centre);
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        var reply = await RunningGateway.PublishUpdate(editor, centre);
         var feed = await gateway.Public.Get(
             $"/v1/feeds/centres/{centre}",
             ("If-Position", reply.Header("X-Position")!)

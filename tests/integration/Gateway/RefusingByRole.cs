@@ -22,12 +22,12 @@ public class RefusingByRole(RunningGateway gateway)
         string body
     )
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
         var there = path.Replace("{other}", other, StringComparison.Ordinal);
         foreach (var role in new[] { "reader", "editor", "leader" })
         {
-            var outsider = await gateway.KeyFor(other, role);
+            var outsider = await gateway.IssueKeyFor(other, role);
             var hidden = await outsider.Send(
                 method,
                 $"/v1/updates/{draft.Text("id")}{there}",
@@ -51,39 +51,47 @@ public class RefusingByRole(RunningGateway gateway)
     [InlineData("/revisions")]
     public async Task only_the_owner_invited_centres_and_operators_can_read_a_draft(string path)
     {
-        var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
+        var (owner, invited, other) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
-        var there = $"/v1/updates/{draft.Text("id")}{path}";
-        foreach (var client in new[] { gateway.Public, await gateway.KeyFor(other, "leader") })
+        var itemPath = $"/v1/updates/{draft.Text("id")}{path}";
+        foreach (var client in new[] { gateway.Public, await gateway.IssueKeyFor(other, "leader") })
         {
-            var hidden = await client.Get(there).IsProblem(404, "update.not_found");
+            var hidden = await client.Get(itemPath).IsProblem(404, "update.not_found");
             Assert.Equal((await client.Get($"/v1/updates/{Missing}{path}")).Said(), hidden.Said());
         }
 
         foreach (
             var client in new[]
             {
-                await gateway.KeyFor(owner, "reader"),
-                await gateway.KeyFor(invited, "reader"),
+                await gateway.IssueKeyFor(owner, "reader"),
+                await gateway.IssueKeyFor(invited, "reader"),
                 gateway.Operator,
             }
         )
         {
-            Assert.Equal(200, (await client.Get(there)).Status);
+            Assert.Equal(200, (await client.Get(itemPath)).Status);
         }
     }
 
     [Fact]
     public async Task a_draft_is_listed_only_for_the_owner_and_invited_centres()
     {
-        var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
+        var (owner, invited, other) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
-        var there = $"/v1/updates?owner={owner}";
-        Assert.Empty((await gateway.Public.Get(there)).Items);
-        Assert.Empty((await (await gateway.KeyFor(other, "leader")).Get(there)).Items);
-        Assert.Single((await (await gateway.KeyFor(owner, "reader")).Get(there)).Items);
-        Assert.Single((await (await gateway.KeyFor(invited, "reader")).Get(there)).Items);
-        Assert.Empty((await gateway.Public.Get($"{there}&state=draft")).Items);
+        var path = $"/v1/updates?owner={owner}";
+        Assert.Empty((await gateway.Public.Get(path)).Items);
+        Assert.Empty((await (await gateway.IssueKeyFor(other, "leader")).Get(path)).Items);
+        Assert.Single((await (await gateway.IssueKeyFor(owner, "reader")).Get(path)).Items);
+        Assert.Single((await (await gateway.IssueKeyFor(invited, "reader")).Get(path)).Items);
+        Assert.Empty((await gateway.Public.Get($"{path}&state=draft")).Items);
         Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{owner}")).Items);
     }
 
@@ -97,9 +105,9 @@ public class RefusingByRole(RunningGateway gateway)
         string body
     )
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
-        var reader = await gateway.KeyFor(owner, "reader");
+        var reader = await gateway.IssueKeyFor(owner, "reader");
         var reply = await reader.Send(
             method,
             $"/v1/updates/{draft.Text("id")}{path}",
@@ -119,21 +127,21 @@ public class RefusingByRole(RunningGateway gateway)
         string code
     )
     {
-        var leader = await gateway.KeyFor(await gateway.Centre(), "leader");
+        var leader = await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader");
         await leader.Put(path, new { kind, name = "n" }, ("If-None-Match", "*")).IsProblem(403, code);
     }
 
     [Fact]
     public async Task a_leader_gets_403_for_writing_on_behalf_of_another_centre()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        await (await gateway.KeyFor(other, "leader"))
-            .Post("/v1/updates", RunningGateway.Drafted(owner))
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        await (await gateway.IssueKeyFor(other, "leader"))
+            .Post("/v1/updates", RunningGateway.DraftBody(owner))
             .IsProblem(403, "update.not_owner");
-        await (await gateway.KeyFor(other, "leader"))
+        await (await gateway.IssueKeyFor(other, "leader"))
             .Put($"/v1/centres/{owner}", new { kind = "local", name = "n" }, ("If-Match", "\"1\""))
             .IsStatus(403);
-        await (await gateway.KeyFor(other, "leader"))
+        await (await gateway.IssueKeyFor(other, "leader"))
             .Post(
                 "/v1/keys",
                 new
@@ -149,7 +157,11 @@ public class RefusingByRole(RunningGateway gateway)
     [Fact]
     public async Task only_an_editor_of_the_invited_centre_can_answer_its_invitation()
     {
-        var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
+        var (owner, invited, other) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
         var published = await gateway.Operator.Post(
             $"/v1/updates/{draft.Text("id")}/publish",
@@ -157,34 +169,34 @@ public class RefusingByRole(RunningGateway gateway)
             ("If-Match", draft.Tag!)
         );
         Assert.Equal(200, published.Status);
-        var consents = $"/v1/updates/{draft.Text("id")}/consents";
+        var consentsPath = $"/v1/updates/{draft.Text("id")}/consents";
         var accept = new { answer = "accept" };
-        await (await gateway.KeyFor(other, "editor"))
-            .Post($"{consents}/{other}", accept)
+        await (await gateway.IssueKeyFor(other, "editor"))
+            .Post($"{consentsPath}/{other}", accept)
             .IsProblem(403, "update.not_invited");
-        await (await gateway.KeyFor(other, "editor"))
-            .Post($"{consents}/{invited}", accept)
+        await (await gateway.IssueKeyFor(other, "editor"))
+            .Post($"{consentsPath}/{invited}", accept)
             .IsProblem(403, "consent.not_your_centre");
-        await (await gateway.KeyFor(owner, "editor"))
-            .Post($"{consents}/{invited}", accept)
+        await (await gateway.IssueKeyFor(owner, "editor"))
+            .Post($"{consentsPath}/{invited}", accept)
             .IsProblem(403, "consent.not_your_centre");
-        await (await gateway.KeyFor(invited, "reader"))
-            .Post($"{consents}/{invited}", accept)
+        await (await gateway.IssueKeyFor(invited, "reader"))
+            .Post($"{consentsPath}/{invited}", accept)
             .IsProblem(403, "role.editor_required");
         Assert.Equal(
             200,
-            (await (await gateway.KeyFor(invited, "editor")).Post($"{consents}/{invited}", accept)).Status
+            (await (await gateway.IssueKeyFor(invited, "editor")).Post($"{consentsPath}/{invited}", accept)).Status
         );
     }
 
     [Fact]
     public async Task the_public_view_of_an_update_hides_pending_invitations_and_has_another_etag()
     {
-        var (owner, invited) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, invited) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
-        var there = $"/v1/updates/{draft.Text("id")}";
-        await gateway.Operator.Post($"{there}/publish", null, ("If-Match", draft.Tag!));
-        var (whole, part) = (await gateway.Operator.Get(there), await gateway.Public.Get(there));
+        var path = $"/v1/updates/{draft.Text("id")}";
+        await gateway.Operator.Post($"{path}/publish", null, ("If-Match", draft.Tag!));
+        var (whole, part) = (await gateway.Operator.Get(path), await gateway.Public.Get(path));
         Assert.Equal(
             (2, 1),
             (whole.Json.GetProperty("centres").GetArrayLength(), part.Json.GetProperty("centres").GetArrayLength())

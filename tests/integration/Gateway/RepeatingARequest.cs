@@ -7,10 +7,10 @@ public class RepeatingARequest(RunningGateway gateway)
     [Fact]
     public async Task a_retry_with_the_same_idempotency_key_replays_the_first_response()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
-        var first = await editor.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "k-1"));
-        var again = await editor.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "\"k-1\""));
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        var first = await editor.Post("/v1/updates", RunningGateway.DraftBody(centre), ("Idempotency-Key", "k-1"));
+        var again = await editor.Post("/v1/updates", RunningGateway.DraftBody(centre), ("Idempotency-Key", "\"k-1\""));
         Assert.Equal((201, null), (first.Status, first.Header("Idempotency-Replayed")));
         Assert.Equal((201, "true"), (again.Status, again.Header("Idempotency-Replayed")));
         Assert.Equal(first.Body, again.Body);
@@ -23,11 +23,11 @@ public class RepeatingARequest(RunningGateway gateway)
     [Fact]
     public async Task an_idempotency_key_reused_with_another_body_gets_422()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
-        await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "A"), ("Idempotency-Key", "k-1"));
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        await editor.Post("/v1/updates", RunningGateway.DraftBody(centre, "A"), ("Idempotency-Key", "k-1"));
         await editor
-            .Post("/v1/updates", RunningGateway.Drafted(centre, "B"), ("Idempotency-Key", "k-1"))
+            .Post("/v1/updates", RunningGateway.DraftBody(centre, "B"), ("Idempotency-Key", "k-1"))
             .IsProblem(422, "idempotency.mismatch");
     }
 
@@ -36,8 +36,8 @@ public class RepeatingARequest(RunningGateway gateway)
     [InlineData("applications")]
     public async Task an_idempotency_key_reused_for_another_member_gets_422_and_adds_no_membership(string what)
     {
-        var network = await gateway.Network();
-        var (one, other) = (await gateway.Centre(), await gateway.Centre());
+        var network = await gateway.CreateNetwork();
+        var (one, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var path = $"/v1/networks/{network}/{what}";
         var replies = await Task.WhenAll(
             gateway.Operator.Post(path, new { member = one }, ("Idempotency-Key", network)),
@@ -54,15 +54,15 @@ public class RepeatingARequest(RunningGateway gateway)
     [Fact]
     public async Task the_same_idempotency_key_with_another_credential_is_a_new_request()
     {
-        var centre = await gateway.Centre();
-        var one = await (await gateway.KeyFor(centre, "editor")).Post(
+        var centre = await gateway.CreateCentre();
+        var one = await (await gateway.IssueKeyFor(centre, "editor")).Post(
             "/v1/updates",
-            RunningGateway.Drafted(centre),
+            RunningGateway.DraftBody(centre),
             ("Idempotency-Key", "k-1")
         );
-        var other = await (await gateway.KeyFor(centre, "editor")).Post(
+        var other = await (await gateway.IssueKeyFor(centre, "editor")).Post(
             "/v1/updates",
-            RunningGateway.Drafted(centre),
+            RunningGateway.DraftBody(centre),
             ("Idempotency-Key", "k-1")
         );
         Assert.NotEqual(one.Text("id"), other.Text("id"));
@@ -72,8 +72,8 @@ public class RepeatingARequest(RunningGateway gateway)
     [Fact]
     public async Task a_retried_publish_is_replayed_despite_its_outdated_etag()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var draft = await RunningGateway.Draft(editor, centre);
         var path = $"/v1/updates/{draft.Text("id")}/publish";
         var first = await editor.Post(path, null, ("If-Match", draft.Tag!), ("Idempotency-Key", "p"));
@@ -86,12 +86,12 @@ public class RepeatingARequest(RunningGateway gateway)
     [Fact]
     public async Task concurrent_requests_with_one_idempotency_key_create_one_update()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var replies = await Task.WhenAll(
             Enumerable
                 .Range(0, 16)
-                .Select(_ => editor.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "many")))
+                .Select(_ => editor.Post("/v1/updates", RunningGateway.DraftBody(centre), ("Idempotency-Key", "many")))
         );
         Assert.All(replies, reply =>
             Assert.True(reply.Status == 201 || reply.IsProblem(409, "idempotency.in_progress").Status == 409)
@@ -106,16 +106,16 @@ public class RepeatingARequest(RunningGateway gateway)
     [InlineData("a b")]
     public async Task a_malformed_idempotency_key_gets_400(string key)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await gateway
-            .Operator.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", key))
+            .Operator.Post("/v1/updates", RunningGateway.DraftBody(centre), ("Idempotency-Key", key))
             .IsProblem(400, "idempotency.key_invalid");
     }
 
     [Fact]
     public async Task a_retried_key_creation_returns_the_same_api_key()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var body = new
         {
             label = "l",
@@ -130,7 +130,7 @@ public class RepeatingARequest(RunningGateway gateway)
     [Fact]
     public async Task a_retried_creation_of_a_revoked_key_gets_410_without_the_secret()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var body = new
         {
             label = "l",

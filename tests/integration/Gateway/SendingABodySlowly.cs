@@ -24,7 +24,7 @@ public class HastyGateway : RunningGateway
 public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGateway>
 {
     private const int Announced = 100_000;
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(20);
 
     [Fact]
     public async Task a_slow_request_body_gets_408_and_the_connection_closes()
@@ -51,8 +51,8 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
     [Fact]
     public async Task many_slow_request_bodies_do_not_block_other_callers()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var slow = await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => Slow(Announced - 1)));
         var statuses = slow.Select(Status).ToList();
         while (statuses.Count(it => it.IsCompleted) < 175)
@@ -116,7 +116,7 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
     private static async Task<string> Status(TcpClient client)
     {
         var status = new byte["HTTP/1.1 408".Length];
-        await client.GetStream().ReadExactlyAsync(status).AsTask().WaitAsync(patience);
+        await client.GetStream().ReadExactlyAsync(status).AsTask().WaitAsync(timeout);
         return Encoding.ASCII.GetString(status);
     }
 
@@ -127,7 +127,7 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
         var buffer = new byte[4096];
         try
         {
-            while (await client.GetStream().ReadAsync(buffer).AsTask().WaitAsync(patience) is > 0 and var read)
+            while (await client.GetStream().ReadAsync(buffer).AsTask().WaitAsync(timeout) is > 0 and var read)
             {
                 all.Append(Encoding.ASCII.GetString(buffer, 0, read));
             }

@@ -7,7 +7,7 @@ public class WritingConditionally(RunningGateway gateway)
     [Fact]
     public async Task a_put_with_if_none_match_creates_once_and_then_gets_412()
     {
-        var path = $"/v1/centres/{gateway.Name("once")}";
+        var path = $"/v1/centres/{gateway.UniqueName("once")}";
         var made = await gateway.Operator.Put(path, new { kind = "local", name = "A" }, ("If-None-Match", "*"));
         Assert.Equal((201, path, "\"1\""), (made.Status, made.Header("Location"), made.Tag));
         var again = await gateway
@@ -19,7 +19,7 @@ public class WritingConditionally(RunningGateway gateway)
     [Fact]
     public async Task a_put_with_the_current_etag_succeeds_and_with_an_outdated_etag_gets_412()
     {
-        var path = $"/v1/centres/{await gateway.Centre()}";
+        var path = $"/v1/centres/{await gateway.CreateCentre()}";
         var seen = await gateway.Public.Get(path);
         var changed = await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, ("If-Match", seen.Tag!));
         Assert.Equal(200, changed.Status);
@@ -42,9 +42,9 @@ public class WritingConditionally(RunningGateway gateway)
     {
         var path = what switch
         {
-            "centres" => $"/v1/centres/{await gateway.Centre()}",
-            "networks" => $"/v1/networks/{await gateway.Network()}",
-            _ => $"/v1/members/{await gateway.Member()}",
+            "centres" => $"/v1/centres/{await gateway.CreateCentre()}",
+            "networks" => $"/v1/networks/{await gateway.CreateNetwork()}",
+            _ => $"/v1/members/{await gateway.CreateMember()}",
         };
         var seen = await gateway.Public.Get(path);
         var same = await gateway.Operator.Send(
@@ -59,7 +59,7 @@ public class WritingConditionally(RunningGateway gateway)
     [Fact]
     public async Task if_match_star_changes_an_existing_resource_and_gets_412_for_a_missing_one()
     {
-        var path = $"/v1/centres/{await gateway.Centre()}";
+        var path = $"/v1/centres/{await gateway.CreateCentre()}";
         Assert.Equal(200, (await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, IfMatch.Any)).Status);
         await gateway
             .Operator.Put("/v1/centres/not-there", new { kind = "local", name = "Ny" }, IfMatch.Any)
@@ -93,7 +93,7 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("POST", "/v1/updates/{update}/withdraw", """{"reason":"r"}""")]
     public async Task a_change_without_a_precondition_header_gets_428(string method, string path, string body)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var draft = await RunningGateway.Draft(gateway.Operator, centre);
         var there = path.Replace("{centre}", centre, StringComparison.Ordinal)
             .Replace("{update}", draft.Text("id"), StringComparison.Ordinal);
@@ -109,7 +109,7 @@ public class WritingConditionally(RunningGateway gateway)
     public async Task an_if_match_other_than_the_current_etag_gets_412(string tag) =>
         await gateway
             .Operator.Put(
-                $"/v1/centres/{await gateway.Centre()}",
+                $"/v1/centres/{await gateway.CreateCentre()}",
                 new { kind = "local", name = "n" },
                 ("If-Match", tag)
             )
@@ -118,18 +118,20 @@ public class WritingConditionally(RunningGateway gateway)
     [Fact]
     public async Task an_etag_weakened_by_a_proxy_is_accepted_only_while_current()
     {
-        var centre = $"/v1/centres/{await gateway.Centre()}";
-        var weakened = ("If-Match", $"W/{(await gateway.Operator.Get(centre)).Tag}");
+        var centrePath = $"/v1/centres/{await gateway.CreateCentre()}";
+        var weakened = ("If-Match", $"W/{(await gateway.Operator.Get(centrePath)).Tag}");
 
-        await gateway.Operator.Patch(centre, new { place = "Hamar" }, weakened).IsStatus(200);
-        await gateway.Operator.Patch(centre, new { place = "Bodø" }, weakened).IsProblem(412, "precondition.failed");
+        await gateway.Operator.Patch(centrePath, new { place = "Hamar" }, weakened).IsStatus(200);
+        await gateway
+            .Operator.Patch(centrePath, new { place = "Bodø" }, weakened)
+            .IsProblem(412, "precondition.failed");
     }
 
     [Fact]
     public async Task a_body_id_that_differs_from_the_url_gets_400() =>
         await gateway
             .Operator.Put(
-                $"/v1/centres/{gateway.Name("c")}",
+                $"/v1/centres/{gateway.UniqueName("c")}",
                 new
                 {
                     id = "other",
@@ -143,7 +145,7 @@ public class WritingConditionally(RunningGateway gateway)
     [Fact]
     public async Task a_merge_patch_changes_only_the_named_fields_and_null_gets_422()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var draft = await RunningGateway.Draft(gateway.Operator, centre, topics: ["hope"]);
         var path = $"/v1/updates/{draft.Text("id")}";
         var patched = await gateway.Operator.Send(
@@ -165,12 +167,12 @@ public class WritingConditionally(RunningGateway gateway)
     [Fact]
     public async Task a_412_for_an_update_lists_the_changes_since_the_callers_etag()
     {
-        var (owner, asked) = (await gateway.Centre(), await gateway.Centre());
-        var (one, other) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(owner, "leader"));
-        var read = await RunningGateway.Published(one, owner);
+        var (owner, asked) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var (one, other) = (await gateway.IssueKeyFor(owner, "editor"), await gateway.IssueKeyFor(owner, "leader"));
+        var read = await RunningGateway.PublishUpdate(one, owner);
         var path = $"/v1/updates/{read.Text("id")}";
         await other.Patch(path, new { tags = new[] { "a" }, inviteCentres = new[] { asked } }, ("If-Match", read.Tag!));
-        var current = await (await gateway.KeyFor(asked, "editor")).Post(
+        var current = await (await gateway.IssueKeyFor(asked, "editor")).Post(
             $"{path}/consents/{asked}",
             new { answer = "accept" }
         );
@@ -196,7 +198,7 @@ public class WritingConditionally(RunningGateway gateway)
                     )
                 )
         );
-        await (await gateway.KeyFor(await gateway.Centre(), "editor"))
+        await (await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor"))
             .Patch(path, new { topics = new[] { "hope" } }, ("If-Match", read.Tag!))
             .IsProblem(403, "update.not_owner");
     }

@@ -31,14 +31,14 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
 
         await Load(small);
 
-        await IsThere(small);
+        await AssertCreated(small);
         var newest = await Newest();
         await Load(small);
         Assert.Equal(newest, await Newest());
 
         var larger = new Size(14, 130, 60);
         await Load(larger);
-        await IsThere(larger);
+        await AssertCreated(larger);
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
         await new Load(client, size, report).Run(cancellation);
     }
 
-    private async Task IsThere(Size size)
+    private async Task AssertCreated(Size size)
     {
         Plan plan = new(size);
         Assert.Equal(size.Centres, (await All("centres")).Count);

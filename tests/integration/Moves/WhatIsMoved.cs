@@ -25,9 +25,9 @@ public class WhatIsMoved
                 .Order(StringComparer.Ordinal)
         );
         await source.Run("CREATE TABLE later (id TEXT PRIMARY KEY, what TEXT)");
-        await Refuses(source, target, "The table later exists in only one of the two databases");
+        await AssertRefused(source, target, "The table later exists in only one of the two databases");
         await target.Run("CREATE TABLE later (id text PRIMARY KEY)");
-        await Refuses(source, target, "The table later has other columns in the SQLite file");
+        await AssertRefused(source, target, "The table later has other columns in the SQLite file");
         await target.Run("ALTER TABLE later ADD COLUMN what text");
         Assert.Contains(
             "later",
@@ -41,13 +41,13 @@ public class WhatIsMoved
     {
         await using var target = await Both(DatabaseKind.Postgres);
 
-        Assert.Equal([0], await target.Numbers("SELECT count(*) AS number FROM pg_sequences"));
+        Assert.Equal([0], await target.ReadNumbers("SELECT count(*) AS number FROM pg_sequences"));
     }
 
     private static async Task<OpenStorage> Both(DatabaseKind kind) =>
-        await OpenStorage.Open(await Databases.Fresh(kind));
+        await OpenStorage.Open(await Databases.CreateWithSchema(kind));
 
-    private static async Task Refuses(OpenStorage source, OpenStorage target, string sentence)
+    private static async Task AssertRefused(OpenStorage source, OpenStorage target, string sentence)
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
             MovedTables.Discover(source.Database, target.Database, CancellationToken.None)

@@ -15,29 +15,29 @@ public sealed class AnsweringInTheDemo
     [Theory, OnDatabases]
     public async Task the_demo_has_one_submitted_response_and_one_in_progress_also_after_a_restart(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         FileHash hash;
         await using (var first = await SiloHost.Start(database, SiloHost.DemoFile))
         {
             hash = await IsSent(first);
-            await IsWritten(first);
+            await AssertWritten(first);
         }
 
         await using var second = await SiloHost.Start(database, SiloHost.DemoFile);
         Assert.Equal(hash, await IsSent(second));
-        await IsWritten(second);
+        await AssertWritten(second);
     }
 
     private static async Task<FileHash> IsSent(SiloHost silo)
     {
         var id = await Only(silo, ConsultationState.Closed);
-        var there = silo.Grains.Consultation(id);
-        Assert.Equal(ResponseState.Submitted, (await there.Get(Caller.Public, none)).Value!.Response);
-        var submission = (await there.Submission(Caller.Public, none)).Value!;
+        var consultation = silo.Grains.Consultation(id);
+        Assert.Equal(ResponseState.Submitted, (await consultation.Get(Caller.Public, none)).Value!.Response);
+        var submission = (await consultation.Submission(Caller.Public, none)).Value!;
         Assert.Equal(five, submission.Signatories.Select(it => it.Centre.Value).Order(StringComparer.Ordinal));
         Assert.All(submission.Signatories, it => Assert.Equal((Verdict.Sign, submission.At), (it.Verdict, it.At)));
 
-        var file = (await there.SubmittedFile(Caller.Public, none)).Value!;
+        var file = (await consultation.SubmittedFile(Caller.Public, none)).Value!;
         Assert.Equal(submission.Hash.Value, Convert.ToHexStringLower(SHA256.HashData(file.Content.AsSpan())));
         Assert.Equal(id, (await silo.Grains.ConsultationQueries.OfFile(submission.Hash, none)).Value);
 
@@ -55,14 +55,14 @@ public sealed class AnsweringInTheDemo
         return submission.Hash;
     }
 
-    private static async Task IsWritten(SiloHost silo)
+    private static async Task AssertWritten(SiloHost silo)
     {
-        var there = silo.Grains.Consultation(await Only(silo, ConsultationState.Open));
+        var consultation = silo.Grains.Consultation(await Only(silo, ConsultationState.Open));
         var editor = TestCaller.Editor(new OrganisationId("eksempel-mjosa"));
-        var response = (await there.Response(editor, none)).Value!;
+        var response = (await consultation.Response(editor, none)).Value!;
         Assert.Equal((ResponseState.Drafting, 2), (response.State, response.Sections.Length));
-        Assert.Equal("response.not_found", (await there.Response(Caller.Public, none)).Refusal?.Code);
-        Assert.Equal("submission.not_found", (await there.Submission(Caller.Public, none)).Refusal?.Code);
+        Assert.Equal("response.not_found", (await consultation.Response(Caller.Public, none)).Refusal?.Code);
+        Assert.Equal("submission.not_found", (await consultation.Submission(Caller.Public, none)).Refusal?.Code);
     }
 
     private static async Task<ConsultationId> Only(SiloHost silo, ConsultationState state) =>

@@ -17,23 +17,23 @@ public sealed class ArrangingInTheDemo
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_demo_has_held_activities_and_an_open_one_and_reloading_changes_nothing(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         string[] first;
         await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
         {
             first = await All(silo);
-            await IsWhatItWas(silo);
-            await IsOpen(silo);
+            await AssertSeriesHistory(silo);
+            await AssertOpen(silo);
         }
 
         // As if the first start had been cut off at its very end: the next one loads all of it again.
         await using var again = await SiloHost.Start(database);
         await again.Get<DemoNetwork>().Load(SiloHost.DemoFile, none);
         Assert.Equal(first, await All(again));
-        await IsOpen(again);
+        await AssertOpen(again);
     }
 
-    private static async Task IsWhatItWas(SiloHost silo)
+    private static async Task AssertSeriesHistory(SiloHost silo)
     {
         var series = (await List(silo))
             .Where(it => it.Profile.Series == Series && it.State == ActivityState.Held)
@@ -87,7 +87,7 @@ public sealed class ArrangingInTheDemo
         );
     }
 
-    private static async Task IsOpen(SiloHost silo)
+    private static async Task AssertOpen(SiloHost silo)
     {
         var open = Assert.Single(await List(silo), it => it.State == ActivityState.Open);
         Assert.Equal((null, ActivityFormat.Hybrid), (open.Profile.Series, open.Format));

@@ -11,7 +11,7 @@ internal sealed class AskedOfReadModel : IReadModel
     private IReadModel? _behind;
     private List<Statement>? _notes;
 
-    public void StandBefore(IServiceCollection services)
+    public void WrapReadModel(IServiceCollection services)
     {
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
         services.Replace(
@@ -23,7 +23,7 @@ internal sealed class AskedOfReadModel : IReadModel
         );
     }
 
-    public async Task<IReadOnlyList<Statement>> Of(Func<Task> ask)
+    public async Task<IReadOnlyList<Statement>> RecordStatements(Func<Task> ask)
     {
         List<Statement> notes = _notes = [];
         await ask();

@@ -27,7 +27,7 @@ public sealed class ClosingANetwork
     public async Task a_network_closes_at_midnight_oslo_time_after_its_last_day(string day, string lastMoment)
     {
         SetClock clock = new(new(2024, 12, 1, 12, 0, 0, TimeSpan.Zero));
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, clock.Now);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, clock.Now);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (profile, last) = (
             new NetworkProfile(NetworkKind.Learning, "Rogaland", [], null, DateOnly.Parse(day, null)),

@@ -16,7 +16,7 @@ public sealed class EndingPins
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
-        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using var database = await DemoDatabase.Create(kind, clock.Now);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var update = await Publish(silo, "upd-pinned00001");
         var pinned = await Pin(silo, update, due);
@@ -37,7 +37,7 @@ public sealed class EndingPins
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
-        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using var database = await DemoDatabase.Create(kind, clock.Now);
         await using (var first = await SiloHost.Start(database, with: clock.Set))
         {
             var update = await Publish(first, "upd-pinned00003");
@@ -55,7 +55,7 @@ public sealed class EndingPins
     [Theory, OnDatabases]
     public async Task withdrawing_an_update_removes_its_pin(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var update = await Publish(silo, "upd-pinned00004");
         await Pin(silo, update, TestClock.Now.AddDays(1));
@@ -75,7 +75,7 @@ public sealed class EndingPins
     [Theory, OnDatabases]
     public async Task replaying_a_pin_command_does_not_undo_an_unpin(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var (update, until) = (await Publish(silo, "upd-pinned00005"), TestClock.Now.AddDays(1));
         await Pin(silo, update, until);

@@ -19,13 +19,13 @@ public sealed class ErasingBytes
 {
     private const int People = 300;
     private const string Name = "Tordenskjold";
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(20);
     private static readonly OrganisationId kbt = new("kbt");
 
     [Fact]
     public async Task erasing_many_people_leaves_none_of_their_names_in_the_sqlite_files()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         foreach (var i in Shuffled())
         {
@@ -64,7 +64,7 @@ public sealed class ErasingBytes
     [Fact]
     public async Task erased_bytes_leave_the_files_once_the_last_open_reader_finishes()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         PersonDetails details = new(Name, null);
         await silo.Grains.Person(Id(1)).Register(new(Caller.System, "register", ""), details, CancellationToken.None);
@@ -90,7 +90,7 @@ public sealed class ErasingBytes
     [Fact]
     public async Task a_redacted_text_leaves_no_bytes_in_the_sqlite_files()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(new("upd-redacted1"));
         var editor = TestCaller.Editor(kbt);
@@ -114,7 +114,7 @@ public sealed class ErasingBytes
     public async Task a_restore_leaves_no_search_term_of_an_erased_text_in_the_files()
     {
         const string SearchTerm = "tordenskjold";
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         UpdateId id = new("upd-redacted1");
         var editor = TestCaller.Editor(kbt);
         await using (var silo = await SiloHost.Start(database))
@@ -144,7 +144,7 @@ public sealed class ErasingBytes
     [Fact]
     public async Task erased_bytes_left_by_a_crash_are_removed_at_the_next_start()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using (var silo = await SiloHost.Start(database)) { }
 
         await using (var storage = await OpenStorage.Open(database))
@@ -175,7 +175,7 @@ public sealed class ErasingBytes
     [Fact]
     public async Task erased_bytes_are_removed_from_the_files_at_shutdown()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using (var storage = await OpenStorage.Open(database))
         {
             await storage.Run($"INSERT INTO person (id, name) VALUES ('per-bbbbbbbbbbbb', '{Name}')");
@@ -227,7 +227,7 @@ public sealed class ErasingBytes
     private static async Task Gone(Func<bool> isGone)
     {
         var began = Stopwatch.GetTimestamp();
-        while (!isGone() && Stopwatch.GetElapsedTime(began) < patience)
+        while (!isGone() && Stopwatch.GetElapsedTime(began) < timeout)
         {
             await Task.Delay(200); // nothing signals the end, and each check reads every file
         }

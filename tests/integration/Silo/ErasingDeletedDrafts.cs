@@ -15,7 +15,7 @@ public sealed class ErasingDeletedDrafts
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_deleted_draft_is_erased_after_thirty_days_unless_restored(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (deleted, restored) = (
@@ -30,13 +30,13 @@ public sealed class ErasingDeletedDrafts
 
         clock.Now = Noon.AddDays(29);
         await deleted.Act(none);
-        Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), "Forglemmegei"));
+        Assert.NotEmpty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Forglemmegei"));
 
         clock.Now = Noon.AddDays(31);
         await deleted.Act(none);
         await restored.Act(none);
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Forglemmegei"));
-        Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), "Hestehov"));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Forglemmegei"));
+        Assert.NotEmpty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Hestehov"));
         Assert.Equal("update.not_found", (await deleted.GetDeleted(editor, none)).Refusal!.Code);
         Assert.Empty(await Due(silo));
     }

@@ -19,7 +19,7 @@ public sealed class ErasingPeople
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task erasing_a_person_leaves_no_trace_in_any_table_and_the_hash_chain_intact(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var grain = silo.Grains.Person(person);
         await grain.Register(new(Caller.System, "register", digest), details, CancellationToken.None).Succeeds();
@@ -34,5 +34,5 @@ public sealed class ErasingPeople
 
     /// <summary>The tables that say who it is, or have a digest that could be compared with who it might be.</summary>
     private static Task<IReadOnlyList<string>> Traces(SiloHost silo) =>
-        EveryTable.With(silo.Get<IDatabase>(), "Karianne", "Nordmann", "senteret.example", digest);
+        EveryTable.FindContaining(silo.Get<IDatabase>(), "Karianne", "Nordmann", "senteret.example", digest);
 }

@@ -47,7 +47,7 @@ public sealed class ErasingTextsOfEvents
     [Theory, OnDatabases]
     public async Task redacting_an_activity_erases_earlier_texts_and_keeps_the_current_ones(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var activity = silo.Grains.Activity(id);
         var (starts, ends) = (TestClock.Now.AddDays(10), TestClock.Now.AddDays(11));
@@ -96,7 +96,7 @@ public sealed class ErasingTextsOfEvents
                 none
             )
         );
-        Assert.Contains("content", await EveryTable.With(silo.Get<IDatabase>(), Name));
+        Assert.Contains("content", await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
 
         var redacted = Done(await activity.Redact(Asks("redact"), "Et navn", none));
 
@@ -135,40 +135,40 @@ public sealed class ErasingTextsOfEvents
     [Theory, OnDatabases]
     public async Task redacting_a_centre_erases_earlier_texts_from_its_snapshot(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using (var silo = await SiloHost.Start(database))
         {
-            var there = silo.Grains.Centre(kbt);
+            var centreGrain = silo.Grains.Centre(kbt);
             for (var i = 0; i < 99; i++)
             {
-                Done(await there.Put(Asks($"put-{i}"), centre with { Summary = $"{Name} {i}" }, none));
+                Done(await centreGrain.Put(Asks($"put-{i}"), centre with { Summary = $"{Name} {i}" }, none));
             }
 
-            Done(await there.Put(Asks("correct"), centre, none));
-            Assert.Equal(["content", "grain_state"], await EveryTable.With(silo.Get<IDatabase>(), Name));
+            Done(await centreGrain.Put(Asks("correct"), centre, none));
+            Assert.Equal(["content", "grain_state"], await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
 
             Assert.Equal(
                 "centre.not_leader",
-                (await there.Redact(new(Caller.Public, "other", ""), "Nei", none)).Refusal?.Code
+                (await centreGrain.Redact(new(Caller.Public, "other", ""), "Nei", none)).Refusal?.Code
             );
             Assert.Equal(
                 centre,
-                Done(await there.Redact(Asks("redact"), "Et navn", none)).Profile with
+                Done(await centreGrain.Redact(Asks("redact"), "Et navn", none)).Profile with
                 {
                     Departments = [],
                     Values = centre.Values,
                 }
             );
 
-            Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
             Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
             for (var i = 0; i < 101; i++)
             {
-                Done(await there.Put(Asks($"later-{i}"), centre with { Summary = $"Nr. {i}" }, none));
+                Done(await centreGrain.Put(Asks($"later-{i}"), centre with { Summary = $"Nr. {i}" }, none));
             }
 
             await Waiting.Until(async () =>
-                (await EveryTable.With(silo.Get<IDatabase>(), "Nr. ")).Contains("grain_state")
+                (await EveryTable.FindContaining(silo.Get<IDatabase>(), "Nr. ")).Contains("grain_state")
             );
         }
 
@@ -180,13 +180,13 @@ public sealed class ErasingTextsOfEvents
     [Fact]
     public async Task redacting_a_centre_leaves_no_bytes_of_earlier_texts_in_the_sqlite_file()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
-        var there = silo.Grains.Centre(kbt);
+        var centreGrain = silo.Grains.Centre(kbt);
         for (var i = 0; i < 205; i++)
         {
             Done(
-                await there.Put(
+                await centreGrain.Put(
                     Asks($"put-{i}"),
                     centre with
                     {
@@ -197,10 +197,10 @@ public sealed class ErasingTextsOfEvents
             );
         }
 
-        Done(await there.Put(Asks("correct"), centre, none));
+        Done(await centreGrain.Put(Asks("correct"), centre, none));
         Assert.True(InFiles(database));
 
-        Done(await there.Redact(Asks("redact"), "Et navn", none));
+        Done(await centreGrain.Redact(Asks("redact"), "Et navn", none));
 
         await Waiting.Until(() => !InFiles(database));
     }
@@ -211,16 +211,16 @@ public sealed class ErasingTextsOfEvents
     [Fact]
     public async Task a_redacted_centre_is_omitted_from_exports_at_earlier_positions()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
-        var there = silo.Grains.Centre(kbt);
-        Done(await there.Put(Asks("name"), centre with { Name = Name }, none));
+        var centreGrain = silo.Grains.Centre(kbt);
+        Done(await centreGrain.Put(Asks("name"), centre with { Name = Name }, none));
         var then = await silo.Grains.ChangeQueries.Last(none);
-        Done(await there.Put(Asks("correct"), centre, none));
+        Done(await centreGrain.Put(Asks("correct"), centre, none));
         var now = await silo.Grains.ChangeQueries.Last(none);
         Assert.Equal(Name, (await Exported(then)).Single().Profile.Name);
 
-        Done(await there.Redact(Asks("redact"), "Et navn", none));
+        Done(await centreGrain.Redact(Asks("redact"), "Et navn", none));
 
         Assert.Empty(await Exported(then));
         Assert.Equal("KBT", (await Exported(now)).Single().Profile.Name);
@@ -234,7 +234,7 @@ public sealed class ErasingTextsOfEvents
     [Theory, OnDatabases]
     public async Task verification_detects_texts_removed_without_a_redaction_event(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var verifier = silo.Get<JournalVerifier>();
         Assert.Null((await verifier.Verify(none)).Break);
@@ -245,8 +245,8 @@ public sealed class ErasingTextsOfEvents
         Assert.Equal(("centre/o:kbt", true), await Broken("texts are missing."));
 
         async Task<(string?, bool?)> Broken(string end) =>
-            (await verifier.Verify(none)).Break is { } fault
-                ? (fault.Stream, fault.Problem.EndsWith(end, StringComparison.Ordinal))
+            (await verifier.Verify(none)).Break is { } journalBreak
+                ? (journalBreak.Stream, journalBreak.Problem.EndsWith(end, StringComparison.Ordinal))
                 : (null, null);
 
         Task Run(string sql) =>
@@ -271,7 +271,7 @@ public sealed class ErasingTextsOfEvents
         Assert.All(left.Where(it => it.Text.Contains(Name, StringComparison.Ordinal)), it =>
             Assert.StartsWith("update/", it.Stream, StringComparison.Ordinal)
         );
-        Assert.Empty((await EveryTable.With(silo.Get<IDatabase>(), Name)).Except(["content"]));
+        Assert.Empty((await EveryTable.FindContaining(silo.Get<IDatabase>(), Name)).Except(["content"]));
     }
 
     private static async Task<string> Payloads(SiloHost silo, string stream) =>

@@ -22,7 +22,7 @@ public sealed class FindingUpdates
     [Theory, OnDatabases]
     public async Task filtered_update_lists_equal_a_plain_scan_of_all_updates(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await new RandomStory(silo.Grains, Seed).Go(steps);
         var all = await List(silo, Caller.System, anything);

@@ -20,41 +20,53 @@ public sealed class KeepingDeadlines
     [Theory, OnDatabases]
     public async Task each_consultation_deadline_takes_effect_once_across_restarts(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await Running(database, noon, silo => Begin(silo, id));
-        await Holds(
+        await AssertHolds(
             database,
             plan.DraftFreeze.AddHours(-1),
             ConsultationState.Open,
             ResponseState.Drafting,
             "response.begun"
         );
-        await Holds(database, plan.DraftFreeze, ConsultationState.Open, ResponseState.Frozen, "response.frozen");
+        await AssertHolds(database, plan.DraftFreeze, ConsultationState.Open, ResponseState.Frozen, "response.frozen");
         await Running(database, plan.DraftFreeze.AddDays(1), silo => Sign(silo, id));
-        await Holds(
+        await AssertHolds(
             database,
             reminders[0].AddHours(-1),
             ConsultationState.Open,
             ResponseState.Signing,
             "response.signing"
         );
-        await Holds(database, reminders[0], ConsultationState.Open, ResponseState.Signing, "response.reminder");
-        await Holds(
+        await AssertHolds(database, reminders[0], ConsultationState.Open, ResponseState.Signing, "response.reminder");
+        await AssertHolds(
             database,
             plan.SignOffStop.AddHours(-1),
             ConsultationState.Open,
             ResponseState.Signing,
             "response.reminder"
         );
-        await Holds(
+        await AssertHolds(
             database,
             plan.SignOffStop.AddSeconds(20),
             ConsultationState.Open,
             ResponseState.Ready,
             "response.ready"
         );
-        await Holds(database, deadline.AddHours(-1), ConsultationState.Open, ResponseState.Ready, "response.ready");
-        await Holds(database, deadline.AddSeconds(20), ConsultationState.Closed, ResponseState.Ready, "response.ready");
+        await AssertHolds(
+            database,
+            deadline.AddHours(-1),
+            ConsultationState.Open,
+            ResponseState.Ready,
+            "response.ready"
+        );
+        await AssertHolds(
+            database,
+            deadline.AddSeconds(20),
+            ConsultationState.Closed,
+            ResponseState.Ready,
+            "response.ready"
+        );
 
         // Who has answered hears of no reminder, and who has not of one at a time: of two that passed while nothing
         // ran, of the last.
@@ -94,7 +106,7 @@ public sealed class KeepingDeadlines
     [Theory, OnDatabases]
     public async Task deadlines_missed_during_downtime_take_effect_in_plan_order_at_the_next_start(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await Running(database, noon, async silo =>
         {
             await Begin(silo, id);
@@ -126,7 +138,7 @@ public sealed class KeepingDeadlines
     [Theory, OnDatabases]
     public async Task a_deadline_extended_just_before_shutdown_takes_effect_at_the_new_time(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await Running(database, noon, async silo =>
         {
             await Begin(silo, id);
@@ -136,19 +148,21 @@ public sealed class KeepingDeadlines
         await Running(database, plan.SignOffStop.AddDays(1), async silo =>
         {
             Assert.Equal(ResponseState.Signing, await Response(silo, id));
-            await silo.Grains.Consultation(id).Says(Bikuben);
+            await silo.Grains.Consultation(id).GiveVerdict(Bikuben);
         });
         await Running(database, plan.SignOffStop.AddDays(14).AddSeconds(20), async silo =>
         {
             Assert.Equal(ResponseState.Ready, await Response(silo, id));
-            Assert.False(Done(await silo.Grains.Consultation(id).Response(Leader(Kbt), none)).ForSignersOnly);
+            Assert.False(
+                AssertSucceeded(await silo.Grains.Consultation(id).Response(Leader(Kbt), none)).ForSignersOnly
+            );
         });
     }
 
     [Theory, OnDatabases]
     public async Task a_deadline_moved_earlier_freezes_the_draft_at_the_earlier_time(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await Running(database, noon, async silo =>
         {
             await Begin(silo, id);
@@ -163,7 +177,7 @@ public sealed class KeepingDeadlines
     }
 
     /// <summary>Starts at an instant, at full size twice: what bikuben heard of last came once.</summary>
-    private static async Task Holds(
+    private static async Task AssertHolds(
         FreshDatabase database,
         DateTimeOffset at,
         ConsultationState hearing,
@@ -178,7 +192,7 @@ public sealed class KeepingDeadlines
             Assert.Equal(
                 (hearing, response, last),
                 (
-                    Done(await silo.Grains.Consultation(id).Get(Leader(Kbt), none)).State,
+                    AssertSucceeded(await silo.Grains.Consultation(id).Get(Leader(Kbt), none)).State,
                     await Response(silo, id),
                     first[^1]
                 )
@@ -196,10 +210,10 @@ public sealed class KeepingDeadlines
         await act(silo);
     }
 
-    private static Task<IConsultationGrain> Begin(SiloHost silo, ConsultationId which) =>
+    private static Task<IConsultationGrain> Begin(SiloHost silo, ConsultationId consultationId) =>
         NetworkBackend.Tests.Consultations.InASilo.Begin(
             silo.Grains,
-            which,
+            consultationId,
             deadline,
             new(
                 Kbt,
@@ -212,25 +226,25 @@ public sealed class KeepingDeadlines
         );
 
     /// <summary>Varres signs, the others say nothing.</summary>
-    private static async Task Sign(SiloHost silo, ConsultationId which)
+    private static async Task Sign(SiloHost silo, ConsultationId consultationId)
     {
-        await silo.Grains.Consultation(which).BeginSigning(Kbt);
-        await silo.Grains.Consultation(which).Says(Varres);
+        await silo.Grains.Consultation(consultationId).BeginSigning(Kbt);
+        await silo.Grains.Consultation(consultationId).GiveVerdict(Varres);
     }
 
-    private static async Task Move(SiloHost silo, ConsultationId which, DateTimeOffset to) =>
-        Done(
+    private static async Task Move(SiloHost silo, ConsultationId consultationId, DateTimeOffset to) =>
+        AssertSucceeded(
             await silo
-                .Grains.Consultation(which)
-                .Change(Does(Kbt), null, new(null, null, null, new(to, null), null, null, null), none)
+                .Grains.Consultation(consultationId)
+                .Change(CommandBy(Kbt), null, new(null, null, null, new(to, null), null, null, null), none)
         );
 
-    private static async Task<ResponseState> Response(SiloHost silo, ConsultationId which) =>
-        Done(await silo.Grains.Consultation(which).Response(Leader(Kbt), none)).State;
+    private static async Task<ResponseState> Response(SiloHost silo, ConsultationId consultationId) =>
+        AssertSucceeded(await silo.Grains.Consultation(consultationId).Response(Leader(Kbt), none)).State;
 
     private static async Task<string[]> Notices(SiloHost silo, ConsultationId of, OrganisationId centre) =>
         [
-            .. Done(await silo.Grains.CentreQueries.Notices(Leader(centre), centre, null, 100, none))
+            .. AssertSucceeded(await silo.Grains.CentreQueries.Notices(Leader(centre), centre, null, 100, none))
                 .Where(it => it.Consultation == of)
                 .Select(it => it.Type),
         ];

@@ -30,7 +30,7 @@ namespace NetworkBackend.Tests.Silo;
 /// </summary>
 internal static class ListRequests
 {
-    public const int Limit = 20;
+    public const int PageSize = 20;
 
     private static readonly CancellationToken none = CancellationToken.None;
     public static readonly OrganisationId Owner = new("org-1");
@@ -50,19 +50,19 @@ internal static class ListRequests
         (typeof(IChangeQueries), "the last of some types", it =>
             it.ChangeQueries.LastOf(["centre.changed", "update.published"], none)
         ),
-        (typeof(ICentreQueries), "all", it => it.CentreQueries.List(null, null, false, "o0500", Limit, none)),
+        (typeof(ICentreQueries), "all", it => it.CentreQueries.List(null, null, false, "o0500", PageSize, none)),
         (typeof(ICentreQueries), "of a kind", it =>
-            it.CentreQueries.List(CentreKind.Local, null, false, null, Limit, none)
+            it.CentreQueries.List(CentreKind.Local, null, false, null, PageSize, none)
         ),
         (typeof(ICentreQueries), "of no region", it =>
-            it.CentreQueries.List(null, "nowhere", false, null, Limit, none)
+            it.CentreQueries.List(null, "nowhere", false, null, PageSize, none)
         ),
         (typeof(ICentreQueries), "of both", it =>
-            it.CentreQueries.List(CentreKind.Local, "nowhere", false, null, Limit, none)
+            it.CentreQueries.List(CentreKind.Local, "nowhere", false, null, PageSize, none)
         ),
-        (typeof(ICentreQueries), "notices", it => it.CentreQueries.Notices(reader, Owner, null, Limit, none)),
+        (typeof(ICentreQueries), "notices", it => it.CentreQueries.Notices(reader, Owner, null, PageSize, none)),
         (typeof(ICentreQueries), "notices, far on", it =>
-            it.CentreQueries.Notices(reader, Owner, new(1500, "response.begun"), Limit, none)
+            it.CentreQueries.Notices(reader, Owner, new(1500, "response.begun"), PageSize, none)
         ),
         (typeof(ICentreQueries), "missing", it => it.CentreQueries.Missing([Owner], none)),
         Audit("page one", Caller.System, Everything),
@@ -77,23 +77,23 @@ internal static class ListRequests
         Audit("of a person, as a leader", leader, Everything with { Person = new("per-00000001") }),
         Audit("of a stream, as a leader", leader, Everything with { Stream = "update/upd-00000001" }),
         Audit("of another's stream, as a leader", leader, Everything with { Stream = "update/upd-00000002" }),
-        (typeof(IChangeQueries), "all", it => it.ChangeQueries.After(1000, [], Limit, none)),
-        (typeof(IChangeQueries), "of a type", it => it.ChangeQueries.After(0, ["type-1"], Limit, none)),
+        (typeof(IChangeQueries), "all", it => it.ChangeQueries.After(1000, [], PageSize, none)),
+        (typeof(IChangeQueries), "of a type", it => it.ChangeQueries.After(0, ["type-1"], PageSize, none)),
         (typeof(IChangeQueries), "of types", it =>
-            it.ChangeQueries.After(1000, ["type-1", "nope", "type-2"], Limit, none)
+            it.ChangeQueries.After(1000, ["type-1", "nope", "type-2"], PageSize, none)
         ),
-        (typeof(IChangeQueries), "of no type", it => it.ChangeQueries.After(0, ["nope"], Limit, none)),
+        (typeof(IChangeQueries), "of no type", it => it.ChangeQueries.After(0, ["nope"], PageSize, none)),
         (typeof(IChangeQueries), "the last of each thing", it =>
-            it.ChangeQueries.Read(new(1000, [], null, true, Limit), none)
+            it.ChangeQueries.Read(new(1000, [], null, true, PageSize), none)
         ),
         (typeof(IChangeQueries), "the last of each thing, of types", it =>
-            it.ChangeQueries.Read(new(0, ["type-1", "type-2"], null, true, Limit), none)
+            it.ChangeQueries.Read(new(0, ["type-1", "type-2"], null, true, PageSize), none)
         ),
         (typeof(IChangeQueries), "for members", it =>
-            it.ChangeQueries.Read(new(1000, [], new("net-1"), false, Limit), none)
+            it.ChangeQueries.Read(new(1000, [], new("net-1"), false, PageSize), none)
         ),
         (typeof(IChangeQueries), "for members, the last of each thing, of a type", it =>
-            it.ChangeQueries.Read(new(0, ["type-1"], new("net-1"), true, Limit), none)
+            it.ChangeQueries.Read(new(0, ["type-1"], new("net-1"), true, PageSize), none)
         ),
         (typeof(IExportQueries), "beyond the last", it =>
             it.ExportQueries.Read<CentreView>(new(1500, "o9999", null), none)
@@ -179,66 +179,66 @@ internal static class ListRequests
         (typeof(IConsultationQueries), "of a file", it =>
             it.ConsultationQueries.OfFile(new(new string('a', 64)), none)
         ),
-        (typeof(IFeedQueries), "all", it => it.FeedQueries.List(Caller.Public, "f0500", Limit, none)),
-        (typeof(IFeedQueries), "all, as a reader", it => it.FeedQueries.List(reader, "f0500", Limit, none)),
-        (typeof(IFeedQueries), "page one", it => it.FeedQueries.Page(FeedId.All, long.MaxValue, Limit, none)),
+        (typeof(IFeedQueries), "all", it => it.FeedQueries.List(Caller.Public, "f0500", PageSize, none)),
+        (typeof(IFeedQueries), "all, as a reader", it => it.FeedQueries.List(reader, "f0500", PageSize, none)),
+        (typeof(IFeedQueries), "page one", it => it.FeedQueries.Page(FeedId.All, long.MaxValue, PageSize, none)),
         (typeof(IFeedQueries), "the newest of several", it =>
-            it.FeedQueries.Newest([FeedId.All, FeedId.Joint], Limit, none)
+            it.FeedQueries.Newest([FeedId.All, FeedId.Joint], PageSize, none)
         ),
         (typeof(IFeedQueries), "the newest stories", it =>
-            it.FeedQueries.NewestWithoutActivities([FeedId.All, FeedId.Joint], Limit, none)
+            it.FeedQueries.NewestWithoutActivities([FeedId.All, FeedId.Joint], PageSize, none)
         ),
         (typeof(IFeedQueries), "a page of stories", it =>
-            it.FeedQueries.Read(new(FeedId.All, Selection.All, null, Limit) { WithoutActivities = true }, none)
+            it.FeedQueries.Read(new(FeedId.All, Selection.All, null, PageSize) { WithoutActivities = true }, none)
         ),
-        (typeof(IFeedQueries), "a page far back", it => it.FeedQueries.Page(FeedId.All, 500, Limit, none)),
-        (typeof(ISyndicationQueries), "a document", it => it.SyndicationQueries.Document(FeedId.All, Limit, none)),
+        (typeof(IFeedQueries), "a page far back", it => it.FeedQueries.Page(FeedId.All, 500, PageSize, none)),
+        (typeof(ISyndicationQueries), "a document", it => it.SyndicationQueries.Document(FeedId.All, PageSize, none)),
         (typeof(ISyndicationQueries), "an archive", it => it.SyndicationQueries.Archive(FeedId.All, 1, none)),
         (typeof(ISyndicationQueries), "a page far back", it =>
-            it.SyndicationQueries.Page(FeedId.All, 500, Limit, none)
+            it.SyndicationQueries.Page(FeedId.All, 500, PageSize, none)
         ),
         (typeof(ISyndicationQueries), "of a selection", it =>
-            it.SyndicationQueries.Select(FeedId.All, ofCentre with { Topics = ["hope"] }, null, Limit, none)
+            it.SyndicationQueries.Select(FeedId.All, ofCentre with { Topics = ["hope"] }, null, PageSize, none)
         ),
         (typeof(ISyndicationQueries), "an entry", it => it.SyndicationQueries.Entry(new("upd-00000001"), none)),
         (typeof(ISyndicationQueries), "names", it =>
-            it.SyndicationQueries.Named(FeedId.OfCentre(new("o0500")), Limit, none)
+            it.SyndicationQueries.Named(FeedId.OfCentre(new("o0500")), PageSize, none)
         ),
         (typeof(ISyndicationQueries), "names, after the centres", it =>
-            it.SyndicationQueries.Named(FeedId.OfNetwork(new("n0500")), Limit, none)
+            it.SyndicationQueries.Named(FeedId.OfNetwork(new("n0500")), PageSize, none)
         ),
         (typeof(IExternalUpdateQueries), "of an owner", it =>
-            it.ExternalUpdateQueries.List(leader, Owner, null, Limit, none)
+            it.ExternalUpdateQueries.List(leader, Owner, null, PageSize, none)
         ),
-        (typeof(IKeyQueries), "all", it => it.KeyQueries.List(Caller.System, "k0500", Limit, none)),
+        (typeof(IKeyQueries), "all", it => it.KeyQueries.List(Caller.System, "k0500", PageSize, none)),
         (typeof(IKeyQueries), "an organisation's", it =>
-            it.KeyQueries.List(reader with { Role = Role.Leader }, null, Limit, none)
+            it.KeyQueries.List(reader with { Role = Role.Leader }, null, PageSize, none)
         ),
-        (typeof(IMemberQueries), "all", it => it.MemberQueries.List(null, "o0500", Limit, none)),
-        (typeof(IMemberQueries), "of no kind", it => it.MemberQueries.List("nope", null, Limit, none)),
+        (typeof(IMemberQueries), "all", it => it.MemberQueries.List(null, "o0500", PageSize, none)),
+        (typeof(IMemberQueries), "of no kind", it => it.MemberQueries.List("nope", null, PageSize, none)),
         (typeof(IMemberQueries), "missing", it => it.MemberQueries.Missing([Owner, new("nobody")], none)),
-        (typeof(INetworkQueries), "all", it => it.NetworkQueries.List("n0500", Limit, none)),
+        (typeof(INetworkQueries), "all", it => it.NetworkQueries.List("n0500", PageSize, none)),
         (typeof(INetworkQueries), "members", it =>
-            it.NetworkQueries.Members(new("net-1"), new(null, null), "o0500", Limit, none)
+            it.NetworkQueries.Members(new("net-1"), new(null, null), "o0500", PageSize, none)
         ),
         (typeof(INetworkQueries), "a member", it => it.NetworkQueries.Membership(new("net-1"), new("nobody"), none)),
         (typeof(INetworkQueries), "members who are invited", it =>
-            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, null), null, Limit, none)
+            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, null), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "members who are active, far on", it =>
-            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Active, null), "o1500", Limit, none)
+            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Active, null), "o1500", PageSize, none)
         ),
         (typeof(INetworkQueries), "members of no such role", it =>
-            it.NetworkQueries.Members(new("net-1"), new(null, "supporter"), null, Limit, none)
+            it.NetworkQueries.Members(new("net-1"), new(null, "supporter"), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "members of both", it =>
-            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, "coordinator"), null, Limit, none)
+            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, "coordinator"), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "who took part", it =>
-            it.NetworkQueries.Participants(new("net-1"), null, Limit, none)
+            it.NetworkQueries.Participants(new("net-1"), null, PageSize, none)
         ),
         (typeof(INetworkQueries), "who took part, far on", it =>
-            it.NetworkQueries.Participants(new("net-0"), "o1500", Limit, none)
+            it.NetworkQueries.Participants(new("net-0"), "o1500", PageSize, none)
         ),
         (typeof(INetworkQueries), "figures", it => it.NetworkQueries.Figures(new("net-1"), none)),
         (typeof(INetworkQueries), "what they are to an organisation in many", it =>
@@ -268,32 +268,34 @@ internal static class ListRequests
         (typeof(IFileQueries), "properties", it => it.FileQueries.Properties([new("fil-00000001")], none)),
         (typeof(IFileQueries), "a part", it => it.FileQueries.Part(new("fil-00000001"), 0, none)),
         (typeof(IOfferingQueries), "of a centre", it =>
-            it.OfferingQueries.List(Caller.Public, Owner, null, Limit, none)
+            it.OfferingQueries.List(Caller.Public, Owner, null, PageSize, none)
         ),
         (typeof(IOfferingQueries), "of a centre, for a member", it =>
-            it.OfferingQueries.List(reader, Owner, null, Limit, none)
+            it.OfferingQueries.List(reader, Owner, null, PageSize, none)
         ),
-        (typeof(IPageQueries), "all", it => it.PageQueries.List("o0500", Limit, none)),
-        (typeof(ISourceQueries), "of a centre", it => it.SourceQueries.List(reader, Owner, null, Limit, none)),
+        (typeof(IPageQueries), "all", it => it.PageQueries.List("o0500", PageSize, none)),
+        (typeof(ISourceQueries), "of a centre", it => it.SourceQueries.List(reader, Owner, null, PageSize, none)),
         (typeof(ISourceQueries), "of a centre, far on", it =>
-            it.SourceQueries.List(reader, Owner, "src-00001500", Limit, none)
+            it.SourceQueries.List(reader, Owner, "src-00001500", PageSize, none)
         ),
-        (typeof(IIntakeQueries), "proposals", it => it.IntakeQueries.Proposals(reader, Owner, 0, Limit, none)),
+        (typeof(IIntakeQueries), "proposals", it => it.IntakeQueries.Proposals(reader, Owner, 0, PageSize, none)),
         (typeof(IIntakeQueries), "proposals, far on", it =>
-            it.IntakeQueries.Proposals(reader, Owner, 1500, Limit, none)
+            it.IntakeQueries.Proposals(reader, Owner, 1500, PageSize, none)
         ),
         (typeof(ISearchQueries), "as a member of networks", it =>
-            it.SearchQueries.Find(reader, new() { Words = "senter" }, null, Limit, none)
+            it.SearchQueries.Find(reader, new() { Words = "senter" }, null, PageSize, none)
         ),
-        (typeof(IPersonQueries), "staff", it => it.PersonQueries.Staff(reader, Owner, "per-00000100", Limit, none)),
+        (typeof(IPersonQueries), "staff", it => it.PersonQueries.Staff(reader, Owner, "per-00000100", PageSize, none)),
         (typeof(IWebhookQueries), "all, far on", it =>
-            it.WebhookQueries.List(Caller.System, null, "w1500", Limit, none)
+            it.WebhookQueries.List(Caller.System, null, "w1500", PageSize, none)
         ),
-        (typeof(IWebhookQueries), "an organisation's", it => it.WebhookQueries.List(leader, Owner, null, Limit, none)),
+        (typeof(IWebhookQueries), "an organisation's", it =>
+            it.WebhookQueries.List(leader, Owner, null, PageSize, none)
+        ),
         (typeof(IVersionQueries), "the last author", it =>
             it.VersionQueries.LastAuthor(leader, "centre", "o0500", none)
         ),
-        (typeof(IWaitingQueries), "all", it => it.WaitingQueries.List(reader, Owner, null, Limit, none)),
+        (typeof(IWaitingQueries), "all", it => it.WaitingQueries.List(reader, Owner, null, PageSize, none)),
         StaffUpdates("page one", null),
         StaffUpdates("far back", null, new(Noon.AddMinutes(200), new("upd-00000200"))),
         StaffUpdates("published", UpdateStatus.Published),
@@ -379,7 +381,7 @@ internal static class ListRequests
         Caller by,
         UpdateFilter filter,
         UpdateCursor? before = null
-    ) => (typeof(IUpdateQueries), what, it => it.UpdateQueries.List(by, filter, before, Limit, none));
+    ) => (typeof(IUpdateQueries), what, it => it.UpdateQueries.List(by, filter, before, PageSize, none));
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) StaffUpdates(
         string what,
@@ -387,7 +389,7 @@ internal static class ListRequests
         UpdateCursor? before = null
     ) =>
         (typeof(IStaffUpdateQueries), what, it =>
-            it.StaffUpdateQueries.List(reader, new(Owner, status, null, null), before, Limit, none)
+            it.StaffUpdateQueries.List(reader, new(Owner, status, null, null), before, PageSize, none)
         );
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Consultations(
@@ -398,7 +400,7 @@ internal static class ListRequests
         Caller? asker = null
     ) =>
         (typeof(IConsultationQueries), what, it =>
-            it.ConsultationQueries.List(asker ?? Caller.Public, state, centre, before, Limit, none)
+            it.ConsultationQueries.List(asker ?? Caller.Public, state, centre, before, PageSize, none)
         );
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Activities(
@@ -406,13 +408,13 @@ internal static class ListRequests
         Caller asker,
         ActivityFilter filter,
         ActivityCursor? before = null
-    ) => (typeof(IActivityQueries), what, it => it.ActivityQueries.List(asker, filter, before, Limit, none));
+    ) => (typeof(IActivityQueries), what, it => it.ActivityQueries.List(asker, filter, before, PageSize, none));
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Results(
         string what,
         ComparisonFilter filter,
         ActivityCursor? before = null
-    ) => (typeof(IEvaluationQueries), what, it => it.EvaluationQueries.Compare(filter, before, Limit, none));
+    ) => (typeof(IEvaluationQueries), what, it => it.EvaluationQueries.Compare(filter, before, PageSize, none));
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Attendance(
         string what,
@@ -424,5 +426,5 @@ internal static class ListRequests
         Caller by,
         AuditFilter filter,
         long before = long.MaxValue
-    ) => (typeof(IAuditQueries), what, it => it.AuditQueries.List(by, filter, before, Limit, none));
+    ) => (typeof(IAuditQueries), what, it => it.AuditQueries.List(by, filter, before, PageSize, none));
 }

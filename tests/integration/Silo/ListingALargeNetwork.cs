@@ -41,7 +41,7 @@ public sealed class ListingALargeNetwork
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task list_queries_read_only_a_small_share_of_a_large_networks_rows(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         NotingGateway gateway = new(database);
         try
         {
@@ -74,7 +74,7 @@ public sealed class ListingALargeNetwork
 
     private static async Task<List<(string Path, Statement Query)>> QueriesOfLists(NotingGateway gateway)
     {
-        Client[] callers = [gateway.Public, gateway.Operator, await gateway.KeyFor("c1", "leader")];
+        Client[] callers = [gateway.Public, gateway.Operator, await gateway.IssueKeyFor("c1", "leader")];
         List<(string Path, Statement Query)> found = [];
 
         // These two read their copies into memory, whole and once.
@@ -118,7 +118,7 @@ public sealed class ListingALargeNetwork
     {
         if (database.Dialect != "sqlite")
         {
-            return await PostgresPlan.TooMuchForReaders(database, query, enough: updates - 1);
+            return await PostgresPlan.FindCostlyStepsForReaders(database, query, enough: updates - 1);
         }
 
         // SQLite counts steps, not rows. Passing over a row takes at least four.

@@ -16,7 +16,7 @@ public sealed class LookingAtTheWall
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_wall_shows_the_days_since_each_centres_latest_published_update(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await silo
             .Grains.Centre(quiet)
@@ -46,7 +46,7 @@ public sealed class LookingAtTheWall
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_wall_shows_co_published_updates_after_consent_and_no_members_only_updates(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var before = Of(await Wall(silo), varres).Newest;
         await Publish(silo, "upd-wall00000003", kbt, invite: varres);
@@ -103,7 +103,7 @@ public sealed class LookingAtTheWall
                     {
                         Networks = isMember ? content.Networks : [],
                     },
-                    invite is { } asked ? [asked] : [],
+                    invite is { } askedOrganisation ? [askedOrganisation] : [],
                     first
                 ),
                 none

@@ -30,7 +30,7 @@ public sealed class MembersAtOnce
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Task.WhenAll(Enumerable.Range(0, Callers).Select(it => Walk(silo.Grains, Seed + it)));
 
@@ -60,7 +60,7 @@ public sealed class MembersAtOnce
         Assert.All(states, it =>
             Assert.Equal((it.Value.State, it.Value.Role), (rows[it.Key].State, rows[it.Key].Role))
         );
-        await CountsAreTrue(silo);
+        await AssertCounts(silo);
     }
 
     /// <summary>The look-out itself: it sees an event that the other side had not said yes to.</summary>
@@ -139,7 +139,7 @@ public sealed class MembersAtOnce
     }
 
     /// <summary>The figures that are kept are those that counting gives.</summary>
-    private static async Task CountsAreTrue(SiloHost silo)
+    private static async Task AssertCounts(SiloHost silo)
     {
         var participants = await silo.Grains.NetworkQueries.Participants(network, null, 100, none);
         var figures = await silo.Grains.NetworkQueries.Figures(network, none);

@@ -12,7 +12,11 @@ internal static class PostgresPlan
     /// <summary>
     /// Steps that read more rows than a page has, where the planner would rather take any index than none.
     /// </summary>
-    public static async Task<IEnumerable<string>> TooMuch(IDatabase database, Statement query, int enough = Enough)
+    public static async Task<IEnumerable<string>> FindCostlySteps(
+        IDatabase database,
+        Statement query,
+        int enough = Enough
+    )
     {
         var plan = await database.RunInTransaction(session =>
             session.Query([Explained(query)], row => row.Text("QUERY PLAN"))
@@ -21,7 +25,11 @@ internal static class PostgresPlan
     }
 
     /// <summary>The same on a connection of readers, whose planner may scan a table.</summary>
-    public static async Task<IEnumerable<string>> TooMuchForReaders(IDatabase database, Statement query, int enough)
+    public static async Task<IEnumerable<string>> FindCostlyStepsForReaders(
+        IDatabase database,
+        Statement query,
+        int enough
+    )
     {
         var plan = await database.Read(Explained(query), row => row.Text("QUERY PLAN"), CancellationToken.None);
         return Beyond(enough, plan[0]);

@@ -15,7 +15,7 @@ public sealed class PublishingOnTime
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
-        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using var database = await DemoDatabase.Create(kind, clock.Now);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var before = await silo.Grains.Feed(FeedId.All).Window(none);
         await Write(silo, "upd-ontime0001", due);
@@ -39,7 +39,7 @@ public sealed class PublishingOnTime
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
-        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using var database = await DemoDatabase.Create(kind, clock.Now);
         await using (var first = await SiloHost.Start(database, with: clock.Set))
         {
             await Write(first, "upd-ontime0003", due);

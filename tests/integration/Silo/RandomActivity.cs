@@ -90,16 +90,16 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     {
         ActivityId other = new($"{Id}ff");
         await grains.Activity(other).Propose(By(centres[0]), activity, none).Succeeds();
-        var there = grains.Evaluation(other);
+        var evaluation = grains.Evaluation(other);
         EvaluationPlan plan = new(
             [new("overall", null, null, []), new("best", null, null, [])],
             new(TestClock.Now.AddDays(1), null),
             3
         );
-        await there.Plan(By(centres[0]), 0, plan, none).Succeeds();
-        foreach (var code in (await there.MakeCodes(By(centres[0]), 5, none)).Value)
+        await evaluation.Plan(By(centres[0]), 0, plan, none).Succeeds();
+        foreach (var code in (await evaluation.MakeCodes(By(centres[0]), 5, none)).Value)
         {
-            await there
+            await evaluation
                 .Answer(
                     By(centres[0]),
                     code,
@@ -109,17 +109,17 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
                 .Succeeds();
         }
 
-        await there.Close(By(centres[0]), none).Succeeds();
+        await evaluation.Close(By(centres[0]), none).Succeeds();
     }
 
     /// <summary>Something that has been.</summary>
     private async Task Hold(NewActivity activity)
     {
-        var there = grains.Activity(new($"{Id}ee"));
-        await there.Propose(By(centres[0]), activity, none).Succeeds();
-        await there.Accept(By(centres[1]), centres[1], none).Succeeds();
-        await there.Confirm(By(centres[0]), null, none).Succeeds();
-        await there.Hold(By(centres[0]), null, none).Succeeds();
+        var activityGrain = grains.Activity(new($"{Id}ee"));
+        await activityGrain.Propose(By(centres[0]), activity, none).Succeeds();
+        await activityGrain.Accept(By(centres[1]), centres[1], none).Succeeds();
+        await activityGrain.Confirm(By(centres[0]), null, none).Succeeds();
+        await activityGrain.Hold(By(centres[0]), null, none).Succeeds();
     }
 
     private Task Step() =>

@@ -92,10 +92,12 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
                 .Succeeds();
         }
 
-        var sent = (
+        var submission = (
             await There.Submit(By(centres[0]), new(ResponseFormat.Markdown, "E-post", null, null, null, null), none)
         ).Value!;
-        await There.ChangeSubmission(By(centres[0]), sent.Revision, new(null, "Mottatt", null, null), none).Succeeds();
+        await There
+            .ChangeSubmission(By(centres[0]), submission.Revision, new(null, "Mottatt", null, null), none)
+            .Succeeds();
         await There
             .RecordOutcome(By(centres[0]), null, [new("At det nevnes", OutcomeOfPoint.Adopted, "Prop. 1")], none)
             .Succeeds();

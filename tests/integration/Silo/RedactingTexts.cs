@@ -20,7 +20,7 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task redacting_an_earlier_revision_leaves_no_trace_of_its_text(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named with { Body = $"{Name}, først" }, nynorsk);
@@ -31,7 +31,7 @@ public sealed class RedactingTexts
             "update.text_still_stands",
             (await update.Redact(Asks("all"), new(1, [], "navn"), CancellationToken.None)).Refusal?.Code
         );
-        Assert.Equal(["content"], await EveryTable.With(silo.Get<IDatabase>(), Name));
+        Assert.Equal(["content"], await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
 
         var redacted = Done(await update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None));
 
@@ -44,7 +44,7 @@ public sealed class RedactingTexts
             )
         );
         Assert.Equal(new[] { unnamed, nynorsk }, redacted.Content.Texts.ToArray());
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
         var first = (await update.Revision(editor, 1, CancellationToken.None)).Value!;
         Assert.Equal((nynorsk, "nb"), (first.Content.Texts.Single(), first.Redacted.Single()));
         Assert.Equal(
@@ -71,7 +71,7 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task erasing_an_update_removes_every_revision_but_is_refused_on_a_stale_version(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named);
@@ -95,7 +95,7 @@ public sealed class RedactingTexts
                 .Refusal
                 ?.Kind
         );
-        Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), Name));
+        Assert.NotEmpty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
 
         for (var attempt = 0; attempt < 2; attempt++)
         {
@@ -104,14 +104,14 @@ public sealed class RedactingTexts
                 Done(await update.Erase(Asks("erase-2"), "Feil", CancellationToken.None)).State
             );
             Assert.Empty(await Shown(silo, FeedId.All));
-            Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
         }
     }
 
     [Fact]
     public async Task a_redacted_text_is_hidden_as_soon_as_the_change_is_announced()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named, nynorsk);
@@ -131,7 +131,7 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task redacting_the_current_revision_removes_the_update_from_feeds_until_revised(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named, nynorsk);
@@ -158,7 +158,7 @@ public sealed class RedactingTexts
         Done(await update.Redact(Asks("rest"), new(1, [], "Alt"), CancellationToken.None));
         Assert.Empty(await Shown(silo, FeedId.All));
         Assert.Empty(await Shown(silo, FeedId.OfCentre(kbt)));
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name, "fortalde"));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name, "fortalde"));
         Assert.Empty((await update.Get(Caller.Public, CancellationToken.None)).Value!.Content.Texts);
         Assert.Equal(
             "update.no_text",
@@ -174,7 +174,7 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task verification_detects_a_text_blanked_without_a_redaction_event(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Written(silo.Grains.Update(id), named, nynorsk);
         var verifier = silo.Get<JournalVerifier>();
@@ -196,7 +196,7 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task verification_detects_a_deleted_text_row(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Written(silo.Grains.Update(id), named, nynorsk);
         await silo.Get<IDatabase>()

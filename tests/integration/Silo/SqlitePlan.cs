@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Silo;
 internal static class SqlitePlan
 {
     /// <summary>Steps that read a whole table, or sort what is not the few rows of a subquery.</summary>
-    public static async Task<IEnumerable<string>> TooMuch(IDatabase database, Statement query, bool isWhole)
+    public static async Task<IEnumerable<string>> FindCostlySteps(IDatabase database, Statement query, bool isWhole)
     {
         var steps = await database.Read(
             query with

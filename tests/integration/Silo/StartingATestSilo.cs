@@ -14,7 +14,7 @@ public partial class StartingATestSilo
     [PostgresFact]
     public async Task a_test_silo_gives_postgres_a_one_minute_idle_transaction_timeout()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);
 
         var limit = await silo.Get<IDatabase>()
@@ -30,7 +30,7 @@ public partial class StartingATestSilo
     [Fact]
     public async Task a_test_silo_shifts_the_grains_clock_but_not_the_orleans_runtime_clocks()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         var services = silo.Get<IServiceProvider>();
         var areas = typeof(TimeProviderNames)
@@ -47,7 +47,7 @@ public partial class StartingATestSilo
     [Fact]
     public async Task a_failed_start_of_a_test_silo_releases_the_database_lock()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
 
         await Assert.ThrowsAsync<SiloRefusedException>(() =>
             SiloHost.Start(database, Path.Combine(database.Folder, "no-such-demo.json"))
@@ -60,7 +60,7 @@ public partial class StartingATestSilo
     [Fact]
     public async Task a_test_silo_records_its_warnings_for_failure_reports()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
 
         Warn(silo.Get<ILogger<SiloHost>>(), new IOException("no room"));

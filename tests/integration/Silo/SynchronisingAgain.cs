@@ -26,7 +26,7 @@ public sealed class SynchronisingAgain
     [Theory, OnDatabases]
     public async Task retrying_an_interrupted_member_sync_finishes_without_duplicate_changes(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         foreach (var entry in list[1..3])
         {
@@ -67,7 +67,7 @@ public sealed class SynchronisingAgain
     [Theory, OnDatabases]
     public async Task a_resumed_member_sync_is_refused_once_the_sender_is_no_longer_coordinator(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await silo.Get<IEventStore>()
             .Append(

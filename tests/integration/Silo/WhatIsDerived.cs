@@ -22,7 +22,7 @@ public sealed class WhatIsDerived
     [Theory, OnDatabases]
     public async Task deleting_all_snapshots_changes_no_query_result(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         string[] before;
         RandomStory story;
         await using (var silo = await SiloHost.Start(database))
@@ -69,7 +69,7 @@ public sealed class WhatIsDerived
     [Theory, OnDatabases]
     public async Task rebuilding_the_read_model_from_the_event_log_gives_the_same_rows(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await new RandomStory(silo.Grains, Seed).Go(steps);
         await new RandomResponse(silo.Grains, Seed).Go(steps);
@@ -102,7 +102,7 @@ public sealed class WhatIsDerived
     [Theory, OnDatabases]
     public async Task the_hash_chain_verifies_after_many_random_commands(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await new RandomStory(silo.Grains, Seed + 1).Go(steps / 4);
 

@@ -19,7 +19,7 @@ public sealed class WhatJoiningReads
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task joining_a_network_reads_the_same_rows_with_ten_or_ten_thousand_members(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         Counted counted = new();
         await using var silo = await SiloHost.StartQuietly(
             database,

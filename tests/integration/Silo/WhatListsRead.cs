@@ -28,16 +28,16 @@ public sealed class WhatListsRead
     [Theory, OnDatabases]
     public async Task opening_status_and_agenda_lists_need_one_query_once_cached(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         AskedOfReadModel notes = new();
-        await using var silo = await SiloHost.StartQuietly(database, services => notes.StandBefore(services));
+        await using var silo = await SiloHost.StartQuietly(database, services => notes.WrapReadModel(services));
         await silo.Grains.DoorQueries.Now(Noon, none);
 
-        Assert.Single(await notes.Of(() => silo.Grains.DoorQueries.Now(Noon, none)));
-        Assert.Single(await notes.Of(() => silo.Grains.DoorQueries.Near("Elverum", Noon, none)));
+        Assert.Single(await notes.RecordStatements(() => silo.Grains.DoorQueries.Now(Noon, none)));
+        Assert.Single(await notes.RecordStatements(() => silo.Grains.DoorQueries.Near("Elverum", Noon, none)));
         Assert.Single(
-            await notes.Of(() =>
-                silo.Grains.AgendaQueries.Read(new(new(2026, 3, 1), new(2026, 3, 7)), null, Limit, none)
+            await notes.RecordStatements(() =>
+                silo.Grains.AgendaQueries.Read(new(new(2026, 3, 1), new(2026, 3, 7)), null, PageSize, none)
             )
         );
     }
@@ -45,9 +45,9 @@ public sealed class WhatListsRead
     [Theory, OnDatabases]
     public async Task no_list_query_reads_many_more_rows_than_the_page_shows(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         AskedOfReadModel notes = new();
-        await using var silo = await SiloHost.StartQuietly(database, services => notes.StandBefore(services));
+        await using var silo = await SiloHost.StartQuietly(database, services => notes.WrapReadModel(services));
         await ListRows.Fill(silo.Get<IDatabase>());
 
         // Tasks use the agenda's copy in memory, which is read whole once.
@@ -56,12 +56,16 @@ public sealed class WhatListsRead
         List<string> wrong = [];
         foreach (var (by, what, ask) in Asked.Concat(Whole))
         {
-            foreach (var query in await notes.Of(() => ask(silo.Grains)))
+            foreach (var query in await notes.RecordStatements(() => ask(silo.Grains)))
             {
                 var found =
                     kind == DatabaseKind.Sqlite
-                        ? await SqlitePlan.TooMuch(silo.Get<IDatabase>(), query, Whole.Any(it => it.What == what))
-                        : await PostgresPlan.TooMuch(
+                        ? await SqlitePlan.FindCostlySteps(
+                            silo.Get<IDatabase>(),
+                            query,
+                            Whole.Any(it => it.What == what)
+                        )
+                        : await PostgresPlan.FindCostlySteps(
                             silo.Get<IDatabase>(),
                             query,
                             by == typeof(IAuditQueries) ? AuditListQuery.Window : PostgresPlan.Enough
@@ -87,7 +91,7 @@ public sealed class WhatListsRead
     [Theory, OnDatabases]
     public async Task an_audit_query_with_a_rarely_matching_filter_reads_a_bounded_number_of_rows(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database);
         foreach (
@@ -121,13 +125,13 @@ public sealed class WhatListsRead
                 ]
         )
         {
-            AuditListQuery query = new(filter, 0, long.MaxValue, long.MaxValue, Limit);
+            AuditListQuery query = new(filter, 0, long.MaxValue, long.MaxValue, PageSize);
             foreach (var statement in (Statement[])[query.EventPageQuery, query.ScannedCountAndOldestQuery])
             {
                 var found =
                     kind == DatabaseKind.Sqlite
-                        ? await SqlitePlan.TooMuch(storage.Database, statement, false)
-                        : await PostgresPlan.TooMuch(storage.Database, statement, AuditListQuery.Window);
+                        ? await SqlitePlan.FindCostlySteps(storage.Database, statement, false)
+                        : await PostgresPlan.FindCostlySteps(storage.Database, statement, AuditListQuery.Window);
                 Assert.Empty(found.Select(it => $"{filter}: {it}"));
             }
         }
@@ -137,17 +141,17 @@ public sealed class WhatListsRead
     [Theory, OnDatabases]
     public async Task queries_for_the_changes_of_a_feed_read_a_bounded_number_of_rows(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database);
         AskedOfReadModel notes = new();
         FeedEntries entries = new(notes);
-        var queries = await notes.Of(() =>
+        var queries = await notes.RecordStatements(() =>
             Task.WhenAll(
-                entries.ChangedSince(FeedId.All, 1000, Limit, none),
+                entries.ChangedSince(FeedId.All, 1000, PageSize, none),
                 entries.ReadVersionAndCount(FeedId.All, none),
                 entries.FindEntryPresence(FeedId.All, new("upd-00000001"), none),
-                entries.NewestEntryPlaces(FeedId.All, Limit, none)
+                entries.NewestEntryPlaces(FeedId.All, PageSize, none)
             )
         );
 
@@ -155,8 +159,8 @@ public sealed class WhatListsRead
         {
             Assert.Empty(
                 kind == DatabaseKind.Sqlite
-                    ? await SqlitePlan.TooMuch(storage.Database, query, false)
-                    : await PostgresPlan.TooMuch(storage.Database, query)
+                    ? await SqlitePlan.FindCostlySteps(storage.Database, query, false)
+                    : await PostgresPlan.FindCostlySteps(storage.Database, query)
             );
         }
     }
@@ -168,18 +172,20 @@ public sealed class WhatListsRead
     public async Task the_query_for_each_centres_newest_update_reads_only_a_few_rows_per_centre(DatabaseKind kind)
     {
         const int Centres = 200;
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database, ListRows.FeedsOf(Centres, 120));
         AskedOfReadModel notes = new();
-        var query = Assert.Single(await notes.Of(() => new FeedEntries(notes).CentresWithNewestEntry(none)));
+        var query = Assert.Single(
+            await notes.RecordStatements(() => new FeedEntries(notes).CentresWithNewestEntry(none))
+        );
 
         var found =
             kind == DatabaseKind.Sqlite
-                ? (await SqlitePlan.TooMuch(storage.Database, query, false)).Where(it =>
+                ? (await SqlitePlan.FindCostlySteps(storage.Database, query, false)).Where(it =>
                     it is not ("SCAN o" or "SCAN c")
                 )
-                : await PostgresPlan.TooMuch(storage.Database, query, 8 * Centres); // the top one and the last, each in two languages and with its place
+                : await PostgresPlan.FindCostlySteps(storage.Database, query, 8 * Centres); // the top and the last, in two languages, with their places
 
         Assert.Empty(found);
         var shown = await new FeedEntries(storage.Rows).CentresWithNewestEntry(none);
@@ -193,44 +199,46 @@ public sealed class WhatListsRead
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task feed_queries_stay_bounded_when_many_updates_have_the_same_text(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database, ListRows.FeedWithRepeatedText(entries: 3000, repeats: 300));
         AskedOfReadModel notes = new();
         FeedEntries entries = new(notes);
         FeedId feed = new("centres/c0000");
-        var ofFeed = await notes.Of(() =>
+        var ofFeed = await notes.RecordStatements(() =>
             Task.WhenAll(
-                entries.ListOlderEntries(feed, long.MaxValue, Limit, none),
+                entries.ListOlderEntries(feed, long.MaxValue, PageSize, none),
                 entries.ListByUpdates(
                     feed,
-                    [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))],
+                    [.. Enumerable.Range(1, PageSize).Select(it => new UpdateId($"upd-{it:d8}"))],
                     true,
                     none
                 )
             )
         );
-        UpdateListQuery list = new(Caller.Public, Anything with { Centre = new("c0000") }, before: null, Limit);
+        UpdateListQuery list = new(Caller.Public, Anything with { Centre = new("c0000") }, before: null, PageSize);
 
         await Assert.AllAsync([.. ofFeed, list.Statement], async query =>
         {
             var found =
                 kind == DatabaseKind.Sqlite
-                    ? await SqlitePlan.TooMuch(storage.Database, query, false)
-                    : await PostgresPlan.TooMuchForReaders(storage.Database, query, PostgresPlan.Enough);
+                    ? await SqlitePlan.FindCostlySteps(storage.Database, query, false)
+                    : await PostgresPlan.FindCostlyStepsForReaders(storage.Database, query, PostgresPlan.Enough);
             Assert.Empty(found);
         });
         if (kind == DatabaseKind.Postgres)
         {
-            var window = Assert.Single(await notes.Of(() => entries.ReadNewestAndPinnedEntries(feed, Limit, none)));
-            Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, window, PostgresPlan.Enough));
+            var window = Assert.Single(
+                await notes.RecordStatements(() => entries.ReadNewestAndPinnedEntries(feed, PageSize, none))
+            );
+            Assert.Empty(await PostgresPlan.FindCostlyStepsForReaders(storage.Database, window, PostgresPlan.Enough));
         }
     }
 
     [PostgresFact]
     public async Task a_selection_by_word_reads_only_the_candidate_search_documents()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         await storage.Database.RunScript(
             """
@@ -246,14 +254,14 @@ public sealed class WhatListsRead
             ids
         );
 
-        Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, query, ids.Length));
+        Assert.Empty(await PostgresPlan.FindCostlyStepsForReaders(storage.Database, query, ids.Length));
     }
 
     /// <summary>The look-out itself: it sees a query whose index is missing.</summary>
     [Theory, OnDatabases]
     public async Task the_query_plan_check_detects_a_full_scan_and_an_unindexed_sort(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database);
         var (reader, sorter) = (
@@ -263,13 +271,13 @@ public sealed class WhatListsRead
 
         Assert.NotEmpty(
             kind == DatabaseKind.Sqlite
-                ? await SqlitePlan.TooMuch(storage.Database, reader, false)
-                : await PostgresPlan.TooMuch(storage.Database, reader)
+                ? await SqlitePlan.FindCostlySteps(storage.Database, reader, false)
+                : await PostgresPlan.FindCostlySteps(storage.Database, reader)
         );
         Assert.NotEmpty(
             kind == DatabaseKind.Sqlite
-                ? await SqlitePlan.TooMuch(storage.Database, sorter, false)
-                : await PostgresPlan.TooMuch(storage.Database, sorter)
+                ? await SqlitePlan.FindCostlySteps(storage.Database, sorter, false)
+                : await PostgresPlan.FindCostlySteps(storage.Database, sorter)
         );
     }
 

@@ -11,7 +11,9 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
     [Fact]
     public async Task a_legacy_update_url_shows_the_site_page_with_a_canonical_link()
     {
-        var update = (await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Åpen dag")).Text("id");
+        var update = (
+            await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre(), "Åpen dag")
+        ).Text("id");
 
         var reply = await gateway.Public.Get($"/updates/{update}.html", ("Accept", "text/html"));
 
@@ -33,7 +35,7 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
                 "/v1/updates",
                 new
                 {
-                    owner = await gateway.Centre(),
+                    owner = await gateway.CreateCentre(),
                     texts = new[] { ("nn", "Ope hus"), ("nb", "Åpent hus") }.Select(text => new
                     {
                         language = text.Item1,

@@ -20,7 +20,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     public async Task offerings_and_activities_appear_in_one_list_grouped_by_day()
     {
         var centre = await Centre("Hamar");
-        var (coffee, soup) = (gateway.Name("Kaffe"), gateway.Name("Suppe"));
+        var (coffee, soup) = (gateway.UniqueName("Kaffe"), gateway.UniqueName("Suppe"));
         await Offering(centre, coffee);
         await Activity(centre, soup);
 
@@ -54,7 +54,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     [Fact]
     public async Task a_cancelled_occurrence_shows_its_reason_only_in_its_own_week()
     {
-        var title = gateway.Name("Tur");
+        var title = gateway.UniqueName("Tur");
         var walk = await Offering(await Centre("Hamar"), title);
         var day = Tomorrow.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await gateway
@@ -83,7 +83,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     [Fact]
     public async Task a_place_search_shows_nearby_offerings_then_online_ones_and_no_distant_ones()
     {
-        var (near, far, online) = (gateway.Name("Nær"), gateway.Name("Fjern"), gateway.Name("Video"));
+        var (near, far, online) = (gateway.UniqueName("Nær"), gateway.UniqueName("Fjern"), gateway.UniqueName("Video"));
         await Activity(await Centre("Tromsø"), far);
         await Offering(await Centre("Elverum"), near, "Elverum");
         await Offering(await Centre("Tromsø"), far, "Tromsø");
@@ -103,7 +103,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     [Fact]
     public async Task the_kind_filter_separates_drop_ins_from_groups_and_sign_up_activities()
     {
-        var (coffee, soup) = (gateway.Name("Kaffe"), gateway.Name("Suppe"));
+        var (coffee, soup) = (gateway.UniqueName("Kaffe"), gateway.UniqueName("Suppe"));
         var centre = await Centre("Hamar");
         await Offering(centre, coffee);
         await Activity(centre, soup);
@@ -159,7 +159,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
 
     private async Task<string> Centre(string town)
     {
-        var id = gateway.Name("senter");
+        var id = gateway.UniqueName("senter");
         await gateway
             .Operator.Put(
                 $"/v1/centres/{id}",
@@ -221,7 +221,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     private async Task<IHtmlDocument> Page(string address)
     {
         var first = address.Contains('?', StringComparison.Ordinal) ? '&' : '?';
-        var reply = await gateway.Public.Get($"{address}{first}q={gateway.Name("ny")}", ("Accept", "text/html"));
+        var reply = await gateway.Public.Get($"{address}{first}q={gateway.UniqueName("ny")}", ("Accept", "text/html"));
         return new HtmlParser().ParseDocument(Encoding.UTF8.GetString(reply.IsStatus(200).Body));
     }
 

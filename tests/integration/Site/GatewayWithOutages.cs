@@ -16,10 +16,10 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     /// <summary>Never reached by itself, and the mark of a probe's timer.</summary>
     private static readonly TimeSpan forProbe = TimeSpan.FromMinutes(77);
 
-    private readonly Clock clock = new();
-    private volatile TaskCompletionSource back = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile Fault fault;
-    private int probes;
+    private readonly Clock _clock = new();
+    private volatile TaskCompletionSource _back = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile Fault _fault;
+    private int _probes;
 
     public enum Fault
     {
@@ -30,7 +30,7 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     }
 
     /// <summary>The number of statements so far that ask for the last change of centres.</summary>
-    public int Probes => Volatile.Read(ref probes);
+    public int Probes => Volatile.Read(ref _probes);
 
     internal override GatewayOptions Options =>
         base.Options with
@@ -45,7 +45,7 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
 
     public static async Task Run(DatabaseKind kind, Func<GatewayWithOutages, Task> story)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         GatewayWithOutages gateway = new(database);
         await gateway.InitializeAsync();
         try
@@ -66,21 +66,21 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     {
         if (next == Fault.None)
         {
-            back.TrySetResult();
+            _back.TrySetResult();
         }
         else
         {
-            back = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _back = new(TaskCreationOptions.RunContinuationsAsynchronously);
         }
 
-        fault = next;
+        _fault = next;
         Step(TimeSpan.FromSeconds(1));
     }
 
-    public void Step(TimeSpan by) => clock.Time.Step(by);
+    public void Step(TimeSpan by) => _clock.Time.Step(by);
 
     /// <summary>Makes the probe that waits late.</summary>
-    public void LetProbeRunOut() => clock.ProbeTimer?.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+    public void LetProbeRunOut() => _clock.ProbeTimer?.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
 
     /// <summary>
     /// What the gateway does every few seconds. The first time can join a probe from before the last <see cref="Set"/>.
@@ -106,18 +106,18 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
                 this
             ))
         );
-        services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock));
+        services.Replace(ServiceDescriptor.Singleton<TimeProvider>(_clock));
     }
 
     private Task Before(string sql)
     {
         var isProbe = sql.Contains("SELECT MAX(seq) AS seq FROM change WHERE type", StringComparison.Ordinal);
-        Interlocked.Add(ref probes, isProbe ? 1 : 0);
-        return fault switch
+        Interlocked.Add(ref _probes, isProbe ? 1 : 0);
+        return _fault switch
         {
             Fault.Refuses => Task.FromException(new StorageException("storage.unavailable", "The database is away.")),
-            Fault.Hangs => back.Task,
-            Fault.HangsButForProbes when !isProbe => back.Task,
+            Fault.Hangs => _back.Task,
+            Fault.HangsButForProbes when !isProbe => _back.Task,
             _ => Task.CompletedTask,
         };
     }
@@ -144,11 +144,11 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     /// <summary>Begins on a Tuesday at 9 in Norway.</summary>
     private sealed class Clock : TimeProvider
     {
-        private volatile ITimer? probeTimer;
+        private volatile ITimer? _probeTimer;
 
         public SteppingClock Time { get; } = new(TestClock.OrdinaryDay);
 
-        public ITimer? ProbeTimer => probeTimer;
+        public ITimer? ProbeTimer => _probeTimer;
 
         public override long TimestampFrequency => Time.TimestampFrequency;
 
@@ -159,7 +159,7 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
             var timer = base.CreateTimer(callback, state, dueTime, period);
-            return dueTime == forProbe ? probeTimer = timer : timer;
+            return dueTime == forProbe ? _probeTimer = timer : timer;
         }
     }
 }

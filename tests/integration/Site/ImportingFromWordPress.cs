@@ -10,20 +10,20 @@ namespace NetworkBackend.Tests.Site;
 public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
 {
     private static readonly (string, string) browser = ("Accept", "text/html");
-    private readonly string folder = Directory.CreateTempSubdirectory("wordpress-").FullName;
-    private readonly WordPressFile site = new($"{gateway.Name("gammel")}.example");
+    private readonly string _folder = Directory.CreateTempSubdirectory("wordpress-").FullName;
+    private readonly WordPressFile _site = new($"{gateway.UniqueName("gammel")}.example");
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
     public async Task a_second_import_of_a_500_post_site_adds_only_the_new_post()
     {
         const int Posts = 500;
-        var centre = await gateway.Centre();
-        var words = gateway.Name("ord");
+        var centre = await gateway.CreateCentre();
+        var words = gateway.UniqueName("ord");
         for (var post = 0; post < Posts; post++)
         {
-            site.Add(
+            _site.Add(
                 $"Sak {post} &amp; {words}",
                 $"Første avsnitt {post}.\n\nAndre avsnitt\nmed linjeskift.",
                 $"{words}-{post}",
@@ -39,7 +39,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         var grains = (IGrainFactory)gateway.Services.GetService(typeof(IGrainFactory))!;
         Assert.Equal(Posts, (await grains.Feed(FeedId.OfCentre(new(centre))).Window(CancellationToken.None)).Count);
 
-        site.Add("Ny siden sist", "Tekst.", $"{words}-ny", category: centre);
+        _site.Add("Ny siden sist", "Tekst.", $"{words}-ny", category: centre);
         var second = await Import();
         Assert.Equal((1, Posts), (second.ImportedPostCount, second.AlreadyImportedCount));
     }
@@ -47,21 +47,21 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task an_imported_post_keeps_title_date_text_tags_and_picture()
     {
-        var centre = await gateway.Centre();
-        Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05"));
+        var centre = await gateway.CreateCentre();
+        Directory.CreateDirectory(Path.Combine(_folder, "uploads", "2023", "05"));
         await File.WriteAllBytesAsync(
-            Path.Combine(folder, "uploads", "2023", "05", "bal.jpg"),
+            Path.Combine(_folder, "uploads", "2023", "05", "bal.jpg"),
             Drawings.Jpeg(600, 400)
         );
-        var post = site.Add(
+        var post = _site.Add(
             "Vi «feirer» &#8211; kom!",
             "<!-- wp:paragraph -->\n<p>Møt opp <strong>lørdag 18. mai</strong>.</p>\n<!-- /wp:paragraph -->\n[gallery ids=\"1,2\"]",
-            gateway.Name("feiring"),
+            gateway.UniqueName("feiring"),
             category: centre,
             tag: "Fest",
             leadPicture: 2
         );
-        Assert.Equal(2, site.AddPicture("2023/05/bal.jpg", "Et bål"));
+        Assert.Equal(2, _site.AddPicture("2023/05/bal.jpg", "Et bål"));
 
         Assert.Equal(
             (1, 1),
@@ -84,45 +84,45 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task a_wrongly_imported_picture_is_removed_from_unedited_posts_and_reported_until_erased()
     {
-        var centre = await gateway.Centre();
-        var month = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
+        var centre = await gateway.CreateCentre();
+        var month = Directory.CreateDirectory(Path.Combine(_folder, "uploads", "2023", "05")).FullName;
         await File.WriteAllBytesAsync(Path.Combine(month, "privat.jpg"), Drawings.Jpeg(60, 40));
-        site.AddPicture("2023/05/privat.jpg", "Privat");
-        site.Add("Urørt", "Tekst. [gallery ids=1]", gateway.Name("urort"), category: centre);
-        site.Add("Redigert", "Tekst. [gallery ids=1]", gateway.Name("redigert"), category: centre);
+        _site.AddPicture("2023/05/privat.jpg", "Privat");
+        _site.Add("Urørt", "Tekst. [gallery ids=1]", gateway.UniqueName("urort"), category: centre);
+        _site.Add("Redigert", "Tekst. [gallery ids=1]", gateway.UniqueName("redigert"), category: centre);
         Assert.Equal(0, (await Import()).WrongPictureCount);
         var listed = await gateway.Public.Get($"/v1/updates?centre={centre}");
         var paths = listed.Items.Select(it => $"/v1/updates/{it.GetProperty("id")}").ToArray();
         var edited = await gateway.Operator.Patch(paths[0], new { byline = "Styret" }, IfMatch.Any);
-        var picture = $"/v1/pictures/{edited.Text("picture")}";
+        var picturePath = $"/v1/pictures/{edited.Text("picture")}";
 
         // Release 0.6.0 read this plugin's shortcode as a gallery.
-        var file = site.Save(folder);
+        var file = _site.Save(_folder);
         var export = await File.ReadAllTextAsync(file);
         await File.WriteAllTextAsync(file, export.Replace("[gallery", "[ngg", StringComparison.Ordinal));
         foreach (var report in new[] { await Again(), await Again() })
         {
             Assert.Equal(2, report.WrongPictureCount);
             Assert.EndsWith(
-                $"no longer shows it; erase it with DELETE {picture}",
+                $"no longer shows it; erase it with DELETE {picturePath}",
                 report.SkippedItemLines[0],
                 StringComparison.Ordinal
             );
             Assert.EndsWith(
-                $"still shows it; erase it with DELETE {picture}",
+                $"still shows it; erase it with DELETE {picturePath}",
                 report.SkippedItemLines[1],
                 StringComparison.Ordinal
             );
         }
 
         Assert.False((await gateway.Public.Get(paths[1])).Json.TryGetProperty("picture", out _));
-        await gateway.Operator.Delete(picture).IsStatus(204);
+        await gateway.Operator.Delete(picturePath).IsStatus(204);
         Assert.Equal(0, (await Again()).WrongPictureCount);
 
         Task<WordPressReport> Again() =>
             NetworkSilo.ImportWordPress(
                 gateway.Services,
-                new(file, folder, OwningCentreId: null),
+                new(file, _folder, OwningCentreId: null),
                 (_, _) => { },
                 default
             );
@@ -131,16 +131,16 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task old_wordpress_urls_redirect_to_the_new_pages()
     {
-        var centre = await gateway.Centre();
-        var (slug, page) = (gateway.Name("gammel-sak"), gateway.Name("om-huset"));
-        site.Add(
+        var centre = await gateway.CreateCentre();
+        var (slug, page) = (gateway.UniqueName("gammel-sak"), gateway.UniqueName("om-huset"));
+        _site.Add(
             "Gammel sak",
             "Tekst.",
             slug,
             category: centre,
             more: WordPressFile.Field("_wp_old_slug", $"{slug}-utkast")
         );
-        site.Add("Om huset", "Huset er gult.", page, type: "page");
+        _site.Add("Om huset", "Huset er gult.", page, type: "page");
         await Import();
 
         var there = (await gateway.Public.Get($"/2023/05/{slug}", browser)).Header("Location")!;
@@ -170,12 +170,12 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task the_import_report_lists_each_skipped_post_with_the_reason()
     {
-        var centre = await gateway.Centre();
-        site.Add("Kladd", "Tekst.", "kladd", status: "draft", category: centre);
-        site.Add("Hemmelig", "Tekst.", "hemmelig", category: centre, password: "abc");
-        site.Add("Uten senter", "Tekst.", "uten");
-        site.Add("Til styret", "Åpent. [private role=\"editor\"]Ikke åpent.[/private]", "styret", category: centre);
-        site.Add(
+        var centre = await gateway.CreateCentre();
+        _site.Add("Kladd", "Tekst.", "kladd", status: "draft", category: centre);
+        _site.Add("Hemmelig", "Tekst.", "hemmelig", category: centre, password: "abc");
+        _site.Add("Uten senter", "Tekst.", "uten");
+        _site.Add("Til styret", "Åpent. [private role=\"editor\"]Ikke åpent.[/private]", "styret", category: centre);
+        _site.Add(
             "Til medlemmer",
             "Ikke åpent.",
             "medlemmer",
@@ -201,7 +201,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task a_file_other_than_a_wordpress_export_is_refused_with_instructions()
     {
-        var file = Path.Combine(folder, "brev.txt");
+        var file = Path.Combine(_folder, "brev.txt");
         await File.WriteAllTextAsync(file, "Hei");
         var refused = await Assert.ThrowsAsync<SiloRefusedException>(() =>
             NetworkSilo.ImportWordPress(gateway.Services, new(file, null, null), (_, _) => { }, CancellationToken.None)
@@ -212,7 +212,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     private Task<WordPressReport> Import() =>
         NetworkSilo.ImportWordPress(
             gateway.Services,
-            new(site.Save(folder), Path.Combine(folder, "uploads"), null),
+            new(_site.Save(_folder), Path.Combine(_folder, "uploads"), null),
             (_, _) => { },
             CancellationToken.None
         );

@@ -48,7 +48,7 @@ public class LookingForHelp(RunningGateway gateway)
     public async Task far_from_every_centre_phone_and_online_help_come_before_the_list_of_centres(string address)
     {
         await gateway.Operator.Put(
-            $"/v1/centres/{gateway.Name("hamar")}",
+            $"/v1/centres/{gateway.UniqueName("hamar")}",
             new
             {
                 kind = "local",
@@ -79,7 +79,7 @@ public class LookingForHelp(RunningGateway gateway)
     [Fact]
     public async Task the_page_of_a_centre_without_a_phone_number_does_not_ask_visitors_to_call()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var page = await Page($"/sentre/{centre}");
         Assert.DoesNotContain("Ring oss", page.QuerySelector("main")!.TextContent, StringComparison.Ordinal);
         Assert.DoesNotContain("ringe først", page.QuerySelector("main")!.TextContent, StringComparison.Ordinal);
@@ -115,7 +115,7 @@ public class LookingForHelp(RunningGateway gateway)
     [Fact]
     public async Task tomorrows_activity_is_listed_with_a_full_date_and_the_centres_name()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var starts = NorwegianDates.StartOfDay(NorwegianDates.ToLocal(TestClock.Now).Date.AddDays(1).AddHours(12));
         var planned = await gateway.Operator.Post(
             "/v1/activities",

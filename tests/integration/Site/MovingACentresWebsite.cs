@@ -11,9 +11,9 @@ namespace NetworkBackend.Tests.Site;
 [Trait("Size", "rest")]
 public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 {
-    private readonly string folder = Directory.CreateTempSubdirectory("wordpress-").FullName;
+    private readonly string _folder = Directory.CreateTempSubdirectory("wordpress-").FullName;
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
     public async Task imported_pages_of_different_centres_and_the_network_keep_separate_urls()
@@ -51,9 +51,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         await Waiting.Until(async () => (await Page("/sitemap-sider.xml")).Contains(address, StringComparison.Ordinal));
 
         var written = new { texts = ExampleItems.InBokmal("Kontakt", "Ny tekst.") };
-        var outsider = await gateway.KeyFor(await gateway.Centre(), "editor");
+        var outsider = await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor");
         await outsider.Put($"/v1/pages/{centre}-kontakt", written, IfMatch.Any).IsProblem(403, "page.not_editor");
-        var changed = await (await gateway.KeyFor(centre, "editor")).Put(
+        var changed = await (await gateway.IssueKeyFor(centre, "editor")).Put(
             $"/v1/pages/{centre}-kontakt",
             written,
             IfMatch.Any
@@ -64,8 +64,8 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task a_repeated_import_does_not_duplicate_pages_imported_by_release_0_3_0()
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
-        var slug = gateway.Name("huset");
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
+        var slug = gateway.UniqueName("huset");
         WordPressFile site = new(host);
         var page = site.Add("Huset", "Huset er gult.", slug, type: "page", path: $"/{slug}/");
         site.Add("Huset", "Et annet hus.", slug, type: "page", path: $"/hytta/{slug}/");
@@ -85,7 +85,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task a_repeated_import_applies_wordpress_changes_and_keeps_local_edits()
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
         Assert.Equal(2, (await Import(Site("Åpent hus."), centre)).ImportedPostCount);
         var updates = (await gateway.Public.Get($"/v1/updates?centre={centre}"))
             .Items.Select(it => it.GetProperty("id").GetString()!)
@@ -128,10 +128,10 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task two_wordpress_sites_on_one_host_are_imported_separately()
     {
-        var host = $"{gateway.Name("felles")}.example";
+        var host = $"{gateway.UniqueName("felles")}.example";
         foreach (var folder in new[] { "/nord", "/sor" })
         {
-            var centre = await gateway.Centre();
+            var centre = await gateway.CreateCentre();
             WordPressFile site = new(host, folder);
             site.Add($"Fest i {folder}", "Velkommen.", "fest");
             Assert.Equal(
@@ -156,7 +156,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task the_report_lists_imported_posts_since_made_private_or_deleted_in_wordpress()
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
         Assert.Equal(2, (await Import(Site("publish", "publish"), centre)).ImportedPostCount);
 
         var report = await Import(Site("private", null), centre);
@@ -190,7 +190,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task the_import_keeps_the_excerpt_and_reports_dropped_theme_and_plugin_content()
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
         WordPressFile site = new(host);
         site.Add(
             "Kurs",
@@ -226,8 +226,8 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task the_report_lists_each_file_not_imported_and_the_posts_using_the_file()
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
-        var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
+        var uploads = Directory.CreateDirectory(Path.Combine(_folder, "uploads", "2023", "05")).FullName;
         await File.WriteAllBytesAsync(Path.Combine(uploads, "en.jpg"), Drawings.Jpeg(600, 400));
         await File.WriteAllBytesAsync(Path.Combine(uploads, "to.jpg"), Drawings.Jpeg(60, 40));
         WordPressFile site = new(host);
@@ -265,8 +265,8 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         int expected
     )
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
-        var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
+        var uploads = Directory.CreateDirectory(Path.Combine(_folder, "uploads", "2023", "05")).FullName;
         var there = $"https://{host}/wp-content/uploads/2023/05";
         WordPressFile site = new(host);
         var featured = site.AddPicture("2023/05/a.jpg", "", "Et notat som ingen så");
@@ -319,8 +319,8 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task linked_documents_are_imported_once_and_shown_with_their_post()
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
-        var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
+        var uploads = Directory.CreateDirectory(Path.Combine(_folder, "uploads", "2023", "05")).FullName;
         await File.WriteAllTextAsync(Path.Combine(uploads, "rapport.pdf"), "%PDF-1.4 rapport");
         await File.WriteAllTextAsync(Path.Combine(uploads, "vedtekter.pdf"), "%PDF-1.4 vedtekter");
         WordPressFile site = new(host);
@@ -372,7 +372,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     [Fact]
     public async Task old_category_tag_author_and_archive_urls_redirect_to_the_centres_news()
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
         WordPressFile site = new(host);
         site.Add(
             "Sommerfest",
@@ -409,7 +409,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     /// <summary>A new centre whose website was imported, with the host of that and a text on it.</summary>
     private async Task<(string Centre, string Host, string Text)> Moved(string text)
     {
-        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
+        var (centre, host) = (await gateway.CreateCentre(), $"{gateway.UniqueName("gammel")}.example");
         WordPressFile site = new(host);
         site.Add("Kontakt", text, "kontakt", type: "page", path: "/kontakt/");
         site.Add("Kontakt", "Ring kurslederen.", "kontakt", type: "page", path: "/kurs/kontakt/");
@@ -422,7 +422,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     private Task<WordPressReport> Import(WordPressFile site, string centre) =>
         NetworkSilo.ImportWordPress(
             gateway.Services,
-            new(site.Save(folder), Path.Combine(folder, "uploads"), centre),
+            new(site.Save(_folder), Path.Combine(_folder, "uploads"), centre),
             (_, _) => { },
             CancellationToken.None
         );

@@ -82,7 +82,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     public async Task an_offering_past_its_last_day_shows_no_more_dates_unless_without_fixed_times()
     {
         var (centre, id) = await Offering("Turgruppe");
-        using var staff = await Visitor.For(gateway, centre);
+        using var staff = await Visitor.SignInAt(gateway, centre);
         await staff.Open($"/desk/{centre}/tilbud/{id}");
 
         await staff.PressEnter(("siste-dag", "2020-06-18"));
@@ -132,7 +132,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     [Fact]
     public async Task the_site_search_finds_an_offering_by_title()
     {
-        var title = gateway.Name("Tinnsoldatverksted");
+        var title = gateway.UniqueName("Tinnsoldatverksted");
         var (centre, id) = await Offering(title);
         var found = (await Page($"/sok?q={title}")).QuerySelector(".found .card")!;
         Assert.Equal($"/tilbud/{centre}-{id}", found.QuerySelector("a")!.GetAttribute("href"));
@@ -145,7 +145,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
         bool publish = true
     )
     {
-        var owner = gateway.Name("senter");
+        var owner = gateway.UniqueName("senter");
         var centre = new
         {
             kind = "local",

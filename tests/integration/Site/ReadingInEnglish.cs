@@ -16,12 +16,12 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     : IClassFixture<ReadingInEnglish.DemoGateway>,
         IDisposable
 {
-    private readonly Visitor reader = new(gateway.Public.Http.BaseAddress!);
+    private readonly Visitor _reader = new(gateway.Public.Http.BaseAddress!);
 
     [Fact]
     public Task the_english_site_has_no_norwegian_interface_text() =>
         Crawl(
-            atLeast: 40,
+            minPages: 40,
             "/en",
             "/en/sok?q=drugs",
             "/en/sok?q=recovery",
@@ -35,49 +35,49 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     public async Task the_english_desk_has_no_norwegian_interface_text()
     {
         await SignInToDemo();
-        await Crawl(atLeast: 30, "/desk/eksempel-mjosa");
+        await Crawl(minPages: 30, "/desk/eksempel-mjosa");
     }
 
     [Fact]
     public async Task the_english_operator_pages_have_no_norwegian_interface_text()
     {
-        await reader.Open(
+        await _reader.Open(
             $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None)}"
         );
-        await reader.Follow("English");
-        await reader.Press("Sign in");
-        await Crawl(atLeast: 4, "/drift");
+        await _reader.Follow("English");
+        await _reader.Press("Sign in");
+        await Crawl(minPages: 4, "/drift");
     }
 
     [Fact]
     public async Task staff_can_publish_a_joint_update_and_sign_a_response_in_english()
     {
         await SignInToDemo();
-        await reader.Follow("Publish together");
-        await reader.Press(
+        await _reader.Follow("Publish together");
+        await _reader.Press(
             "Publish",
             ("tittel-en", "Tea together"),
             ("tekst-en", "Welcome."),
             ("spor", "eksempel-midt")
         );
-        await reader.Follow("Midt");
-        await reader.Press("Co-publish");
-        await reader.Follow("Lågen");
-        await reader.Follow("Sign a joint response");
-        await reader.Follow("Lågen");
-        await reader.Press("Submit answer", ("svar", "Sign"));
-        reader.Shows("Answer submitted.");
+        await _reader.Follow("Midt");
+        await _reader.Press("Co-publish");
+        await _reader.Follow("Lågen");
+        await _reader.Follow("Sign a joint response");
+        await _reader.Follow("Lågen");
+        await _reader.Press("Submit answer", ("svar", "Sign"));
+        _reader.Shows("Answer submitted.");
 
         await Tests.Waiting.Until(async () =>
         {
-            await reader.Open("/en/nyheter?senter=eksempel-midt");
-            return reader.Text.Contains("Tea together", StringComparison.Ordinal);
+            await _reader.Open("/en/nyheter?senter=eksempel-midt");
+            return _reader.Text.Contains("Tea together", StringComparison.Ordinal);
         });
-        await reader.Follow("Tea together");
-        var others = reader
+        await _reader.Follow("Tea together");
+        var others = _reader
             .Page.QuerySelectorAll("link[hreflang]")
             .Select(it => (it.GetAttribute("hreflang"), it.GetAttribute("href")));
-        var (site, path) = (reader.Origin, reader.Address["/en".Length..]);
+        var (site, path) = (_reader.Origin, _reader.Address["/en".Length..]);
         Assert.Equal([("nb", site + path), ("nn", $"{site}/nn{path}"), ("en", $"{site}/en{path}")], others);
     }
 
@@ -107,23 +107,23 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
         Assert.Equal(("Kom innom", "/en/tilbud", "nb"), await FirstHelp("/en/sok?q=kaffe"));
     }
 
-    public void Dispose() => reader.Dispose();
+    public void Dispose() => _reader.Dispose();
 
     private async Task<(string Text, string? Address, string? Language)> FirstHelp(string address)
     {
-        await reader.Open(address);
-        var link = reader.Page.QuerySelector("main a")!;
+        await _reader.Open(address);
+        var link = _reader.Page.QuerySelector("main a")!;
         return (link.TextContent, link.GetAttribute("href"), link.Closest("[lang]")!.GetAttribute("lang"));
     }
 
     private async Task SignInToDemo()
     {
         var codes = await gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(CancellationToken.None);
-        await reader.Open(DemoSignInPages.SignInPathFor(codes!, "en"));
-        await reader.Press("Sign in");
+        await _reader.Open(DemoSignInPages.SignInPathFor(codes!, "en"));
+        await _reader.Press("Sign in");
     }
 
-    private async Task Crawl(int atLeast, params string[] first)
+    private async Task Crawl(int minPages, params string[] first)
     {
         var site = await gateway
             .Services.GetRequiredService<SiteDirectory>()
@@ -136,25 +136,25 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
         ];
         Dictionary<string, string> faults = [];
         var pages = 0;
-        await foreach (var address in EnglishCrawl.Pages(reader, Trials.Size(1, 12, 40), first))
+        await foreach (var address in EnglishCrawl.Pages(_reader, Trials.Size(1, 12, 40), first))
         {
             pages++;
             if (
-                reader.Page.QuerySelector("html[lang=en] header a.language[lang=nb]") is null
-                || reader.Status != (address == "/en/missing" ? 404 : 200)
+                _reader.Page.QuerySelector("html[lang=en] header a.language[lang=nb]") is null
+                || _reader.Status != (address == "/en/missing" ? 404 : 200)
             )
             {
-                faults[address] = $"no English page ({reader.Status})";
+                faults[address] = $"no English page ({_reader.Status})";
             }
 
-            foreach (var text in EnglishCrawl.NorwegianIn(reader.Page, names))
+            foreach (var text in EnglishCrawl.NorwegianIn(_reader.Page, names))
             {
                 faults.TryAdd(text, address);
             }
         }
 
         Assert.True(
-            faults.Count == 0 && pages >= atLeast,
+            faults.Count == 0 && pages >= minPages,
             $"{pages} pages\n{string.Join('\n', faults.Select(it => $"{it.Value}: {it.Key}"))}"
         );
     }

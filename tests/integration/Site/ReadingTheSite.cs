@@ -18,12 +18,12 @@ public class ReadingTheSite(RunningGateway gateway)
     [Fact]
     public async Task a_published_update_appears_on_cached_pages_immediately()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         Assert.Equal(200, (await gateway.Public.Get("/nyheter", browser)).Status); // the page is in the gateway's memory from here on
-        var title = gateway.Name("Åpent hus");
+        var title = gateway.UniqueName("Åpent hus");
 
-        var published = await RunningGateway.Published(editor, centre, title);
+        var published = await RunningGateway.PublishUpdate(editor, centre, title);
 
         Assert.Contains(title, Text(await Page("/nyheter")), StringComparison.Ordinal);
         Assert.Contains(title, Text(await Page($"/sentre/{centre}")), StringComparison.Ordinal);
@@ -36,10 +36,10 @@ public class ReadingTheSite(RunningGateway gateway)
     [Fact]
     public async Task a_withdrawn_update_gets_410_and_leaves_the_news_page()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
-        var title = gateway.Name("Avlyst");
-        var published = await RunningGateway.Published(editor, centre, title);
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        var title = gateway.UniqueName("Avlyst");
+        var published = await RunningGateway.PublishUpdate(editor, centre, title);
         await Page($"/nyheter/{published.Text("id")}");
 
         Assert.Equal(
@@ -60,8 +60,8 @@ public class ReadingTheSite(RunningGateway gateway)
     [Fact]
     public async Task drafts_and_members_only_updates_appear_nowhere_on_the_site()
     {
-        var (centre, network) = (await gateway.Centre(), await gateway.Network());
-        var leader = await gateway.KeyFor(centre, "leader");
+        var (centre, network) = (await gateway.CreateCentre(), await gateway.CreateNetwork());
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         Assert.Equal(
             200,
             (
@@ -74,7 +74,7 @@ public class ReadingTheSite(RunningGateway gateway)
 
         // The sitemap of news exists only when something is public.
         await leader.Post("/v1/updates", ExampleItems.Update(centre, publish: true)).IsStatus(201);
-        var secret = gateway.Name("Hemmelig");
+        var secret = gateway.UniqueName("Hemmelig");
         var draft = await RunningGateway.Draft(leader, centre, secret);
         var forMembers = await leader.Post(
             "/v1/updates",
@@ -118,8 +118,8 @@ public class ReadingTheSite(RunningGateway gateway)
     [Fact]
     public async Task an_example_centre_is_labelled_as_fictional_and_marked_noindex()
     {
-        var centre = await gateway.Centre();
-        Assert.Null((await Page($"/sentre/{await gateway.Centre()}")).QuerySelector("meta[name=robots], .demo"));
+        var centre = await gateway.CreateCentre();
+        Assert.Null((await Page($"/sentre/{await gateway.CreateCentre()}")).QuerySelector("meta[name=robots], .demo"));
         await gateway
             .Operator.Put(
                 $"/v1/centres/{centre}",
@@ -151,7 +151,7 @@ public class ReadingTheSite(RunningGateway gateway)
     public async Task html_in_centre_names_and_update_titles_is_escaped()
     {
         const string Title = "<script>alert('1')</script> & \"to\" <b>tre</b>";
-        var centre = gateway.Name("centre");
+        var centre = gateway.UniqueName("centre");
         Assert.Equal(
             201,
             (
@@ -168,8 +168,8 @@ public class ReadingTheSite(RunningGateway gateway)
                 )
             ).Status
         );
-        var editor = await gateway.KeyFor(centre, "editor");
-        var published = await RunningGateway.Published(editor, centre, Title);
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        var published = await RunningGateway.PublishUpdate(editor, centre, Title);
 
         foreach (var address in new[] { $"/sentre/{centre}", $"/nyheter/{published.Text("id")}" })
         {
@@ -183,8 +183,8 @@ public class ReadingTheSite(RunningGateway gateway)
     [Fact]
     public async Task an_update_page_links_to_each_language_version()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var draft = await editor.Post(
             "/v1/updates",
             new
@@ -233,11 +233,11 @@ public class ReadingTheSite(RunningGateway gateway)
         var first = await gateway.Public.Get("/sentre", browser);
         Assert.Equal(304, (await gateway.Public.Get("/sentre", browser, ("If-None-Match", first.Tag!))).Status);
 
-        await gateway.Centre();
-        using CancellationTokenSource patience = new(TimeSpan.FromMinutes(1));
+        await gateway.CreateCentre();
+        using CancellationTokenSource timeout = new(TimeSpan.FromMinutes(1));
         while ((await gateway.Public.Get("/sentre", browser, ("If-None-Match", first.Tag!))).Status == 304)
         {
-            await Task.Delay(100, patience.Token); // a change that is no update's may go unnoticed for a second
+            await Task.Delay(100, timeout.Token); // a change that is no update's may go unnoticed for a second
         }
     }
 
@@ -254,13 +254,18 @@ public class ReadingTheSite(RunningGateway gateway)
     [Fact]
     public async Task a_crawl_of_the_site_finds_no_broken_link_or_faulty_page()
     {
-        const int Most = 200;
-        var centre = await gateway.Centre("regional");
-        await RunningGateway.Published(await gateway.KeyFor(centre, "editor"), centre, gateway.Name("Nytt"), ["hope"]);
+        const int MaxPages = 200;
+        var centre = await gateway.CreateCentre("regional");
+        await RunningGateway.PublishUpdate(
+            await gateway.IssueKeyFor(centre, "editor"),
+            centre,
+            gateway.UniqueName("Nytt"),
+            ["hope"]
+        );
         Queue<string> next = new(["/", "/nn", "/sok?q=nytt", "/sitemap.xml", "/robots.txt"]);
         HashSet<string> seen = [.. next];
         List<string> faults = [];
-        for (var read = 0; read < Most && next.TryDequeue(out var address); read++)
+        for (var read = 0; read < MaxPages && next.TryDequeue(out var address); read++)
         {
             var reply = await gateway.Public.Get(address, browser);
             if (reply.Status != 200)

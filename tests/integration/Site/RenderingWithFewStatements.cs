@@ -15,7 +15,7 @@ public sealed class CountingGateway : RunningGateway
 {
     private const string Mark = "counted";
 
-    private readonly ConcurrentQueue<string> statements = [];
+    private readonly ConcurrentQueue<string> _statements = [];
 
     internal override string? DemoFile => SiloHost.DemoFile;
 
@@ -36,11 +36,11 @@ public sealed class CountingGateway : RunningGateway
             VersionCheck.ReadAt(version);
         }
 
-        statements.Clear();
+        _statements.Clear();
         RequestContext.Set(Mark, true);
         var site = Services.GetRequiredService<Web.Site>();
         await site.RenderPage(path, new PageQuery(), "http://localhost", Clock.Now, default).Succeeds();
-        return [.. statements];
+        return [.. _statements];
     }
 
     /// <summary>The grain interfaces that marked calls reached, and whether a version came along.</summary>
@@ -54,7 +54,7 @@ public sealed class CountingGateway : RunningGateway
         services.Replace(
             ServiceDescriptor.Singleton<IReadModel>(provider => new Counting(
                 (IReadModel)ActivatorUtilities.CreateInstance(provider, usual),
-                statements
+                _statements
             ))
         );
     }
@@ -94,7 +94,7 @@ public sealed class CountingGateway : RunningGateway
 
 public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture<CountingGateway>
 {
-    private readonly PublicVersion version = new(Guid.NewGuid(), Position: 7);
+    private readonly PublicVersion _version = new(Guid.NewGuid(), Position: 7);
 
     /// <summary>One more asks whether an earlier site had this host.</summary>
     [Fact]
@@ -121,28 +121,28 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     [InlineData("/nyheter")]
     public async Task a_second_page_at_the_same_public_version_does_not_query_for_changes(string path)
     {
-        await gateway.Render("/sentre", version);
-        Assert.DoesNotContain(await gateway.Render(path, version), AsksForChanges);
+        await gateway.Render("/sentre", _version);
+        Assert.DoesNotContain(await gateway.Render(path, _version), AsksForChanges);
     }
 
     [Fact]
     public async Task names_and_agenda_are_queried_again_at_another_version_or_after_a_second()
     {
-        PublicVersion?[] others = [version with { Position = 8 }, version with { Activation = Guid.NewGuid() }, null];
+        PublicVersion?[] others = [_version with { Position = 8 }, _version with { Activation = Guid.NewGuid() }, null];
         foreach (var other in others)
         {
-            await gateway.Render("/sentre", version);
+            await gateway.Render("/sentre", _version);
             Assert.Equal(2, (await gateway.Render("/sentre", other)).Count(AsksForChanges));
         }
 
         gateway.Clock.Now += TimeSpan.FromSeconds(1);
-        Assert.Equal(2, (await gateway.Render("/sentre", version)).Count(AsksForChanges));
+        Assert.Equal(2, (await gateway.Render("/sentre", _version)).Count(AsksForChanges));
     }
 
     [Fact]
     public async Task the_public_version_is_passed_to_query_grains_but_not_to_the_centre_grain()
     {
-        await gateway.Render("/sentre/sagatun", version);
+        await gateway.Render("/sentre/sagatun", _version);
 
         Assert.Contains(("IDoorQueries", true), gateway.Calls);
         Assert.False(Assert.Single(gateway.Calls.Distinct(), it => it.Grain == "ICentreGrain").HasVersion);
@@ -151,11 +151,11 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     [Fact]
     public async Task an_update_page_needs_two_statements_and_no_call_to_the_update_grain()
     {
-        var update = await RunningGateway.Published(await gateway.KeyFor("sagatun", "editor"), "sagatun");
-        await gateway.Render("/sentre", version);
+        var update = await RunningGateway.PublishUpdate(await gateway.IssueKeyFor("sagatun", "editor"), "sagatun");
+        await gateway.Render("/sentre", _version);
         gateway.Calls.Clear();
 
-        var statements = await gateway.Render($"/nyheter/{update.Text("id")}", version);
+        var statements = await gateway.Render($"/nyheter/{update.Text("id")}", _version);
 
         Assert.Equal(2, statements.Length);
         Assert.DoesNotContain(gateway.Calls, it => it.Grain == "IUpdateGrain");

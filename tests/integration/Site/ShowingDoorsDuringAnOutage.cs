@@ -38,23 +38,28 @@ public class ShowingDoorsDuringAnOutage
             foreach (var path in pages)
             {
                 var page = await Copied(gateway, path);
-                Has(page, Notice, "tirsdag 3. november kl. 9<", Open, "tel:+4762509755");
-                Lacks(page, News, "Et hus for alle", "Nedlagt");
-                Has(
+                AssertContains(page, Notice, "tirsdag 3. november kl. 9<", Open, "tel:+4762509755");
+                AssertLacks(page, News, "Et hus for alle", "Nedlagt");
+                AssertContains(
                     await Copied(gateway, $"/nn{(path is ['/'] or ['/', '?', ..] ? path[1..] : path)}"),
                     "Nettstaden har ein feil",
                     "Ope no, til 15.30"
                 );
             }
 
-            Has(await Copied(gateway, "/sentre/hamar"), "Storgata 1", "8–15.30", "10. november: Stengt, Kurs");
-            Has(await Copied(gateway, "/sentre/nedlagt"), "Gå til Sagatun", "tel:+4762509755");
+            AssertContains(
+                await Copied(gateway, "/sentre/hamar"),
+                "Storgata 1",
+                "8–15.30",
+                "10. november: Stengt, Kurs"
+            );
+            AssertContains(await Copied(gateway, "/sentre/nedlagt"), "Gå til Sagatun", "tel:+4762509755");
             Assert.Matches(@"Hamar, 2\d km", await Copied(gateway, "/sentre?sted=2406"));
-            Has(
+            AssertContains(
                 await Copied(gateway, "/sentre?sted=vil%20ikke%20leve"),
                 "<section class=\"message\"><h2>Trenger du hjelp nå?"
             );
-            Lacks(await Copied(gateway, "/sentre?sted=Hamar"), "<section class=\"message\">");
+            AssertLacks(await Copied(gateway, "/sentre?sted=Hamar"), "<section class=\"message\">");
         });
 
     [Fact]
@@ -69,7 +74,11 @@ public class ShowingDoorsDuringAnOutage
 
             using var response = await client.SendAsync(form);
 
-            Has(await response.Content.ReadAsStringAsync(), "kanskje ikke lagret", "last inn denne siden på nytt");
+            AssertContains(
+                await response.Content.ReadAsStringAsync(),
+                "kanskje ikke lagret",
+                "last inn denne siden på nytt"
+            );
         });
 
     [Theory, OnDatabases]
@@ -77,22 +86,32 @@ public class ShowingDoorsDuringAnOutage
         During(kind, Fault.Refuses, async gateway =>
         {
             gateway.Step(TimeSpan.FromHours(7));
-            Has(await Copied(gateway, "/"), "Stengt nå. Åpner i morgen kl.\u00a08", "kafeer kan være i gang");
+            AssertContains(
+                await Copied(gateway, "/"),
+                "Stengt nå. Åpner i morgen kl.\u00a08",
+                "kafeer kan være i gang"
+            );
             gateway.Step(TimeSpan.FromHours(16.5));
-            Has(await Copied(gateway, "/sentre/hamar"), Open, Notice);
+            AssertContains(await Copied(gateway, "/sentre/hamar"), Open, Notice);
 
             gateway.Step(TimeSpan.FromHours(0.5));
             await gateway.Refresh();
             foreach (var path in pages)
             {
                 var page = await Copied(gateway, path);
-                Has(page, "Ring først.", "tirsdag 3. november kl. 9<", "Ring før du kommer", "tel:+4762509755");
-                Lacks(page, "Åpent nå");
+                AssertContains(
+                    page,
+                    "Ring først.",
+                    "tirsdag 3. november kl. 9<",
+                    "Ring før du kommer",
+                    "tel:+4762509755"
+                );
+                AssertLacks(page, "Åpent nå");
             }
 
             gateway.Set(Fault.None);
             await gateway.Refresh();
-            Has(await Real(gateway, "/"), News, Open);
+            AssertContains(await Real(gateway, "/"), News, Open);
         });
 
     [Fact]
@@ -105,7 +124,7 @@ public class ShowingDoorsDuringAnOutage
             await gateway.Public.Get("/", ("If-Position", "1")).IsStatus(503);
             await gateway.Public.Get("/sentre/unknown").IsStatus(503);
             await gateway.Public.Post("/sentre", null).IsStatus(405);
-            Has(
+            AssertContains(
                 Encoding.UTF8.GetString((await gateway.Public.Get("/nyheter", browser)).IsStatus(503).Body),
                 "tel:116123",
                 "href=\"/sentre\""
@@ -135,7 +154,7 @@ public class ShowingDoorsDuringAnOutage
                 gateway.LetProbeRunOut();
                 return first.IsCompleted && gateway.Probes > before;
             });
-            Has(await first, Open);
+            AssertContains(await first, Open);
 
             await Task.WhenAll(pages.Select(it => Copied(gateway, it)));
             await gateway.Refresh();
@@ -151,7 +170,7 @@ public class ShowingDoorsDuringAnOutage
             gateway.Step(TimeSpan.FromSeconds(3));
             await Probed(gateway);
             gateway.Set(Fault.None);
-            Has(await cold, News);
+            AssertContains(await cold, News);
 
             gateway.Set(Fault.HangsButForProbes);
             var warm = Copied(gateway, "/nn");
@@ -171,7 +190,7 @@ public class ShowingDoorsDuringAnOutage
         During(DatabaseKind.Sqlite, Fault.None, async gateway =>
         {
             await using FullQueue queue = new(gateway, OutputSize.Page);
-            Has(await Copied(gateway, "/sentre"), Open);
+            AssertContains(await Copied(gateway, "/sentre"), Open);
         });
 
     [Fact]
@@ -200,7 +219,7 @@ public class ShowingDoorsDuringAnOutage
             await Waiting.Until(() => keeper.CurrentOpeningHoursCopy.FindCentre(new("hamar"))?.Closing is not null);
             await service.StopAsync(CancellationToken.None);
             gateway.Set(Fault.Refuses);
-            Lacks(await Copied(gateway, "/sentre"), "Sagatun");
+            AssertLacks(await Copied(gateway, "/sentre"), "Sagatun");
         });
 
     private static Task During(DatabaseKind kind, Fault fault, Func<GatewayWithOutages, Task> story) =>
@@ -262,7 +281,7 @@ public class ShowingDoorsDuringAnOutage
         await gateway
             .Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, IfMatch.Any)
             .IsStatus(200);
-        await RunningGateway.Published(await gateway.KeyFor("hamar", "editor"), "hamar", News);
+        await RunningGateway.PublishUpdate(await gateway.IssueKeyFor("hamar", "editor"), "hamar", News);
     }
 
     /// <summary>Waits until a request has asked twice more whether the database answers.</summary>
@@ -286,9 +305,9 @@ public class ShowingDoorsDuringAnOutage
         return WebUtility.HtmlDecode(Encoding.UTF8.GetString(reply.Body));
     }
 
-    private static void Has(string page, params string[] texts) =>
+    private static void AssertContains(string page, params string[] texts) =>
         Assert.All(texts, it => Assert.Contains(it, page, StringComparison.Ordinal));
 
-    private static void Lacks(string page, params string[] texts) =>
+    private static void AssertLacks(string page, params string[] texts) =>
         Assert.All(texts, it => Assert.DoesNotContain(it, page, StringComparison.Ordinal));
 }

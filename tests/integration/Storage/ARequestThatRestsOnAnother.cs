@@ -23,7 +23,7 @@ public class ARequestThatRestsOnAnother
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_dependent_append_is_recorded_after_its_predecessor(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
 
         var results = await Task.WhenAll(storage.Append(First), storage.Append(Second));
@@ -34,7 +34,7 @@ public class ARequestThatRestsOnAnother
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_dependent_append_succeeds_when_another_process_recorded_its_predecessor(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var other = await Open(database);
         await storage.Append(First);
@@ -45,7 +45,7 @@ public class ARequestThatRestsOnAnother
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_dependent_append_is_stale_when_another_command_took_the_predecessors_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var other = await Open(database);
         await other.Append(Request("update/u:1", 0, "x") with { CommandToRemember = new("other", "") });
@@ -59,7 +59,7 @@ public class ARequestThatRestsOnAnother
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_dependent_append_is_stale_when_its_predecessor_turns_out_to_be_a_repeat(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var other = await Open(database);
         await other.Append(First with { At = at.AddMicroseconds(-1) });
@@ -73,7 +73,7 @@ public class ARequestThatRestsOnAnother
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_dependent_append_without_events_also_needs_the_right_predecessor(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var nothing = Second with { Events = [] };
 
@@ -93,7 +93,7 @@ public class ARequestThatRestsOnAnother
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_append_without_events_is_stale_at_an_outdated_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(First);
         await storage.Append(Second);

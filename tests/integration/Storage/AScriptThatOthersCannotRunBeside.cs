@@ -26,7 +26,7 @@ public class AScriptThatOthersCannotRunBeside
     {
         foreach (var script in new[] { rebuilding, higher })
         {
-            await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+            await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
             await using (var running = await Open(database))
             {
                 await using var newer = await Newer.On(database);
@@ -49,7 +49,7 @@ public class AScriptThatOthersCannotRunBeside
     [PostgresFact]
     public async Task an_ordinary_migration_is_applied_while_older_servers_run()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var running = await Open(database);
         await using var newer = await Newer.On(database);
 
@@ -59,7 +59,7 @@ public class AScriptThatOthersCannotRunBeside
     [PostgresFact]
     public async Task an_exclusive_migration_succeeds_when_several_newer_servers_start_concurrently()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var newer = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Newer.On(database)));
 
         var found = await Task.WhenAll(newer.Select(it => it.Apply(rebuilding, patience: 10)));
@@ -74,7 +74,7 @@ public class AScriptThatOthersCannotRunBeside
     [PostgresFact]
     public async Task an_exclusive_migration_waits_for_an_older_server_to_stop()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var running = await Open(database);
         await using var newer = await Newer.On(database);
 
@@ -87,11 +87,11 @@ public class AScriptThatOthersCannotRunBeside
     }
 
     /// <summary>A silo of a newer release that starts.</summary>
-    private sealed class Newer(IDatabase database, IProcessLock held) : IAsyncDisposable
+    private sealed class Newer(IDatabase database, IProcessLock heldLock) : IAsyncDisposable
     {
         public static async Task<Newer> On(FreshDatabase fresh)
         {
-            var database = Reach(fresh.Options);
+            var database = Connect(fresh.Options);
             return new(database, (await database.TryTakeProcessLock(alone: false, CancellationToken.None))!);
         }
 
@@ -106,7 +106,7 @@ public class AScriptThatOthersCannotRunBeside
 
         public async ValueTask DisposeAsync()
         {
-            await held.DisposeAsync();
+            await heldLock.DisposeAsync();
             await database.DisposeAsync();
         }
     }

@@ -12,28 +12,28 @@ namespace NetworkBackend.Tests.Storage;
 /// </summary>
 internal sealed class AdoNet : IAsyncDisposable
 {
-    private readonly NpgsqlDataSource? postgres;
-    private readonly string connection;
-    private Dictionary<string, string> texts = [];
+    private readonly NpgsqlDataSource? _postgres;
+    private readonly string _connection;
+    private Dictionary<string, string> _texts = [];
 
     private AdoNet(IDatabase database)
     {
-        connection = database.ConnectionString;
-        postgres = database.Dialect == "postgres" ? NpgsqlDataSource.Create(connection) : null;
+        _connection = database.ConnectionString;
+        _postgres = database.Dialect == "postgres" ? NpgsqlDataSource.Create(_connection) : null;
     }
 
     public static async Task<AdoNet> Open(IDatabase database)
     {
         var opened = new AdoNet(database);
         var rows = await opened.Run("SELECT QueryKey, QueryText FROM OrleansQuery");
-        opened.texts = rows.ToDictionary(row => (string)row["QueryKey"]!, row => (string)row["QueryText"]!);
+        opened._texts = rows.ToDictionary(row => (string)row["QueryKey"]!, row => (string)row["QueryText"]!);
         return opened;
     }
 
-    public IReadOnlyCollection<string> Keys => texts.Keys;
+    public IReadOnlyCollection<string> Keys => _texts.Keys;
 
     public Task<List<Dictionary<string, object?>>> Query(string key, params (string Name, object? Value)[] values) =>
-        Run(texts[key], values);
+        Run(_texts[key], values);
 
     /// <summary>The answer of a query that says yes or no: one row with one column.</summary>
     public async Task<bool> Ask(string key, params (string Name, object? Value)[] values) =>
@@ -44,9 +44,9 @@ internal sealed class AdoNet : IAsyncDisposable
 
     public async Task<List<Dictionary<string, object?>>> Run(string text, params (string Name, object? Value)[] values)
     {
-        await using DbConnection open = postgres is null
-            ? new SqliteConnection(connection)
-            : postgres.CreateConnection();
+        await using DbConnection open = _postgres is null
+            ? new SqliteConnection(_connection)
+            : _postgres.CreateConnection();
         await open.OpenAsync();
         await using var command = open.CreateCommand();
         command.CommandText = text;
@@ -80,9 +80,9 @@ internal sealed class AdoNet : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (postgres is not null)
+        if (_postgres is not null)
         {
-            await postgres.DisposeAsync();
+            await _postgres.DisposeAsync();
         }
     }
 

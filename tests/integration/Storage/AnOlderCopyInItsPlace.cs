@@ -8,14 +8,14 @@ namespace NetworkBackend.Tests.Storage;
 [Trait("Size", "rest")]
 public class AnOlderCopyInItsPlace
 {
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(30);
 
     public static TheoryData<DatabaseKind> Kinds => Databases.All;
 
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_running_server_refuses_appends_to_a_database_replaced_by_an_older_copy(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await one.Append(Request("update/u:1", 0, "a", "b"));
         await GoBack(one, 1);
@@ -33,7 +33,7 @@ public class AnOlderCopyInItsPlace
     [Theory, MemberData(nameof(Kinds))]
     public async Task an_older_copy_is_detected_even_after_other_servers_appended_events(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await one.Append(Request("update/u:1", 0, "a", "b"));
         await GoBack(one, 1);
@@ -54,7 +54,7 @@ public class AnOlderCopyInItsPlace
     [Theory, MemberData(nameof(Kinds))]
     public async Task an_older_copy_is_detected_by_a_server_without_appends_of_its_own(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var before = await Open(database))
         {
             await before.Append(Request("update/u:1", 0, "a", "b"));
@@ -70,7 +70,7 @@ public class AnOlderCopyInItsPlace
     [PostgresFact]
     public async Task an_older_copy_is_detected_when_the_database_lock_is_reacquired()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var one = await Open(database);
         await one.Append(Request("update/u:1", 0, "a", "b"));
         await GoBack(one, 1);
@@ -81,7 +81,7 @@ public class AnOlderCopyInItsPlace
     [PostgresFact]
     public async Task a_server_gives_up_a_database_without_the_expected_schema_on_reconnecting()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var one = await Open(database);
         await one.Run("ALTER TABLE journal_head RENAME TO nothing");
 
@@ -91,7 +91,7 @@ public class AnOlderCopyInItsPlace
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_start_on_an_older_copy_is_refused_until_the_restored_option_is_given(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var one = await Open(database))
         {
             await one.Append(Request("update/u:1", 0, "a", "b"));
@@ -114,7 +114,7 @@ public class AnOlderCopyInItsPlace
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_start_succeeds_and_clears_the_newest_anchor_once_the_right_database_is_back(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var one = await Open(database))
         {
             await one.Append(Request("update/u:1", 0, "a", "b"));
@@ -133,7 +133,7 @@ public class AnOlderCopyInItsPlace
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_start_is_refused_when_the_newest_anchor_file_is_unreadable(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await File.WriteAllTextAsync(Path.Combine(database.Folder, "anchors.newest"), "2 xyz");
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Open(database));
@@ -150,7 +150,7 @@ public class AnOlderCopyInItsPlace
         TaskCompletionSource lost = new();
         await using var told = storage.Get<DatabaseClaim>().ClaimLostToken.Register(lost.SetResult);
         await storage.BreakLocks();
-        await lost.Task.WaitAsync(patience);
+        await lost.Task.WaitAsync(timeout);
         return storage.Get<DatabaseClaim>().LossReason;
     }
 }

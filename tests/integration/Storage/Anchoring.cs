@@ -9,7 +9,7 @@ public class Anchoring
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_anchor_line_is_written_only_when_there_are_new_events(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var anchors = storage.Get<Anchors>();
         await anchors.AddAnchor(CancellationToken.None);
@@ -28,7 +28,7 @@ public class Anchoring
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task anchoring_recovers_from_a_half_written_line(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var anchors = storage.Get<Anchors>();
         await storage.Append(Request("update/u:1", 0, "a", "b"));
@@ -45,7 +45,7 @@ public class Anchoring
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task verification_detects_a_changed_anchor_line(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
@@ -61,7 +61,7 @@ public class Anchoring
     [Fact]
     public async Task finding_the_last_anchor_reads_only_the_end_of_a_long_file()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var storage = await Open(database);
         var file = Path.Combine(database.Folder, "anchors.log");
         await File.WriteAllTextAsync(
@@ -80,7 +80,7 @@ public class Anchoring
     [Fact]
     public async Task verification_reports_an_unreadable_anchor_line()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
@@ -95,7 +95,7 @@ public class Anchoring
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task anchoring_fails_when_the_end_of_the_event_log_was_cut_off(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
@@ -107,7 +107,7 @@ public class Anchoring
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_anchor_is_written_at_shutdown(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var service = storage
             .Get<IEnumerable<Microsoft.Extensions.Hosting.IHostedService>>()
@@ -125,7 +125,7 @@ public class Anchoring
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_anchor_is_written_even_when_the_shutdown_timeout_has_passed(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var service = storage
             .Get<IEnumerable<Microsoft.Extensions.Hosting.IHostedService>>()
@@ -145,7 +145,7 @@ public class Anchoring
     [PostgresFact]
     public async Task the_newest_position_is_saved_to_a_file_as_soon_as_the_lock_connection_breaks()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         var newest = Path.Combine(database.Folder, "anchors.newest");

@@ -19,7 +19,7 @@ internal sealed class BackedUpInstallation(FreshDatabase database, string folder
     private BackupChooser Chooser => new(database.Folder, Copy, clock, Output.Add);
 
     public static async Task<BackedUpInstallation> Create(string folder, TimeProvider clock) =>
-        new(await Databases.Fresh(DatabaseKind.Sqlite), folder, clock);
+        new(await Databases.CreateWithSchema(DatabaseKind.Sqlite), folder, clock);
 
     public async Task WriteEvent()
     {
@@ -31,8 +31,8 @@ internal sealed class BackedUpInstallation(FreshDatabase database, string folder
     /// <summary>Runs the nightly job, and returns the name of its backup.</summary>
     public async Task<string> RunNightlyJob(int kept = 7)
     {
-        BackupDiskSpace room = new(Copy, _ => null, _ => { });
-        await new RegularBackups(Backup, room, clock).Add(folder, kept, withSecrets: false, _ => { }, default);
+        BackupDiskSpace diskSpace = new(Copy, _ => null, _ => { });
+        await new RegularBackups(Backup, diskSpace, clock).Add(folder, kept, withSecrets: false, _ => { }, default);
         return BackupOrder.FormatTimeAsName(clock.GetUtcNow());
     }
 

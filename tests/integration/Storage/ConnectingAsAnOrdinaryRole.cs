@@ -8,13 +8,13 @@ public class ConnectingAsAnOrdinaryRole
     [PostgresFact]
     public async Task reads_and_writes_stay_within_the_databases_connection_limit()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var name = new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
-        await Databases.Administer(await Databases.Server(), $"ALTER DATABASE {name} CONNECTION LIMIT 12");
+        await Databases.Administer(await Databases.SuperuserConnection(), $"ALTER DATABASE {name} CONNECTION LIMIT 12");
         await using var storage = await OpenStorage.Open(database.Options with { IsSingleProcess = true });
         Assert.Equal(
             [0],
-            await storage.Numbers(
+            await storage.ReadNumbers(
                 "SELECT count(*) AS number FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolcreatedb OR rolcreaterole)"
             )
         );
@@ -24,12 +24,12 @@ public class ConnectingAsAnOrdinaryRole
                 .Range(0, 24)
                 .Select(async number =>
                 {
-                    await storage.Numbers("SELECT 1::bigint AS number FROM pg_sleep(0.02)");
+                    await storage.ReadNumbers("SELECT 1::bigint AS number FROM pg_sleep(0.02)");
                     await storage.Append(OpenStorage.Request($"update/u:{number}", 0, "a"));
                 })
         );
 
-        Assert.Equal([24], await storage.Numbers("SELECT count(*) AS number FROM journal"));
+        Assert.Equal([24], await storage.ReadNumbers("SELECT count(*) AS number FROM journal"));
         Assert.Equal(
             3,
             new NpgsqlConnectionStringBuilder(storage.Database.OrleansDataSource!.ConnectionString).MaxPoolSize
@@ -39,7 +39,7 @@ public class ConnectingAsAnOrdinaryRole
     [PostgresFact]
     public async Task every_pool_sets_its_lock_timeout_per_session_without_startup_options()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Postgres);
         var options = database.Options;
         foreach (
             var made in new[]

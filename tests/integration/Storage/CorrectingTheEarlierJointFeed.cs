@@ -13,7 +13,7 @@ public class CorrectingTheEarlierJointFeed
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task updates_without_an_accepting_co_publisher_are_removed_from_the_joint_feed(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await Left(storage, "upd-aaaaaaaaaaaa", ConsentState.Invited);
         await Left(storage, "upd-bbbbbbbbbbbb", ConsentState.Accepted);
@@ -33,7 +33,7 @@ public class CorrectingTheEarlierJointFeed
             ["feed.entry_joined", "feed.entry_joined", "feed.entry_joined", "feed.entry_left", "feed.entry_left"],
             (await storage.Read("feed/f:joint")).Select(it => it.Type)
         );
-        Assert.Equal([1L], await storage.Numbers("SELECT count AS number FROM feed_row WHERE id = 'joint'"));
+        Assert.Equal([1L], await storage.ReadNumbers("SELECT count AS number FROM feed_row WHERE id = 'joint'"));
         Assert.Null((await storage.Verify()).Break);
     }
 

@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Storage;
 internal sealed class CountingRelay : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
-    private readonly CancellationTokenSource _over = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly NpgsqlConnectionStringBuilder _server;
     private readonly Task _accepting;
     private int _roundTrips;
@@ -46,56 +46,56 @@ internal sealed class CountingRelay : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _over.CancelAsync();
+        await _stopping.CancelAsync();
         await _accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _listener.Dispose();
-        _over.Dispose();
+        _stopping.Dispose();
     }
 
     private async Task Accept()
     {
         while (true)
         {
-            _ = Relay(await _listener.AcceptTcpClientAsync(_over.Token), _over.Token);
+            _ = Relay(await _listener.AcceptTcpClientAsync(_stopping.Token), _stopping.Token);
         }
     }
 
-    private async Task Relay(TcpClient accepted, CancellationToken over)
+    private async Task Relay(TcpClient accepted, CancellationToken stopping)
     {
         using var client = accepted;
         using TcpClient server = new() { NoDelay = true };
         client.NoDelay = true;
-        await server.ConnectAsync(_server.Host!, _server.Port, over);
+        await server.ConnectAsync(_server.Host!, _server.Port, stopping);
         TaskCompletionSource marked = new();
         await Task.WhenAny(
-            Send(client.GetStream(), server.GetStream(), marked, over),
-            Receive(server.GetStream(), client.GetStream(), marked.Task, over)
+            Send(client.GetStream(), server.GetStream(), marked, stopping),
+            Receive(server.GetStream(), client.GetStream(), marked.Task, stopping)
         );
     }
 
-    private static async Task Receive(Stream from, Stream to, Task marked, CancellationToken over)
+    private static async Task Receive(Stream from, Stream to, Task marked, CancellationToken stopping)
     {
         var buffer = new byte[64 * 1024];
-        while (await from.ReadAsync(buffer, over) is > 0 and var read && !marked.IsCompleted)
+        while (await from.ReadAsync(buffer, stopping) is > 0 and var read && !marked.IsCompleted)
         {
-            await to.WriteAsync(buffer.AsMemory(0, read), over);
+            await to.WriteAsync(buffer.AsMemory(0, read), stopping);
         }
     }
 
-    private async Task Send(Stream from, Stream to, TaskCompletionSource marked, CancellationToken over)
+    private async Task Send(Stream from, Stream to, TaskCompletionSource marked, CancellationToken stopping)
     {
         var head = new byte[5];
         while (true)
         {
             // The first messages of a connection have no type, and begin with their length.
-            await from.ReadExactlyAsync(head, over);
+            await from.ReadExactlyAsync(head, stopping);
             var message = new byte[
                 head[0] == 0
                     ? BinaryPrimitives.ReadInt32BigEndian(head)
                     : 1 + BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(1))
             ];
             head.CopyTo(message, 0);
-            await from.ReadExactlyAsync(message.AsMemory(head.Length), over);
+            await from.ReadExactlyAsync(message.AsMemory(head.Length), stopping);
             Interlocked.Add(ref _roundTrips, head[0] == 'S' ? 1 : 0);
             if (_marker is { } marker && message.AsSpan().IndexOf(marker) >= 0)
             {
@@ -107,7 +107,7 @@ internal sealed class CountingRelay : IAsyncDisposable
                 }
             }
 
-            await to.WriteAsync(message, over);
+            await to.WriteAsync(message, stopping);
         }
     }
 }

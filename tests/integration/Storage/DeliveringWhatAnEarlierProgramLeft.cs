@@ -16,14 +16,14 @@ public class DeliveringWhatAnEarlierProgramLeft
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task undelivered_feed_messages_from_an_earlier_release_update_every_feed_once(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await Left(storage, 2, """{"revision":1,"in":["all","centres/kbt","topics/hope"],"out":[]}""");
         await Left(storage, 3, """{"revision":2,"in":["all","centres/kbt","topics/meaning"],"out":["topics/hope"]}""");
-        var news = storage.Get<LegacyFeedOutbox>();
+        var outbox = storage.Get<LegacyFeedOutbox>();
 
-        Assert.Equal(2, await news.DeliverAll(none));
-        Assert.Equal(0, await news.DeliverAll(none));
+        Assert.Equal(2, await outbox.DeliverAll(none));
+        Assert.Equal(0, await outbox.DeliverAll(none));
 
         var entries = await storage.Rows.Query(
             $"SELECT feed, revision, source, gone FROM feed_entry ORDER BY feed",
@@ -49,15 +49,15 @@ public class DeliveringWhatAnEarlierProgramLeft
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_feed_already_updated_does_not_get_the_message_again(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
-        var news = storage.Get<LegacyFeedOutbox>();
+        var outbox = storage.Get<LegacyFeedOutbox>();
         Assert.IsType<AppendResult.Appended>(
-            await news.ApplyToFeeds($"update/u:{update}", 2, new(1, [FeedId.All], []), none)
+            await outbox.ApplyToFeeds($"update/u:{update}", 2, new(1, [FeedId.All], []), none)
         );
         await Left(storage, 2, """{"revision":1,"in":["all","joint"],"out":[]}""");
 
-        Assert.Equal(1, await news.DeliverAll(none));
+        Assert.Equal(1, await outbox.DeliverAll(none));
 
         Assert.Single(await storage.Read("feed/f:all"));
         Assert.Single(await storage.Read("feed/f:joint"));

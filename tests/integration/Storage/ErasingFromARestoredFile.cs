@@ -15,7 +15,7 @@ public class ErasingFromARestoredFile
     [Theory, InlineData(false), InlineData(true)]
     public async Task a_text_erased_after_a_restore_is_not_in_the_file(bool isBackupOfEarlierRelease)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using (var storage = await OpenStorage.Open(database))
         {
             await storage.Append(OpenStorage.Request("update/u:1", 0, "a"));
@@ -35,7 +35,7 @@ public class ErasingFromARestoredFile
         }
 
         var filesOfBackup = Directory.GetFiles(backup).Order().ToList();
-        var restored = database.Options with { DataFolder = Databases.Folder() };
+        var restored = database.Options with { DataFolder = Databases.CreateFolder() };
         Secrets secrets = new(restored.DataFolder, restored.JournalKey, keysSecret: null);
         Restoration restoration = new(restored, new SqliteCopy(restored, secrets), secrets);
 
@@ -52,7 +52,7 @@ public class ErasingFromARestoredFile
 
     private static async Task<string> BackUp(FreshDatabase database)
     {
-        var folder = Path.Combine(Databases.Folder(), "backup");
+        var folder = Path.Combine(Databases.CreateFolder(), "backup");
         Secrets secrets = new(database.Folder, database.Options.JournalKey, keysSecret: null);
         Backup backup = new(database.Options, new SqliteCopy(database.Options, secrets), secrets, TestClock.Provider);
         await backup.Create(folder, withSecrets: false, say: _ => { }, default);

@@ -11,7 +11,7 @@ public class EventsThatManyWrite
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task shared_events_from_concurrent_appends_get_consecutive_versions(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var results = await Task.WhenAll(
             Enumerable
@@ -29,7 +29,7 @@ public class EventsThatManyWrite
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_shared_event_is_recorded_only_if_its_append_succeeds(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(With(Request("update/u:1", 0, "a"), "first"));
 
@@ -44,7 +44,7 @@ public class EventsThatManyWrite
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_append_of_only_shared_events_is_idempotent_per_command(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var request = With(
             Request(Feed, AppendRequest.AnyVersion) with

@@ -9,12 +9,12 @@ namespace NetworkBackend.Tests.Storage;
 public class HoldingTheLock
 {
     private const string Feed = "feed/f:all";
-    private const int LargestBatch = 256;
+    private const int MaxBatchSize = 256;
 
     [PostgresFact]
     public async Task an_append_takes_two_round_trips_even_after_another_process_wrote()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
         await using var one = await Open(database.Options with { PostgresConnectionString = relay.Connection });
         await using var other = await Open(database);
@@ -32,7 +32,7 @@ public class HoldingTheLock
     [PostgresFact]
     public async Task appends_arriving_during_the_lock_wait_are_batched_and_the_next_batch_skips_the_read()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
         await using var one = await Open(database.Options with { PostgresConnectionString = relay.Connection });
         await using var other = await Open(database);
@@ -41,17 +41,17 @@ public class HoldingTheLock
         relay.TakeCount();
 
         var results = await Task.WhenAll(
-            await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch + 10).Select(it => Published(it))])
+            await BehindALock(database, one, [.. Enumerable.Range(1, MaxBatchSize + 10).Select(it => Published(it))])
         );
 
         Assert.Equal(3, relay.TakeCount());
         Assert.Equal(
-            Enumerable.Range(1, LargestBatch + 10).Select(it => new AppendResult.Appended((2 * it) + 3)),
+            Enumerable.Range(1, MaxBatchSize + 10).Select(it => new AppendResult.Appended((2 * it) + 3)),
             results
         );
         Assert.Equal(
-            [2, 2, 20, 2 * LargestBatch],
-            await one.Numbers("SELECT count(*) AS number FROM journal GROUP BY xmin::text ORDER BY 1")
+            [2, 2, 20, 2 * MaxBatchSize],
+            await one.ReadNumbers("SELECT count(*) AS number FROM journal GROUP BY xmin::text ORDER BY 1")
         );
         Assert.Null((await one.Verify()).Break);
     }
@@ -62,16 +62,16 @@ public class HoldingTheLock
     [InlineData("UPDATE journal_head SET position = position - 1")]
     public async Task a_batch_sent_without_reading_fails_if_the_event_log_head_has_changed(string change)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var one = await Open(database);
-        AppendRequest[] requests = [.. Enumerable.Range(1, LargestBatch + 1).Select(it => Published(it))];
+        AppendRequest[] requests = [.. Enumerable.Range(1, MaxBatchSize + 1).Select(it => Published(it))];
         requests[^2] = requests[^2] with { ExtraStatements = [new(change, [])] };
 
         var results = await BehindALock(database, one, requests);
 
         Assert.IsType<AppendResult.Appended>(await results[^2]);
         await Assert.ThrowsAsync<StorageException>(() => results[^1]);
-        Assert.Equal([2 * LargestBatch], await one.Numbers("SELECT count(*) AS number FROM journal"));
+        Assert.Equal([2 * MaxBatchSize], await one.ReadNumbers("SELECT count(*) AS number FROM journal"));
     }
 
     [PostgresTheory]
@@ -79,7 +79,7 @@ public class HoldingTheLock
     [InlineData(true)]
     public async Task a_batch_sent_without_reading_is_written_once_if_the_connection_breaks(bool isCommitted)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
         await using var one = await Open(database.Options with { PostgresConnectionString = relay.Connection });
         relay.CutAt("the last one"u8.ToArray(), afterCommit: isCommitted);
@@ -90,7 +90,7 @@ public class HoldingTheLock
             SharedEvents = [new(Feed, "the last one", "{}", Caller.System, _ => [])],
         };
         var result = (
-            await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch).Select(it => Published(it)), last])
+            await BehindALock(database, one, [.. Enumerable.Range(1, MaxBatchSize).Select(it => Published(it)), last])
         )[^1];
 
         Assert.Equal(isCommitted, await Record.ExceptionAsync(() => result) is StorageException);
@@ -101,7 +101,7 @@ public class HoldingTheLock
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task positions_and_hash_chain_stay_intact_when_two_busy_processes_interleave(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await using var two = await Open(database);
 
@@ -124,7 +124,7 @@ public class HoldingTheLock
 
         Assert.Equal(
             Enumerable.Range(1, 600).Select(it => (long)it),
-            await one.Numbers("SELECT position AS number FROM journal ORDER BY position")
+            await one.ReadNumbers("SELECT position AS number FROM journal ORDER BY position")
         );
         Assert.Equal(Enumerable.Range(1, 300).Select(it => (long)it), (await one.Read(Feed)).Select(it => it.Version));
         Assert.Null((await two.Verify()).Break);

@@ -8,37 +8,37 @@ namespace NetworkBackend.Tests.Storage;
 [Trait("Size", "rest")]
 public sealed class KeepingBackups : IAsyncLifetime
 {
-    private readonly SteppingClock clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));
-    private readonly string folder = Databases.Folder();
-    private readonly List<string> output = [];
-    private FreshDatabase? database;
+    private readonly SteppingClock _clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));
+    private readonly string _folder = Databases.CreateFolder();
+    private readonly List<string> _output = [];
+    private FreshDatabase? _database;
 
     /// <summary>The size of the disk in bytes; null for a file system that does not tell it.</summary>
-    private long? diskSize;
+    private long? _diskSize;
 
-    private long Used => new DirectoryInfo(folder).GetFiles("*", SearchOption.AllDirectories).Sum(it => it.Length);
+    private long Used => new DirectoryInfo(_folder).GetFiles("*", SearchOption.AllDirectories).Sum(it => it.Length);
 
     /// <summary>The days of March that have a backup.</summary>
     private IEnumerable<string> Days =>
         There.Where(it => it.StartsWith("2026-03", StringComparison.Ordinal)).Select(it => it[8..10]);
 
     private IEnumerable<string> There =>
-        Directory.GetFileSystemEntries(folder).Select(it => Path.GetFileName(it)!).Order(StringComparer.Ordinal);
+        Directory.GetFileSystemEntries(_folder).Select(it => Path.GetFileName(it)!).Order(StringComparer.Ordinal);
 
     public async Task InitializeAsync()
     {
-        database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var storage = await OpenStorage.Open(database);
+        _database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var storage = await OpenStorage.Open(_database);
         await storage.Append(OpenStorage.Request("update/u:1", 0, "a"));
     }
 
-    public async Task DisposeAsync() => await database!.DisposeAsync();
+    public async Task DisposeAsync() => await _database!.DisposeAsync();
 
     [Fact]
     public async Task pruning_keeps_the_newest_backups_and_unrelated_folders()
     {
-        Directory.CreateDirectory(Path.Combine(folder, "before-0.4.0"));
-        Directory.CreateDirectory(Path.Combine(folder, "2026-02-28T02-15-00Z.part-0a1b2c3d"));
+        Directory.CreateDirectory(Path.Combine(_folder, "before-0.4.0"));
+        Directory.CreateDirectory(Path.Combine(_folder, "2026-02-28T02-15-00Z.part-0a1b2c3d"));
 
         await Add(kept: 2);
         Assert.Equal(["2026-03-01T02-15-00Z", "before-0.4.0", "network.lock"], There);
@@ -46,7 +46,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         await NextNight(kept: 2);
 
         Assert.Equal(["2026-03-02T02-15-00Z", "2026-03-03T02-15-00Z", "before-0.4.0", "network.lock"], There);
-        Assert.True(File.Exists(Path.Combine(folder, "2026-03-03T02-15-00Z", "manifest.json")));
+        Assert.True(File.Exists(Path.Combine(_folder, "2026-03-03T02-15-00Z", "manifest.json")));
     }
 
     [Theory, InlineData(29, "2026-01-31T02-15-00Z"), InlineData(30, "2026-03-01T02-16-00Z")]
@@ -66,7 +66,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         AddEmptyBackups(0);
         MarkAsUpgrade();
-        clock.Step(TimeSpan.FromDays(6));
+        _clock.Step(TimeSpan.FromDays(6));
 
         await NextNight(kept: 1);
         Assert.Equal(["01", "08"], Days);
@@ -80,7 +80,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         await Add(kept: 7);
         MarkAsUpgrade();
-        diskSize = (long)(2.5 * Used);
+        _diskSize = (long)(2.5 * Used);
 
         await NextNight(kept: 7);
         await NextNight(kept: 7);
@@ -91,7 +91,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     [Fact]
     public async Task a_backup_dated_in_the_future_by_a_wrong_clock_is_still_pruned()
     {
-        Directory.CreateDirectory(Path.Combine(folder, "2099-01-01T00-00-00Z"));
+        Directory.CreateDirectory(Path.Combine(_folder, "2099-01-01T00-00-00Z"));
         await Add(kept: 2);
         await NextNight(kept: 2);
 
@@ -102,7 +102,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     public async Task no_backup_is_deleted_when_the_new_backup_fails()
     {
         await Add(kept: 1);
-        File.Delete(Path.Combine(database!.Folder, DataFiles.Sqlite));
+        File.Delete(Path.Combine(_database!.Folder, DataFiles.Sqlite));
 
         await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 1));
 
@@ -112,7 +112,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     [Fact]
     public async Task a_backup_is_refused_while_another_runs_in_the_same_folder()
     {
-        await using var other = PrivateFile.Open(Path.Combine(folder, DataFiles.Lock), FileMode.OpenOrCreate);
+        await using var other = PrivateFile.Open(Path.Combine(_folder, DataFiles.Lock), FileMode.OpenOrCreate);
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Add(kept: 1));
 
@@ -126,21 +126,21 @@ public sealed class KeepingBackups : IAsyncLifetime
         await Add(kept: 3);
         await NextNight(kept: 3);
         await NextNight(kept: 3);
-        await File.AppendAllTextAsync(Path.Combine(folder, "2026-03-03T02-15-00Z", DataFiles.Sqlite), "x");
-        Directory.CreateDirectory(Path.Combine(folder, "2026-03-04T02-15-00Z.part-0a1b2c3d"));
-        clock.Step(TimeSpan.FromDays(2));
+        await File.AppendAllTextAsync(Path.Combine(_folder, "2026-03-03T02-15-00Z", DataFiles.Sqlite), "x");
+        Directory.CreateDirectory(Path.Combine(_folder, "2026-03-04T02-15-00Z.part-0a1b2c3d"));
+        _clock.Step(TimeSpan.FromDays(2));
 
         var chosen = await ChooseForRestore();
 
         Assert.Equal("2026-03-02T02-15-00Z", Path.GetFileName(chosen));
-        Assert.Matches("Skipped.*2026-03-03", output[^1]);
+        Assert.Matches("Skipped.*2026-03-03", _output[^1]);
     }
 
     [Fact]
     public async Task only_the_newest_damaged_backup_is_kept_beside_the_intact_ones()
     {
         await Add(kept: 1);
-        await using (var storage = await OpenStorage.Open(database!))
+        await using (var storage = await OpenStorage.Open(_database!))
         {
             await storage.Run("UPDATE journal SET type = 'changed'");
         }
@@ -155,7 +155,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     public async Task a_full_disk_loses_its_oldest_backup_and_gets_a_new_one_each_night()
     {
         await Add(kept: 30);
-        diskSize = (long)(3.5 * Used);
+        _diskSize = (long)(3.5 * Used);
 
         for (var night = 2; night <= 5; night++)
         {
@@ -163,7 +163,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         }
 
         Assert.Equal(["03", "04", "05"], Days);
-        Assert.Equal(2, output.Count(it => it.Contains(" early,", StringComparison.Ordinal)));
+        Assert.Equal(2, _output.Count(it => it.Contains(" early,", StringComparison.Ordinal)));
         Assert.True(await Shortfall() > 0);
     }
 
@@ -175,7 +175,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     )
     {
         await Add(kept);
-        diskSize = (long)(roomInBackups * Used);
+        _diskSize = (long)(roomInBackups * Used);
 
         await NextNight(kept);
 
@@ -187,13 +187,13 @@ public sealed class KeepingBackups : IAsyncLifetime
     public async Task the_only_backup_is_kept_and_a_larger_disk_ends_the_warning()
     {
         await Add(kept: 1);
-        diskSize = (long)(1.5 * Used);
+        _diskSize = (long)(1.5 * Used);
 
         await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 1));
         Assert.Equal(["01"], Days);
         Assert.True(await Shortfall() > 0);
 
-        diskSize *= 3;
+        _diskSize *= 3;
         await NextNight(kept: 1);
         Assert.Equal(0, await Shortfall());
     }
@@ -203,8 +203,8 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         await Add(kept: 7);
         await NextNight(kept: 7);
-        diskSize = Used;
-        await using (var storage = await OpenStorage.Open(database!))
+        _diskSize = Used;
+        await using (var storage = await OpenStorage.Open(_database!))
         {
             await storage.Run($"CREATE TABLE growth AS SELECT zeroblob({Used}) AS content");
         }
@@ -219,11 +219,11 @@ public sealed class KeepingBackups : IAsyncLifetime
     public async Task a_full_disk_keeps_the_newest_intact_backup_and_a_named_one_over_a_newer_damaged_one()
     {
         await Add(kept: 7);
-        diskSize = (long)(3.5 * Used);
-        Directory.Move(Path.Combine(folder, "2026-03-01T02-15-00Z"), Path.Combine(folder, "before-0.8.0"));
+        _diskSize = (long)(3.5 * Used);
+        Directory.Move(Path.Combine(_folder, "2026-03-01T02-15-00Z"), Path.Combine(_folder, "before-0.8.0"));
         await NextNight(kept: 7);
         await NextNight(kept: 7);
-        await File.AppendAllTextAsync(Path.Combine(folder, "2026-03-03T02-15-00Z", DataFiles.Sqlite), "x");
+        await File.AppendAllTextAsync(Path.Combine(_folder, "2026-03-03T02-15-00Z", DataFiles.Sqlite), "x");
 
         await NextNight(kept: 7);
 
@@ -236,8 +236,8 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         await Add(kept: 7);
         await NextNight(kept: 7);
-        diskSize = (long)(1.25 * Used);
-        File.Delete(Path.Combine(database!.Folder, DataFiles.Sqlite));
+        _diskSize = (long)(1.25 * Used);
+        File.Delete(Path.Combine(_database!.Folder, DataFiles.Sqlite));
 
         await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 7));
 
@@ -249,8 +249,8 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         await Add(kept: 7);
         await NextNight(kept: 7);
-        diskSize = (long)(1.25 * Used);
-        clock.Step(TimeSpan.FromHours(hours));
+        _diskSize = (long)(1.25 * Used);
+        _clock.Step(TimeSpan.FromHours(hours));
 
         await Add(kept: 7);
 
@@ -262,9 +262,9 @@ public sealed class KeepingBackups : IAsyncLifetime
     public async Task a_backup_from_a_slow_clock_is_still_the_newest_when_the_clock_is_right()
     {
         await Add(kept: 2);
-        clock.Step(TimeSpan.FromDays(-365));
+        _clock.Step(TimeSpan.FromDays(-365));
         await NextNight(kept: 2);
-        clock.Step(TimeSpan.FromDays(365));
+        _clock.Step(TimeSpan.FromDays(365));
 
         var chosen = await ChooseForRestore();
         await NextNight(kept: 2);
@@ -279,8 +279,8 @@ public sealed class KeepingBackups : IAsyncLifetime
         await Add(kept: 3);
         await NextNight(kept: 3);
         await NextNight(kept: 3);
-        File.Delete(Path.Combine(folder, "2026-03-02T02-15-00Z", BackupOrder.FileName));
-        await File.WriteAllTextAsync(Path.Combine(folder, "2026-03-03T02-15-00Z", BackupOrder.FileName), "?");
+        File.Delete(Path.Combine(_folder, "2026-03-02T02-15-00Z", BackupOrder.FileName));
+        await File.WriteAllTextAsync(Path.Combine(_folder, "2026-03-03T02-15-00Z", BackupOrder.FileName), "?");
 
         await NextNight(kept: 3);
 
@@ -291,7 +291,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     public async Task a_one_off_backup_to_a_large_disk_does_not_clear_the_nightly_space_warning()
     {
         await Add(kept: 7);
-        diskSize = 4 * Used;
+        _diskSize = 4 * Used;
         await NextNight(kept: 7);
 
         await ForecastSingle(free: 100 * Used);
@@ -315,12 +315,12 @@ public sealed class KeepingBackups : IAsyncLifetime
     [PostgresFact]
     public async Task a_postgres_dump_of_random_bytes_fits_its_size_estimate()
     {
-        await using var postgres = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var postgres = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(postgres);
         await storage.Run("CREATE TABLE growth AS SELECT sha512(n::text::bytea) FROM generate_series(1, 30000) n");
         PostgresCopy copy = new(postgres.Options);
 
-        await copy.TakeSnapshot(folder, default);
+        await copy.TakeSnapshot(_folder, default);
         await copy.UseOriginalDatabase(it => BackupShortfall.WriteAfterRegularBackup(it, 5_000_000_000));
 
         Assert.InRange(await copy.EstimateBytes(default), Used, 3 * Used);
@@ -329,8 +329,11 @@ public sealed class KeepingBackups : IAsyncLifetime
 
     private Task<string?> ChooseForRestore()
     {
-        SqliteCopy copy = new(database!.Options, new(database.Folder, database.Options.JournalKey, keysSecret: null));
-        return new BackupChooser(database.Folder, copy, clock, output.Add).ChooseForRestore(folder, default);
+        SqliteCopy copy = new(
+            _database!.Options,
+            new(_database.Folder, _database.Options.JournalKey, keysSecret: null)
+        );
+        return new BackupChooser(_database.Folder, copy, _clock, _output.Add).ChooseForRestore(_folder, default);
     }
 
     /// <summary>Stands in for backups that are only counted and deleted.</summary>
@@ -338,48 +341,54 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         foreach (var days in daysAgo)
         {
-            var name = BackupOrder.FormatTimeAsName(clock.GetUtcNow().AddDays(-days));
-            Directory.CreateDirectory(Path.Combine(folder, name));
+            var name = BackupOrder.FormatTimeAsName(_clock.GetUtcNow().AddDays(-days));
+            Directory.CreateDirectory(Path.Combine(_folder, name));
         }
     }
 
     private void MarkAsUpgrade()
     {
-        var name = BackupOrder.FormatTimeAsName(clock.GetUtcNow());
-        File.WriteAllText(Path.Combine(folder, name, BackupRetention.UpgradeMarker), "");
+        var name = BackupOrder.FormatTimeAsName(_clock.GetUtcNow());
+        File.WriteAllText(Path.Combine(_folder, name, BackupRetention.UpgradeMarker), "");
     }
 
     private Task RunAgain(int kept)
     {
-        clock.Step(TimeSpan.FromMinutes(1));
+        _clock.Step(TimeSpan.FromMinutes(1));
         return Add(kept);
     }
 
     private async Task<long> Shortfall()
     {
-        await using var reached = OpenStorage.Reach(database!.Options);
-        return await BackupShortfall.ReadMissingBytes(reached, default);
+        await using var database = OpenStorage.Connect(_database!.Options);
+        return await BackupShortfall.ReadMissingBytes(database, default);
     }
 
     private Task ForecastSingle(long free)
     {
-        Secrets secrets = new(database!.Folder, database.Options.JournalKey, null);
-        BackupDiskSpace room = new(new SqliteCopy(database.Options, secrets), _ => new(free, free), output.Add);
-        return room.StoreShortfallAfterSingleBackup(new(folder), default);
+        Secrets secrets = new(_database!.Folder, _database.Options.JournalKey, null);
+        BackupDiskSpace diskSpace = new(new SqliteCopy(_database.Options, secrets), _ => new(free, free), _output.Add);
+        return diskSpace.StoreShortfallAfterSingleBackup(new(_folder), default);
     }
 
     private Task NextNight(int kept)
     {
-        clock.Step(TimeSpan.FromDays(1));
+        _clock.Step(TimeSpan.FromDays(1));
         return Add(kept);
     }
 
     private Task Add(int kept)
     {
-        Secrets secrets = new(database!.Folder, database.Options.JournalKey, null);
-        SqliteCopy copy = new(database.Options, secrets);
-        Backup backup = new(database.Options, copy, secrets, clock);
-        BackupDiskSpace room = new(copy, _ => diskSize is { } size ? new(size - Used, size) : null, output.Add);
-        return new RegularBackups(backup, room, clock).Add(folder, kept, withSecrets: false, output.Add, default);
+        Secrets secrets = new(_database!.Folder, _database.Options.JournalKey, null);
+        SqliteCopy copy = new(_database.Options, secrets);
+        Backup backup = new(_database.Options, copy, secrets, _clock);
+        BackupDiskSpace diskSpace = new(copy, _ => _diskSize is { } size ? new(size - Used, size) : null, _output.Add);
+        return new RegularBackups(backup, diskSpace, _clock).Add(
+            _folder,
+            kept,
+            withSecrets: false,
+            _output.Add,
+            default
+        );
     }
 }

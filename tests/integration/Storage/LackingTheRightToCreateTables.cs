@@ -8,7 +8,7 @@ public class LackingTheRightToCreateTables
     [PostgresFact]
     public async Task a_role_without_the_create_privilege_is_refused_with_a_working_grant_statement()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var administrator = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
         await Databases.Administer(
             administrator,

@@ -18,7 +18,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
 
     private StorageOptions Other => Writer with { DataFolder = Path.Combine(_database.Folder, "other") };
 
-    public async Task InitializeAsync() => _database = await Databases.Fresh(DatabaseKind.Postgres);
+    public async Task InitializeAsync() => _database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
 
     public async Task DisposeAsync() => await _database.DisposeAsync();
 

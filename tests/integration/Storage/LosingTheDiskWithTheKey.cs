@@ -11,14 +11,14 @@ public class LosingTheDiskWithTheKey
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_backup_can_be_restored_with_a_new_journal_key_after_losing_the_disk(DatabaseKind kind)
     {
-        await using var lost = await Databases.Fresh(kind);
+        await using var lost = await Databases.CreateWithSchema(kind);
         await using (var before = await OpenStorage.Open(lost))
         {
             await before.Append(OpenStorage.Request("update/u:1", 0, "a", "b"));
             await before.Get<Anchors>().AddAnchor(CancellationToken.None);
         }
 
-        var backup = Path.Combine(Databases.Folder(), "backup");
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
         await BackupCommands.CreateBackup(
             Settings(lost) with
             {
@@ -28,7 +28,7 @@ public class LosingTheDiskWithTheKey
             withSecrets: false,
             _ => { }
         );
-        await using var found = await Databases.Empty(kind);
+        await using var found = await Databases.CreateEmpty(kind);
         var settings = Settings(found);
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
@@ -48,7 +48,7 @@ public class LosingTheDiskWithTheKey
     [Fact]
     public async Task key_reset_and_verification_leave_an_empty_data_folder_empty()
     {
-        StorageOptions empty = new() { DataFolder = Databases.Folder() };
+        StorageOptions empty = new() { DataFolder = Databases.CreateFolder() };
 
         foreach (
             var command in new Func<Task>[]
@@ -68,16 +68,16 @@ public class LosingTheDiskWithTheKey
     [Fact]
     public async Task a_restore_works_after_a_refused_start_but_never_overwrites_a_database()
     {
-        await using var lost = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var lost = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using (var before = await OpenStorage.Open(lost))
         {
             await before.Append(OpenStorage.Request("update/u:1", 0, "a"));
         }
 
-        var (backup, key) = (Path.Combine(Databases.Folder(), "backup"), lost.Options.JournalKey!);
+        var (backup, key) = (Path.Combine(Databases.CreateFolder(), "backup"), lost.Options.JournalKey!);
         await BackupCommands.CreateBackup(Settings(lost) with { JournalKey = key }, backup, withSecrets: false, _ =>
         { });
-        SiloSettings settings = new() { DataFolder = Databases.Folder() };
+        SiloSettings settings = new() { DataFolder = Databases.CreateFolder() };
         await File.WriteAllTextAsync(Path.Combine(settings.DataFolder, DataFiles.JournalKey), "half");
         await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(settings.Storage));
         Assert.True(File.Exists(Path.Combine(settings.DataFolder, DataFiles.Sqlite)));

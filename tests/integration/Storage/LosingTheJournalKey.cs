@@ -12,7 +12,7 @@ public class LosingTheJournalKey
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_running_server_rewrites_a_deleted_journal_key_file_but_not_a_changed_one(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         var (options, file) = (
             database.Options with
             {
@@ -36,7 +36,7 @@ public class LosingTheJournalKey
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task replacing_a_lost_journal_key_keeps_the_events_and_the_log_verifies(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         var (options, file) = (
             database.Options with
             {
@@ -74,7 +74,7 @@ public class LosingTheJournalKey
     [PostgresFact]
     public async Task replacing_the_journal_key_is_refused_while_a_server_runs()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var options = database.Options with { JournalKey = null, ProcessLockTimeout = TimeSpan.Zero };
         await using var running = await Open(options);
         File.Delete(Path.Combine(database.Folder, "journal.key"));

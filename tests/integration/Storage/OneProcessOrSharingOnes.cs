@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Storage;
 [Trait("Size", "rest")]
 public class OneProcessOrSharingOnes
 {
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(30);
 
     [PostgresTheory]
     [InlineData(true, true, "Another server uses this PostgreSQL database")]
@@ -19,7 +19,7 @@ public class OneProcessOrSharingOnes
         string sentence
     )
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var impatient = database.Options with { ProcessLockTimeout = TimeSpan.FromMilliseconds(300) };
         await using (await Open(impatient with { IsSingleProcess = first }))
         {
@@ -36,7 +36,7 @@ public class OneProcessOrSharingOnes
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_server_appends_nothing_after_another_server_takes_over_the_database(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database.Options with { IsSingleProcess = true });
         await one.Append(Request("update/u:1", 0, "a"));
         await one.Run("UPDATE journal_head SET holder = 'another'");
@@ -51,7 +51,7 @@ public class OneProcessOrSharingOnes
     [PostgresFact]
     public async Task the_database_lock_is_reacquired_after_a_broken_connection()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var one = await Open(database.Options with { IsSingleProcess = true });
 
         await one.BreakLocks();
@@ -67,7 +67,7 @@ public class OneProcessOrSharingOnes
     [PostgresFact]
     public async Task a_server_gives_up_the_database_if_another_took_over_during_a_disconnect()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var one = await Open(database.Options with { IsSingleProcess = true });
         await one.Run("UPDATE journal_head SET holder = 'another'");
         var lost = new TaskCompletionSource();
@@ -75,7 +75,7 @@ public class OneProcessOrSharingOnes
 
         await one.BreakLocks();
 
-        await lost.Task.WaitAsync(patience);
+        await lost.Task.WaitAsync(timeout);
     }
 }
 
@@ -87,12 +87,14 @@ internal static class ProcessLocks
 
     /// <summary>Ends the connections that hold them.</summary>
     public static Task<IEnumerable<long>> BreakLocks(this OpenStorage storage) =>
-        storage.Numbers($"SELECT CASE WHEN pg_terminate_backend(pid) THEN 1 ELSE 0 END::bigint AS number {Holders}");
+        storage.ReadNumbers(
+            $"SELECT CASE WHEN pg_terminate_backend(pid) THEN 1 ELSE 0 END::bigint AS number {Holders}"
+        );
 
     /// <summary>Waits until one is held.</summary>
     public static async Task Locked(this OpenStorage storage)
     {
-        while (!(await storage.Numbers($"SELECT 1::bigint AS number {Holders}")).Any())
+        while (!(await storage.ReadNumbers($"SELECT 1::bigint AS number {Holders}")).Any())
         {
             await Task.Delay(20);
         }

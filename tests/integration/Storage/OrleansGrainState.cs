@@ -36,7 +36,7 @@ public class OrleansGrainState
         string? extension
     )
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var key = new Key(orleans, "order.state", n0, n1, extension);
@@ -53,7 +53,7 @@ public class OrleansGrainState
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task grain_states_with_keys_differing_in_any_part_stay_separate(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         Key[] keys =
@@ -80,7 +80,7 @@ public class OrleansGrainState
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_write_with_a_stale_version_or_a_second_insert_is_refused(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var key = new Key(orleans);
@@ -98,7 +98,7 @@ public class OrleansGrainState
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task grain_state_can_be_cleared_deleted_and_written_again_with_the_right_versions(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var key = new Key(orleans);
@@ -118,7 +118,7 @@ public class OrleansGrainState
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_version_wraps_to_one_after_the_largest_integer(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var key = new Key(orleans);
@@ -133,7 +133,7 @@ public class OrleansGrainState
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task exactly_one_of_several_concurrent_first_writes_succeeds(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         for (var i = 0; i < 20; i++)
@@ -152,7 +152,7 @@ public class OrleansGrainState
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task exactly_one_of_several_concurrent_updates_succeeds(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var key = new Key(orleans);
@@ -170,7 +170,7 @@ public class OrleansGrainState
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_failed_statement_leaves_no_transaction_open(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var key = new Key(orleans);
@@ -204,7 +204,7 @@ public class OrleansGrainState
         string service = "network"
     )
     {
-        private readonly (string, object?)[] identity =
+        private readonly (string, object?)[] _identity =
         [
             ("GrainIdHash", 17),
             ("GrainIdN0", n0),
@@ -215,7 +215,7 @@ public class OrleansGrainState
             ("ServiceId", service),
         ];
 
-        public Task<List<Dictionary<string, object?>>> Read() => orleans.Query("ReadFromStorageKey", identity);
+        public Task<List<Dictionary<string, object?>>> Read() => orleans.Query("ReadFromStorageKey", _identity);
 
         public Task<int?> Write(int? version, byte[] payload) =>
             Change("WriteToStorageKey", version, ("PayloadBinary", payload));
@@ -228,7 +228,7 @@ public class OrleansGrainState
         {
             var rows = await orleans.Query(
                 key,
-                [.. identity, ("GrainStateVersion", version ?? (object)typeof(int)), .. more]
+                [.. _identity, ("GrainStateVersion", version ?? (object)typeof(int)), .. more]
             );
             var after = rows.SingleOrDefault()?["NewGrainStateVersion"];
             return after is null ? null : Convert.ToInt32(after, CultureInfo.InvariantCulture);

@@ -14,7 +14,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_query_table_has_every_clustering_reminder_and_persistence_key(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         string[] clustering =
@@ -47,7 +47,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_empty_membership_table_still_has_a_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -63,7 +63,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_silo_is_inserted_once_and_only_at_the_current_table_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -82,7 +82,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_membership_row_is_read_back_with_all_its_fields(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -105,7 +105,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_membership_row_is_updated_only_at_the_current_table_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -122,7 +122,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_heartbeat_updates_the_alive_time_without_a_new_table_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -138,7 +138,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task exactly_one_of_twenty_concurrent_joins_succeeds(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -154,7 +154,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task every_retried_concurrent_update_increments_the_table_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -178,7 +178,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_gateway_query_lists_only_active_silos_with_a_proxy_port(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);
@@ -198,7 +198,7 @@ public class OrleansMembership
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task cleanup_removes_only_long_dead_silos(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var table = new Table(orleans);

@@ -12,7 +12,7 @@ public class OrleansReminders
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_reminder_is_deleted_only_with_its_current_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         var first = await Upsert(orleans, "user/u:1", "wake", 5, 60_000);
@@ -38,7 +38,7 @@ public class OrleansReminders
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task reading_a_grains_reminders_excludes_other_grains_and_services(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         await Upsert(orleans, "user/u:1", "a", 1, 60_000);
@@ -57,7 +57,7 @@ public class OrleansReminders
     public async Task a_range_query_returns_the_reminders_in_its_part_of_the_hash_ring(DatabaseKind kind)
     {
         var random = new Random(4711);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         int[] edges = [int.MinValue, -1, 0, 1, int.MaxValue];
@@ -99,7 +99,7 @@ public class OrleansReminders
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task concurrent_upserts_of_a_reminder_leave_one_row_and_get_distinct_versions(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
 

@@ -16,7 +16,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
     {
         var seed = Environment.TickCount;
         output.WriteLine($"seed {seed}, {Writers} writers, {Writers * EventsEach} events");
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var processes = await OpenSeveral(database, Writers);
 
         var writing = Task.WhenAll(
@@ -32,7 +32,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
     [Fact]
     public async Task event_positions_become_visible_in_order_on_sqlite_with_several_processes()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         var processes = await OpenSeveral(database, 8);
 
         var writing = Task.WhenAll(
@@ -65,7 +65,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
     public async Task the_control_with_a_database_sequence_makes_a_follower_miss_rows()
     {
         var seed = Environment.TickCount;
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
         await storage.Run(
             "CREATE TABLE numbered (position bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, writer int NOT NULL)"
@@ -139,7 +139,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         {
             var done = writing.IsCompleted;
             var last = seen.Count == 0 ? 0 : seen[^1];
-            var more = await storage.Numbers(
+            var more = await storage.ReadNumbers(
                 $"SELECT position AS number FROM {table} position > {last} ORDER BY position"
             );
             seen.AddRange(more);

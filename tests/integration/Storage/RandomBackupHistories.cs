@@ -10,16 +10,16 @@ public sealed class RandomBackupHistories : IAsyncLifetime
 {
     private const int Kept = 5;
 
-    private readonly SteppingClock clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));
-    private readonly Random random = new(Trials.Seed);
-    private readonly string folder = Databases.Folder();
+    private readonly SteppingClock _clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));
+    private readonly Random _random = new(Trials.Seed);
+    private readonly string _folder = Databases.CreateFolder();
 
     /// <summary>The backups that should exist, in the order in which they were really made.</summary>
-    private readonly List<ExpectedBackup> expected = [];
-    private BackedUpInstallation server = null!;
-    private ExpectedBackup? restoredSinceLastBackup;
-    private int events;
-    private int clockErrorInDays;
+    private readonly List<ExpectedBackup> _expected = [];
+    private BackedUpInstallation _server = null!;
+    private ExpectedBackup? _restoredSinceLastBackup;
+    private int _events;
+    private int _clockErrorInDays;
 
     private enum Step
     {
@@ -34,14 +34,14 @@ public sealed class RandomBackupHistories : IAsyncLifetime
 
     private sealed record ExpectedBackup(string Name, Step Cause, DateTime Day, int Events);
 
-    private DateTime Today => clock.GetUtcNow().UtcDateTime.Date;
+    private DateTime Today => _clock.GetUtcNow().UtcDateTime.Date;
 
-    public async Task InitializeAsync() => server = await BackedUpInstallation.Create(folder, clock);
+    public async Task InitializeAsync() => _server = await BackedUpInstallation.Create(_folder, _clock);
 
     public async Task DisposeAsync()
     {
-        await server.DisposeAsync();
-        Directory.Delete(folder, recursive: true);
+        await _server.DisposeAsync();
+        Directory.Delete(_folder, recursive: true);
     }
 
     [Fact]
@@ -53,13 +53,13 @@ public sealed class RandomBackupHistories : IAsyncLifetime
         await Take(Step.Night);
         for (var round = 0; round < rounds; round++)
         {
-            random.Shuffle(steps);
+            _random.Shuffle(steps);
             foreach (var step in steps)
             {
                 await Take(step);
 
-                var remaining = new DirectoryInfo(folder).GetDirectories().Select(it => it.Name);
-                Assert.Equal(expected.Select(it => it.Name).Order(), remaining.Order());
+                var remaining = new DirectoryInfo(_folder).GetDirectories().Select(it => it.Name);
+                Assert.Equal(_expected.Select(it => it.Name).Order(), remaining.Order());
                 await AssertChoice();
             }
         }
@@ -67,24 +67,24 @@ public sealed class RandomBackupHistories : IAsyncLifetime
 
     private async Task Take(Step step)
     {
-        clock.Step(TimeSpan.FromSeconds(1));
+        _clock.Step(TimeSpan.FromSeconds(1));
         switch (step)
         {
             case Step.Failure:
-                await server.FailNightlyJob(Kept);
+                await _server.FailNightlyJob(Kept);
                 break;
             case Step.Restore:
-                restoredSinceLastBackup = expected[random.Next(expected.Count)];
-                events = restoredSinceLastBackup.Events;
-                await server.Restore(restoredSinceLastBackup.Name);
+                _restoredSinceLastBackup = _expected[_random.Next(_expected.Count)];
+                _events = _restoredSinceLastBackup.Events;
+                await _server.Restore(_restoredSinceLastBackup.Name);
                 break;
             case Step.WrongClock:
-                var error = clockErrorInDays == 0 ? random.GetItems<int>([-400, -3, 3, 28, 400], 1)[0] : 0;
-                clock.Step(TimeSpan.FromDays(error - clockErrorInDays));
-                clockErrorInDays = error;
+                var error = _clockErrorInDays == 0 ? _random.GetItems<int>([-400, -3, 3, 28, 400], 1)[0] : 0;
+                _clock.Step(TimeSpan.FromDays(error - _clockErrorInDays));
+                _clockErrorInDays = error;
                 break;
             case Step.Night:
-                clock.Step(TimeSpan.FromDays(1));
+                _clock.Step(TimeSpan.FromDays(1));
                 await WriteAndBackUp(step);
                 break;
             default:
@@ -95,35 +95,35 @@ public sealed class RandomBackupHistories : IAsyncLifetime
 
     private async Task WriteAndBackUp(Step cause)
     {
-        await server.WriteEvent();
-        events++;
-        restoredSinceLastBackup = null;
+        await _server.WriteEvent();
+        _events++;
+        _restoredSinceLastBackup = null;
         if (cause == Step.Named)
         {
-            expected.Add(new($"named-{random.NextInt64()}", cause, Today, events));
-            await server.BackUpAs(expected[^1].Name);
+            _expected.Add(new($"named-{_random.NextInt64()}", cause, Today, _events));
+            await _server.BackUpAs(_expected[^1].Name);
             return;
         }
 
-        var name = await server.RunNightlyJob(Kept);
-        expected.Add(new(name, Step.Extra, Today, events));
-        var extras = expected.FindAll(IsBetweenFirstAndLast);
+        var name = await _server.RunNightlyJob(Kept);
+        _expected.Add(new(name, Step.Extra, Today, _events));
+        var extras = _expected.FindAll(IsBetweenFirstAndLast);
         while (FindNextToDelete(extras) is { } surplus)
         {
-            expected.Remove(surplus);
+            _expected.Remove(surplus);
         }
 
         // The installer marks the backup after the job has run.
         if (cause == Step.Upgrade)
         {
-            await File.WriteAllTextAsync(Path.Combine(folder, name, BackupRetention.UpgradeMarker), "");
-            expected[^1] = expected[^1] with { Cause = cause };
+            await File.WriteAllTextAsync(Path.Combine(_folder, name, BackupRetention.UpgradeMarker), "");
+            _expected[^1] = _expected[^1] with { Cause = cause };
         }
     }
 
     private ExpectedBackup? FindNextToDelete(List<ExpectedBackup> extras)
     {
-        var regular = expected.FindAll(it => it.Cause != Step.Named);
+        var regular = _expected.FindAll(it => it.Cause != Step.Named);
         var ordinary = regular.FindAll(it => it.Cause != Step.Upgrade || AgeOf(it) > 7);
         var places = ordinary.Count == regular.Count ? Kept : Kept - 1;
         if (ordinary.Count <= places)
@@ -138,24 +138,24 @@ public sealed class RandomBackupHistories : IAsyncLifetime
 
     private bool IsBetweenFirstAndLast(ExpectedBackup backup)
     {
-        var sameDay = expected.FindAll(it => it.Cause != Step.Named && it.Day == backup.Day);
+        var sameDay = _expected.FindAll(it => it.Cause != Step.Named && it.Day == backup.Day);
         return sameDay.IndexOf(backup) > 0 && backup != sameDay[^1];
     }
 
     private async Task AssertChoice()
     {
-        var newest = expected[^1];
-        Assert.Equal(newest.Name, await server.ChooseForTrial());
+        var newest = _expected[^1];
+        Assert.Equal(newest.Name, await _server.ChooseForTrial());
 
         // A restore records only a position, which two histories can share.
-        var hasUniquePosition = expected.Count(it => it.Events == newest.Events) == 1;
-        if (restoredSinceLastBackup is null || (restoredSinceLastBackup == newest && hasUniquePosition))
+        var hasUniquePosition = _expected.Count(it => it.Events == newest.Events) == 1;
+        if (_restoredSinceLastBackup is null || (_restoredSinceLastBackup == newest && hasUniquePosition))
         {
-            Assert.Equal(newest.Name, await server.ChooseForRestore());
+            Assert.Equal(newest.Name, await _server.ChooseForRestore());
             return;
         }
 
-        var refusal = await Assert.ThrowsAsync<StartRefusedException>(server.ChooseForRestore);
-        Assert.All(expected, it => Assert.Contains(it.Name, refusal.Message, StringComparison.Ordinal));
+        var refusal = await Assert.ThrowsAsync<StartRefusedException>(_server.ChooseForRestore);
+        Assert.All(_expected, it => Assert.Contains(it.Name, refusal.Message, StringComparison.Ordinal));
     }
 }

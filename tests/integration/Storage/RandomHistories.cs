@@ -20,7 +20,7 @@ public class RandomHistories(ITestOutputHelper output)
     {
         var seed = Environment.TickCount;
         output.WriteLine($"seed {seed}, {Callers * Steps} steps");
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await using var two = await Open(database);
         await one.Run($"CREATE TABLE seats (taken {{int}} NOT NULL); INSERT INTO seats VALUES (0)");
@@ -62,13 +62,13 @@ public class RandomHistories(ITestOutputHelper output)
         var appended = answers.Where(answer => answer.Result is AppendResult.Appended).ToList();
         var seats = appended.Sum(answer => answer.Request.Events.Count(it => !it.ReadModelRows.IsEmpty));
         Assert.InRange(seats, 0, Capacity);
-        Assert.Equal([seats], await storage.Numbers("SELECT taken AS number FROM seats"));
+        Assert.Equal([seats], await storage.ReadNumbers("SELECT taken AS number FROM seats"));
         Assert.True(
             answers.All(answer => answer.Result is not AppendResult.ConstraintViolated) || seats > Capacity - 4
         );
         Assert.Equal(
             [appended.Sum(answer => answer.Request.Events.Length)],
-            await storage.Numbers("SELECT position AS number FROM journal_head")
+            await storage.ReadNumbers("SELECT position AS number FROM journal_head")
         );
         foreach (var stream in streams)
         {

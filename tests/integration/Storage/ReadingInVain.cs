@@ -12,7 +12,7 @@ public class ReadingInVain
     [Fact]
     public async Task a_failed_sqlite_read_leaves_no_read_only_connection_in_the_pool()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var storage = await Open(database);
         for (var i = 0; i < 3; i++)
         {

@@ -9,7 +9,7 @@ public class Rebuilding
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_rebuild_repairs_the_read_model_to_the_same_rows(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Run(
             "CREATE TABLE letter (id {text} PRIMARY KEY, latest {text} NOT NULL, changes {int} NOT NULL, position {big} NOT NULL, at {time} NOT NULL); CREATE TABLE tally (type {text} PRIMARY KEY, number {int} NOT NULL)"
@@ -40,7 +40,7 @@ public class Rebuilding
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_event_log_still_accepts_appends_after_a_failed_rebuild(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("letter/l:1", 0, "a"));
 
@@ -86,10 +86,10 @@ public class Rebuilding
 
         private sealed class OfStream(string stream) : IStreamReplay
         {
-            private long changes;
+            private long _changes;
 
             public ImmutableArray<Statement> ApplyEventAndGetRows(RecordedEvent recorded) =>
-                [.. Letters.Rows(stream, ++changes, recorded.Type, recorded.At)];
+                [.. Letters.Rows(stream, ++_changes, recorded.Type, recorded.At)];
         }
     }
 }

@@ -13,7 +13,7 @@ public class RebuildingTheSearchIndex
     [Theory, InlineData(1), InlineData(2000)]
     public async Task a_rebuild_removes_search_terms_without_an_event_from_the_sqlite_file(int documents)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
         await storage.Append(OpenStorage.Request("word/w:1", 0, "kaffe"));
         await Insert(storage, documents);
@@ -29,7 +29,7 @@ public class RebuildingTheSearchIndex
     [Fact]
     public async Task after_a_rebuild_new_documents_are_indexed_and_erased_terms_are_removed_from_the_file()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
         await storage.Append(OpenStorage.Request("word/w:1", 0, Secret, "kaffe"));
         await Rebuild(storage).Rebuild(default);
@@ -44,7 +44,7 @@ public class RebuildingTheSearchIndex
     [Fact]
     public async Task a_cancelled_rebuild_keeps_the_index_and_its_triggers()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
         await storage.Append(OpenStorage.Request("word/w:1", 0, "kaffe"));
         await Insert(storage, documents: 1);
@@ -59,7 +59,7 @@ public class RebuildingTheSearchIndex
     private static ReadModelRebuild Rebuild(OpenStorage storage) => new(storage.Database, [new WordPerEvent()]);
 
     private static Task<IEnumerable<long>> Find(OpenStorage storage, string word) =>
-        storage.Numbers($"SELECT rowid AS number FROM search_index WHERE search_index MATCH '{word}'");
+        storage.ReadNumbers($"SELECT rowid AS number FROM search_index WHERE search_index MATCH '{word}'");
 
     private static Task Insert(OpenStorage storage, int documents) =>
         storage.Run(

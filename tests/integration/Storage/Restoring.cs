@@ -12,7 +12,7 @@ public class Restoring
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_start_is_refused_when_the_event_log_ends_before_the_last_anchor(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await Older(database);
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Open(database));
@@ -27,7 +27,7 @@ public class Restoring
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_start_is_refused_when_the_event_log_has_diverged_from_its_anchors(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await Older(database);
         var anchors = Path.Combine(database.Folder, "anchors.log");
         var kept = await File.ReadAllTextAsync(anchors);
@@ -50,7 +50,7 @@ public class Restoring
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_start_with_the_restored_option_begins_a_new_epoch_once(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await Older(database);
         long begun;
         await using (var storage = await Open(database.Options with { WasRestored = true }))
@@ -81,7 +81,7 @@ public class Restoring
     [Theory, MemberData(nameof(Kinds))]
     public async Task the_epoch_after_a_restore_is_higher_than_the_stored_epoch(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var storage = await Open(database))
         {
             await storage.Run("UPDATE installation SET value = '99999999999' WHERE name = 'epoch'");
@@ -95,7 +95,7 @@ public class Restoring
     [Theory, MemberData(nameof(Kinds))]
     public async Task an_event_log_ahead_of_its_anchors_starts_without_a_new_epoch(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var storage = await Written(database))
         {
             await storage.Append(Request("update/u:2", 0, "d"));

@@ -10,12 +10,12 @@ namespace NetworkBackend.Tests.Storage;
 public class RetryingAWrite
 {
     private const string Rows = "SELECT count(*) AS number FROM installation WHERE name = 'retried'";
-    private int attempts;
+    private int _attempts;
 
     [PostgresFact]
     public async Task an_append_is_retried_and_succeeds_after_a_lost_connection()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
         await storage.Run("CREATE SEQUENCE attempts");
         Statement endsTheFirst = new("SELECT pg_terminate_backend(pg_backend_pid()) WHERE nextval('attempts') = 1", []);
@@ -23,7 +23,7 @@ public class RetryingAWrite
         var result = await storage.Append(Request("update/u:1", 0) with { Events = [new("a", "{}", [endsTheFirst])] });
 
         Assert.Equal(new AppendResult.Appended(1), result);
-        Assert.Equal([2], await storage.Numbers("SELECT last_value AS number FROM attempts"));
+        Assert.Equal([2], await storage.ReadNumbers("SELECT last_value AS number FROM attempts"));
         Assert.Null((await storage.Verify()).Break);
     }
 
@@ -38,25 +38,25 @@ public class RetryingAWrite
     [PostgresFact]
     public async Task a_write_is_retried_only_once_and_the_error_names_the_cause()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
 
         var error = await Assert.ThrowsAsync<StorageException>(() =>
             storage.Database.WriteWithRetry(async session =>
             {
-                attempts++;
+                _attempts++;
                 return await session.Execute($"SELECT pg_terminate_backend(pg_backend_pid())");
             })
         );
 
-        Assert.Equal((2, "storage.unavailable"), (attempts, error.Code));
+        Assert.Equal((2, "storage.unavailable"), (_attempts, error.Code));
         Assert.Contains($"SQLSTATE {PostgresErrorCodes.AdminShutdown}", error.Message, StringComparison.Ordinal);
     }
 
     [PostgresFact]
     public async Task a_write_is_not_retried_if_the_connection_broke_during_the_commit()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
         await storage.Run(
             """
@@ -75,13 +75,13 @@ public class RetryingAWrite
             })
         );
 
-        Assert.Equal(1, attempts);
+        Assert.Equal(1, _attempts);
     }
 
     [PostgresFact]
     public async Task a_write_is_not_retried_after_a_statement_timeout()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
 
         await Assert.ThrowsAsync<StorageException>(() =>
@@ -93,18 +93,18 @@ public class RetryingAWrite
             })
         );
 
-        Assert.Equal(1, attempts);
+        Assert.Equal(1, _attempts);
     }
 
     private async Task PausesOnce(Func<ISession, ValueTask> afterPause)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
 
         await storage.Database.WriteWithRetry(async session =>
         {
             await Insert(session);
-            if (attempts == 1)
+            if (_attempts == 1)
             {
                 await PauseUntilEnded(session, storage);
             }
@@ -114,8 +114,8 @@ public class RetryingAWrite
             return true;
         });
 
-        Assert.Equal(2, attempts);
-        Assert.Equal([1], await storage.Numbers(Rows));
+        Assert.Equal(2, _attempts);
+        Assert.Equal([1], await storage.ReadNumbers(Rows));
     }
 
     private static async Task PauseUntilEnded(ISession session, OpenStorage storage)
@@ -125,13 +125,13 @@ public class RetryingAWrite
             row => row.Long("pid")
         );
         await Waiting.Until(async () =>
-            !(await storage.Numbers("SELECT pid::bigint AS number FROM pg_stat_activity")).Contains(backend[0])
+            !(await storage.ReadNumbers("SELECT pid::bigint AS number FROM pg_stat_activity")).Contains(backend[0])
         );
     }
 
     private async Task Insert(ISession session)
     {
-        attempts++;
+        _attempts++;
         await session.Execute($"INSERT INTO installation (name, value) VALUES ('retried', 'yes')");
     }
 }

@@ -71,7 +71,7 @@ public class SeveralHosts
     [PostgresFact]
     public async Task read_and_write_pools_each_report_connection_gauges()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);
         var primary = PostgresEndpoint.ParseAll(there)[0];
         there.Host = $"{primary},127.0.0.1:{Ports.Take()}";
@@ -107,7 +107,7 @@ public class SeveralHosts
     [PostgresFact]
     public async Task an_unreachable_host_is_skipped_by_the_server_and_by_pg_dump()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);
         there.Host = $"127.0.0.1:{Ports.Take()},{there.Host}:{there.Port}";
         await using var storage = await OpenStorage.Open(

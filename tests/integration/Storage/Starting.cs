@@ -13,12 +13,12 @@ public class Starting
     [PostgresFact]
     public async Task a_start_is_refused_with_an_unsafe_synchronous_commit_setting()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var name = new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
         foreach (var setting in (string[])["off", "local", "remote_write"])
         {
             await Databases.Administer(
-                await Databases.Server(),
+                await Databases.SuperuserConnection(),
                 $"ALTER DATABASE {name} SET synchronous_commit = {setting}"
             );
 
@@ -33,11 +33,11 @@ public class Starting
     {
         var name = $"test_latin_{Environment.ProcessId}";
         await Databases.Administer(
-            await Databases.Server(),
+            await Databases.SuperuserConnection(),
             $"CREATE DATABASE {name} TEMPLATE template0 ENCODING 'LATIN1' LOCALE 'C'"
         );
-        var folder = Databases.Folder();
-        var connection = new NpgsqlConnectionStringBuilder(await Databases.Server())
+        var folder = Databases.CreateFolder();
+        var connection = new NpgsqlConnectionStringBuilder(await Databases.SuperuserConnection())
         {
             Database = name,
             Pooling = false,
@@ -48,7 +48,7 @@ public class Starting
         );
 
         Assert.Contains("has the encoding LATIN1", refused.Message, StringComparison.Ordinal);
-        await Databases.Administer(await Databases.Server(), $"DROP DATABASE {name} WITH (FORCE)");
+        await Databases.Administer(await Databases.SuperuserConnection(), $"DROP DATABASE {name} WITH (FORCE)");
         Directory.Delete(folder, recursive: true);
     }
 
@@ -59,8 +59,8 @@ public class Starting
 
         foreach (var setting in new[] { "fsync", "full_page_writes" })
         {
-            var server = await PostgresServer.Start(Databases.Folder(), $"-c {setting}=off");
-            var folder = Databases.Folder();
+            var server = await PostgresServer.Start(Databases.CreateFolder(), $"-c {setting}=off");
+            var folder = Databases.CreateFolder();
             var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
                 OpenStorage.Open(new StorageOptions { PostgresConnectionString = server, DataFolder = folder })
             );
@@ -75,7 +75,7 @@ public class Starting
         string synchronous
     )
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         using (var connection = new SqliteConnection($"Data Source={folder}/a.db;Pooling=false"))
         {
             connection.Open();
@@ -92,7 +92,7 @@ public class Starting
     [Fact]
     public async Task a_start_is_refused_when_a_locked_sqlite_file_cannot_switch_to_wal_mode()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var other = new SqliteConnection($"Data Source={database.Folder}/network.db;Pooling=false");
         await other.OpenAsync();
         await using var command = other.CreateCommand();
@@ -113,7 +113,7 @@ public class Starting
     [Fact]
     public async Task a_start_is_refused_when_postgres_is_unreachable()
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
             OpenStorage.Open(
                 new StorageOptions
@@ -141,7 +141,7 @@ public class Starting
     [Fact]
     public async Task a_start_is_refused_when_the_sqlite_file_is_not_a_database()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await File.WriteAllTextAsync(
             Path.Combine(database.Folder, "network.db"),
             string.Concat(Enumerable.Repeat("this is not a database. ", 500))
@@ -153,7 +153,7 @@ public class Starting
     [Theory, InlineData(false), InlineData(true), UnsupportedOSPlatform("windows")]
     public async Task the_sqlite_files_are_accessible_only_to_their_owner(bool isThere)
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
         File.SetUnixFileMode(database.Folder, (UnixFileMode)0b111_101_101);
         var file = Path.Combine(database.Folder, "network.db");
         if (isThere)
@@ -175,7 +175,7 @@ public class Starting
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_generated_journal_key_is_readable_only_by_its_owner(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         var options = database.Options with { JournalKey = null };
         await using (await OpenStorage.Open(options)) { }
 
@@ -202,7 +202,7 @@ public class Starting
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_start_is_refused_with_a_wrong_missing_or_malformed_journal_key(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (await OpenStorage.Open(database)) { }
 
         var other = await Assert.ThrowsAsync<StartRefusedException>(() =>

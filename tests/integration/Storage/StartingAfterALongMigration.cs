@@ -11,7 +11,7 @@ public class StartingAfterALongMigration
     [Fact]
     public async Task hosted_services_are_created_only_when_the_database_is_ready()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
         var wasReady = false;
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
         builder.Services.AddSingleton<IHostedService>(services =>

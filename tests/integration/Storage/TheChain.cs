@@ -9,7 +9,7 @@ public class TheChain
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_hash_chain_verifies_after_appends(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
 
         Assert.Equal(new JournalVerificationResult(12, 4, 0, null), await storage.Verify());
@@ -18,7 +18,7 @@ public class TheChain
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_hash_chain_continues_and_verifies_after_a_restart(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await (await Written(database)).DisposeAsync();
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 3, "d", "e"));
@@ -36,21 +36,21 @@ public class TheChain
         string what
     )
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
         await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
 
         await storage.Run(sql);
 
-        var found = (await storage.Verify()).Break;
-        Assert.Equal((stream, version), (found?.Stream, found?.Version));
-        Assert.Contains(what, found?.Problem ?? "nothing was found", StringComparison.Ordinal);
+        var journalBreak = (await storage.Verify()).Break;
+        Assert.Equal((stream, version), (journalBreak?.Stream, journalBreak?.Version));
+        Assert.Contains(what, journalBreak?.Problem ?? "nothing was found", StringComparison.Ordinal);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task verification_detects_a_change_to_any_field_of_an_event(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
         string[] changes =
         [
@@ -76,7 +76,7 @@ public class TheChain
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task verification_detects_an_event_appended_with_another_key(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
         await storage.Run(
             "UPDATE installation SET value = 'gone' WHERE name = 'journal-key-check'; DELETE FROM installation WHERE name = 'journal-key-check'"

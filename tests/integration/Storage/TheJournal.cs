@@ -9,7 +9,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task appended_events_are_read_back_with_all_their_fields(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var at = new DateTimeOffset(2026, 5, 17, 10, 11, 12, TimeSpan.Zero).AddMicroseconds(345678);
         var by = TestCaller.Editor(new OrganisationId("org-1"), new PersonId("per-1"));
@@ -32,7 +32,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_range_of_a_stream_is_read_in_order(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b", "c", "d"));
         await storage.Append(Request("update/u:2", 0, "x"));
@@ -43,7 +43,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_append_at_an_outdated_version_is_stale(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
 
@@ -56,7 +56,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_append_beyond_the_current_version_is_stale(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a"));
 
@@ -69,7 +69,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_repeated_command_is_recorded_only_once(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var request = Request("update/u:1", 0, "a", "b") with { CommandToRemember = new("cmd-1", "print-1") };
         await storage.Append(request);
@@ -85,7 +85,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task one_command_id_sent_to_several_streams_is_recorded_on_only_one(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var appends = await Task.WhenAll(
             Enumerable
@@ -110,7 +110,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_repeated_command_is_recognised_although_its_rows_would_violate_a_unique_key(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var once = Statement.Of($"INSERT INTO installation (name, value) VALUES ({"once"}, {"1"})");
         var request = Request("update/u:1", 0, "a") with
@@ -133,7 +133,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_repeated_command_with_an_outdated_version_is_reported_as_repeated(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var request = Request("update/u:1", 0, "a") with { CommandToRemember = new("cmd-1", "print-1") };
         await storage.Append(request);
@@ -144,7 +144,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_command_without_events_is_still_recorded(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:0", 0, "x"));
         await storage.Append(Request("update/u:1", 0, "a", "b"));
@@ -171,7 +171,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task read_model_rows_get_the_position_of_their_event(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:0", 0, "x", "y", "z"));
         var at = new DateTimeOffset(2026, 5, 17, 10, 11, 12, TimeSpan.Zero);
@@ -193,7 +193,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_append_violating_a_guarded_statement_is_refused_and_not_recorded(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Run(
             "CREATE TABLE seats (activity {text} PRIMARY KEY, taken {int} NOT NULL, capacity {int} NOT NULL); INSERT INTO seats VALUES ('a:1', 0, 2)"
@@ -218,14 +218,14 @@ public class TheJournal
 
         Assert.Equal(2, results.OfType<AppendResult.Appended>().Count());
         Assert.Equal(8, results.Count(result => result == new AppendResult.ConstraintViolated("activity.full")));
-        Assert.Equal([2], await storage.Numbers("SELECT taken AS number FROM seats"));
-        Assert.Equal([2], await storage.Numbers("SELECT COUNT(*) AS number FROM journal"));
+        Assert.Equal([2], await storage.ReadNumbers("SELECT taken AS number FROM seats"));
+        Assert.Equal([2], await storage.ReadNumbers("SELECT COUNT(*) AS number FROM journal"));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task stored_texts_are_read_back_except_redacted_ones(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         StoredText one = new("aa", "One", "First", "First text"),
             two = new("bb", "Two", "Second", "Second text");
@@ -253,7 +253,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_outbox_lists_messages_until_they_are_marked_delivered(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a") with { OutboxJson = "1" });
         await storage.Append(Request("update/u:1", 1, "b", "c") with { OutboxJson = "3" });
@@ -283,7 +283,7 @@ public class TheJournal
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_faulty_append_fails_alone_and_concurrent_appends_are_recorded(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var wrong = new Statement("INSERT INTO no_such_table VALUES (1)", []);
 
@@ -306,14 +306,14 @@ public class TheJournal
         Assert.IsNotType<StorageException>(results[7].Exception!.InnerException);
         Assert.Equal(
             Enumerable.Range(1, 19).Select(i => (long)i),
-            await storage.Numbers("SELECT position AS number FROM journal ORDER BY position")
+            await storage.ReadNumbers("SELECT position AS number FROM journal ORDER BY position")
         );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task appends_to_one_stream_are_recorded_in_call_order(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
 
         var results = await Task.WhenAll(

@@ -19,7 +19,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task each_migration_is_applied_only_once(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
 
         Assert.Equal((2, true), await Apply(database, two));
@@ -30,7 +30,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task concurrent_starts_create_the_schema_only_once(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         var databases = Enumerable.Range(0, 6).Select(_ => Reach(fresh)).ToArray();
 
         var found = await Task.WhenAll(databases.Select(database => Apply(database, two)));
@@ -45,7 +45,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_migration_changed_after_being_applied_refuses_the_start(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
         await Apply(database, two);
 
@@ -59,7 +59,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_applied_migration_missing_from_this_version_refuses_the_start(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
         await Apply(database, two);
 
@@ -71,7 +71,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_newer_schema_with_a_higher_compatibility_level_refuses_the_start(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
         await Apply(database, [two[0], two[1] with { Sql = $"-- form {Migrations.Form + 1}\n{two[1].Sql}" }]);
 
@@ -87,7 +87,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_newer_schema_with_the_same_compatibility_level_is_accepted(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
         await Apply(database, [two[0], two[1] with { Sql = $"-- form {Migrations.Form}\n{two[1].Sql}" }]);
 
@@ -97,7 +97,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_migration_marked_rebuild_triggers_exactly_one_read_model_rebuild(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
         var first = MigrationScript.LoadEmbedded(database.Dialect).Where(it => it.Number == 1).ToImmutableArray();
         MigrationScript third = new(3, "third", "-- form 1\n-- rebuild\nCREATE TABLE third (id {text} PRIMARY KEY);");
@@ -125,7 +125,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_migration_marked_rebuild_triggers_no_rebuild_on_a_new_database(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
 
         await Apply(
@@ -142,7 +142,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_migration_numbered_below_an_applied_one_is_refused(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
         await Apply(database, [two[1]]);
 
@@ -152,7 +152,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_failing_migration_leaves_the_schema_unchanged(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var database = Reach(fresh);
 
         await Assert.ThrowsAnyAsync<Exception>(() =>
@@ -165,7 +165,7 @@ public class TheSchema
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_second_start_finds_the_schema_at_the_latest_version(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
+        await using var fresh = await Databases.CreateEmpty(kind);
         await using var first = await OpenStorage.Open(fresh);
         await using var second = await OpenStorage.Open(fresh);
 
@@ -202,7 +202,7 @@ public class TheSchema
             )
         ).Length;
 
-    private static IDatabase Reach(FreshDatabase fresh) => OpenStorage.Reach(fresh.Options);
+    private static IDatabase Reach(FreshDatabase fresh) => OpenStorage.Connect(fresh.Options);
 
     private static Task<(int Version, bool Fresh)> Apply(IDatabase database, ImmutableArray<MigrationScript> scripts) =>
         new Migrations(database, scripts, TestClock.Provider).ApplyMissing();

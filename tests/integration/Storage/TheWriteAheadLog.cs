@@ -8,8 +8,8 @@ public class TheWriteAheadLog
     [Fact]
     public async Task the_write_ahead_log_is_checkpointed_while_the_writer_runs()
     {
-        await using var fresh = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var database = OpenStorage.Reach(fresh.Options);
+        await using var fresh = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var database = OpenStorage.Connect(fresh.Options);
         await Write(Statement.Of($"CREATE TABLE page (number INTEGER, content BLOB)"));
         for (var number = 0; number < 80; number++)
         {

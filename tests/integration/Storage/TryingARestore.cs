@@ -10,51 +10,51 @@ public sealed class TryingARestore : IAsyncLifetime
 {
     private const string Objects = "SELECT (SELECT count(*) FROM pg_class) + (SELECT count(*) FROM pg_proc) AS number";
 
-    private readonly string backups = Databases.Folder();
-    private readonly List<string> said = [];
-    private FreshDatabase database = null!;
-    private FreshDatabase scratch = null!;
-    private OpenStorage storage = null!;
-    private SiloSettings settings = null!;
+    private readonly string _backups = Databases.CreateFolder();
+    private readonly List<string> _said = [];
+    private FreshDatabase _database = null!;
+    private FreshDatabase _scratch = null!;
+    private OpenStorage _storage = null!;
+    private SiloSettings _settings = null!;
 
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()
     {
         // A test that was skipped for lack of PostgreSQL has opened nothing.
-        if (storage is not null)
+        if (_storage is not null)
         {
-            await storage.DisposeAsync();
-            await database.DisposeAsync();
-            await scratch.DisposeAsync();
+            await _storage.DisposeAsync();
+            await _database.DisposeAsync();
+            await _scratch.DisposeAsync();
         }
 
-        Directory.Delete(backups, recursive: true);
+        Directory.Delete(_backups, recursive: true);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_trial_restore_always_removes_its_copy_and_records_only_a_success(DatabaseKind kind)
     {
         await Begin(kind);
-        await Refuses("There is no backup in", Try);
-        Directory.CreateDirectory(Path.Combine(backups, "2020-01-01T00-00-00Z"));
+        await AssertRefused("There is no backup in", Try);
+        Directory.CreateDirectory(Path.Combine(_backups, "2020-01-01T00-00-00Z"));
         await BackUp("2020-01-02T00-00-00Z");
         var before = await Contents();
 
-        await Refuses("keys.secret", () => Try(settings with { KeysSecret = new('b', 64) }, NameOf(scratch)));
+        await AssertRefused("keys.secret", () => Try(_settings with { KeysSecret = new('b', 64) }, NameOf(_scratch)));
         Assert.Equal(before, await Contents());
-        Assert.Null(await BackupTimestamp.LastTrialRestore.ReadTime(storage.Database, default));
+        Assert.Null(await BackupTimestamp.LastTrialRestore.ReadTime(_storage.Database, default));
 
         await Try();
-        Assert.Contains("can be restored: 1 events", said[^1], StringComparison.Ordinal);
+        Assert.Contains("can be restored: 1 events", _said[^1], StringComparison.Ordinal);
         Assert.Equal(before, await Contents());
-        Assert.NotNull(await BackupTimestamp.LastTrialRestore.ReadTime(storage.Database, default));
+        Assert.NotNull(await BackupTimestamp.LastTrialRestore.ReadTime(_storage.Database, default));
 
         await File.AppendAllTextAsync(
-            Directory.GetFiles(Path.Combine(backups, "2020-01-02T00-00-00Z"), "*.d*")[0],
+            Directory.GetFiles(Path.Combine(_backups, "2020-01-02T00-00-00Z"), "*.d*")[0],
             "x"
         );
-        await Refuses("changed or damaged", Try);
+        await AssertRefused("changed or damaged", Try);
         Assert.Equal(before, await Contents());
     }
 
@@ -63,16 +63,16 @@ public sealed class TryingARestore : IAsyncLifetime
     {
         await Begin(DatabaseKind.Sqlite);
         await BackUp();
-        var folder = Path.Combine(database.Folder, BackupFiles.Trial);
+        var folder = Path.Combine(_database.Folder, BackupFiles.Trial);
         await using (PrivateFile.Open(Path.Combine(PrivateFolder.Create(folder), DataFiles.Lock), FileMode.CreateNew))
         {
-            await Refuses("Another trial restore", Try);
+            await AssertRefused("Another trial restore", Try);
             Assert.True(Directory.Exists(folder));
         }
 
         using CancellationTokenSource stop = new();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            BackupCommands.RunTrialRestore(settings, backups, scratchDatabase: null, _ => stop.Cancel(), stop.Token)
+            BackupCommands.RunTrialRestore(_settings, _backups, scratchDatabase: null, _ => stop.Cancel(), stop.Token)
         );
         Assert.False(Directory.Exists(folder));
     }
@@ -81,15 +81,15 @@ public sealed class TryingARestore : IAsyncLifetime
     public async Task a_trial_restore_detects_a_tampered_log_and_refuses_a_scratch_database_with_tables()
     {
         await Begin(DatabaseKind.Postgres);
-        await storage.Run("ALTER TABLE journal DISABLE TRIGGER USER; UPDATE journal SET type = 'forged'");
+        await _storage.Run("ALTER TABLE journal DISABLE TRIGGER USER; UPDATE journal SET type = 'forged'");
         await BackUp();
         var before = await Contents();
 
-        await Refuses("--scratch-database", () => Try(settings, scratchDatabase: null));
-        await Refuses("has tables", () => Try(settings, NameOf(database)));
-        await Refuses("not intact", () => Try(settings, scratch.Options.PostgresConnectionString));
+        await AssertRefused("--scratch-database", () => Try(_settings, scratchDatabase: null));
+        await AssertRefused("has tables", () => Try(_settings, NameOf(_database)));
+        await AssertRefused("not intact", () => Try(_settings, _scratch.Options.PostgresConnectionString));
 
-        Assert.Single(await storage.Read("update/u:1"));
+        Assert.Single(await _storage.Read("update/u:1"));
         Assert.Equal(before, await Contents());
     }
 
@@ -98,7 +98,7 @@ public sealed class TryingARestore : IAsyncLifetime
     {
         await Begin(DatabaseKind.Postgres);
         await Databases.Administer(
-            await Databases.AsSuperuser(settings.PostgresConnectionString!),
+            await Databases.AsSuperuser(_settings.PostgresConnectionString!),
             """
             CREATE EXTENSION pg_stat_statements; CREATE VIEW slow AS SELECT query FROM pg_stat_statements;
             CREATE EXTENSION pg_trgm; CREATE INDEX ON person USING gin (name gin_trgm_ops);
@@ -106,7 +106,7 @@ public sealed class TryingARestore : IAsyncLifetime
             """
         );
         await Databases.Administer(
-            scratch.Options.PostgresConnectionString!,
+            _scratch.Options.PostgresConnectionString!,
             "CREATE FUNCTION mine() RETURNS integer RETURN 1"
         );
         var before = await Contents();
@@ -114,14 +114,14 @@ public sealed class TryingARestore : IAsyncLifetime
         await BackUp();
         await Try();
 
-        Assert.Contains(said, it => it.Contains("provider.heartbeat", StringComparison.Ordinal));
+        Assert.Contains(_said, it => it.Contains("provider.heartbeat", StringComparison.Ordinal));
         Assert.Equal(before, await Contents());
     }
 
     private static string? NameOf(FreshDatabase named) =>
         new NpgsqlConnectionStringBuilder(named.Options.PostgresConnectionString).Database;
 
-    private static async Task Refuses(string sentence, Func<Task> trial) =>
+    private static async Task AssertRefused(string sentence, Func<Task> trial) =>
         Assert.Contains(
             sentence,
             (await Assert.ThrowsAnyAsync<SiloRefusedException>(trial)).Message,
@@ -130,33 +130,33 @@ public sealed class TryingARestore : IAsyncLifetime
 
     private async Task Begin(DatabaseKind kind)
     {
-        (database, scratch) = (await Databases.Fresh(kind), await Databases.Empty(kind));
-        settings = new()
+        (_database, _scratch) = (await Databases.CreateWithSchema(kind), await Databases.CreateEmpty(kind));
+        _settings = new()
         {
-            DataFolder = database.Folder,
-            PostgresConnectionString = database.Options.PostgresConnectionString,
-            JournalKey = database.Options.JournalKey,
+            DataFolder = _database.Folder,
+            PostgresConnectionString = _database.Options.PostgresConnectionString,
+            JournalKey = _database.Options.JournalKey,
         };
-        storage = await OpenStorage.Open(database);
-        await new KeySecrets(settings, storage.Database).LoadOrCreate();
-        await storage.Append(OpenStorage.Request("update/u:1", 0, "a"));
+        _storage = await OpenStorage.Open(_database);
+        await new KeySecrets(_settings, _storage.Database).LoadOrCreate();
+        await _storage.Append(OpenStorage.Request("update/u:1", 0, "a"));
     }
 
     private Task BackUp(string name = "2020-01-01T00-00-00Z") =>
-        BackupCommands.CreateBackup(settings, Path.Combine(backups, name), withSecrets: false, said.Add);
+        BackupCommands.CreateBackup(_settings, Path.Combine(_backups, name), withSecrets: false, _said.Add);
 
-    private Task Try() => Try(settings, NameOf(scratch));
+    private Task Try() => Try(_settings, NameOf(_scratch));
 
     private Task Try(SiloSettings installation, string? scratchDatabase) =>
-        BackupCommands.RunTrialRestore(installation, backups, scratchDatabase, said.Add, default);
+        BackupCommands.RunTrialRestore(installation, _backups, scratchDatabase, _said.Add, default);
 
     private async Task<(int Folders, long Objects)> Contents()
     {
-        await using var there = OpenStorage.Reach(scratch.Options);
+        await using var there = OpenStorage.Connect(_scratch.Options);
         var objects =
-            scratch.Kind == DatabaseKind.Postgres
+            _scratch.Kind == DatabaseKind.Postgres
                 ? (await there.Read(new(Objects, []), row => row.Long("number"), default))[0]
                 : 0;
-        return (Directory.GetDirectories(database.Folder).Length, objects);
+        return (Directory.GetDirectories(_database.Folder).Length, objects);
     }
 }

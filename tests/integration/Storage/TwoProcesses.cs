@@ -8,7 +8,7 @@ public class TwoProcesses
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_command_sent_to_two_processes_is_recorded_once(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await using var two = await Open(database);
 
@@ -34,7 +34,7 @@ public class TwoProcesses
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task only_one_of_two_processes_can_append_a_given_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await using var two = await Open(database);
 
@@ -56,7 +56,7 @@ public class TwoProcesses
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_append_acknowledged_by_one_process_is_immediately_visible_to_the_other(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await using var two = await Open(database);
 
@@ -70,7 +70,7 @@ public class TwoProcesses
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_append_based_on_an_outdated_cached_hash_is_stale_and_succeeds_on_retry(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var one = await Open(database);
         await one.Append(Request("update/u:1", 0, "a"));
         await one.Append(Request("update/u:2", 0, "a")); // the newest event is there: nothing else shows that one before it is not

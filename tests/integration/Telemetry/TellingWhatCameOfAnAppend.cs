@@ -25,12 +25,12 @@ public class TellingWhatCameOfAnAppend
     /// <summary>What is told with the duration of each; nothing comes of one that fails.</summary>
     private static ConcurrentQueue<string> Told(IEnumerable<AppendResult?> results)
     {
-        using Diagnostics signals = new();
+        using Diagnostics diagnostics = new();
         ConcurrentQueue<string> told = [];
         using MeterListener listener = new();
         listener.InstrumentPublished = (published, self) =>
         {
-            if (signals.OwnsInstrument(published))
+            if (diagnostics.OwnsInstrument(published))
             {
                 self.EnableMeasurementEvents(published);
             }
@@ -41,7 +41,7 @@ public class TellingWhatCameOfAnAppend
         listener.Start();
         foreach (var result in results)
         {
-            using var append = signals.BeginAppend(OpenStorage.Request(Stream, 0, "a"));
+            using var append = diagnostics.BeginAppend(OpenStorage.Request(Stream, 0, "a"));
             if (result is not null)
             {
                 append.Complete(result);

@@ -14,7 +14,7 @@ public class TellingWhatWaits
     [Theory, OnDatabases]
     public async Task gauges_report_the_outbox_size_and_the_age_of_undelivered_and_unanchored_events(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         for (var i = 0; i < 7; i++)
         {
@@ -37,7 +37,7 @@ public class TellingWhatWaits
     [Theory, OnDatabases]
     public async Task backlog_gauges_are_zero_when_everything_is_delivered_and_anchored(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         await storage.Append(
             Request("update/u:1", 0, "a") with
@@ -57,12 +57,12 @@ public class TellingWhatWaits
     /// <summary>What is told first, by name.</summary>
     private static async Task<IReadOnlyDictionary<string, double>> Told(OpenStorage storage)
     {
-        using Diagnostics signals = new();
+        using Diagnostics diagnostics = new();
         ConcurrentDictionary<string, double> told = [];
         using MeterListener listener = new();
         listener.InstrumentPublished = (published, self) =>
         {
-            if (signals.OwnsInstrument(published))
+            if (diagnostics.OwnsInstrument(published))
             {
                 self.EnableMeasurementEvents(published);
             }
@@ -74,15 +74,15 @@ public class TellingWhatWaits
             storage.Get<StorageStart>(),
             storage.Database,
             storage.Get<Anchors>(),
-            signals,
+            diagnostics,
             storage.Get<MaintenanceMetrics>(),
             TestClock.Provider
         );
         await service.StartAsync(CancellationToken.None);
-        using CancellationTokenSource patience = new(TimeSpan.FromSeconds(30));
+        using CancellationTokenSource timeout = new(TimeSpan.FromSeconds(30));
         while (told.Count < 3)
         {
-            await Task.Delay(20, patience.Token);
+            await Task.Delay(20, timeout.Token);
         }
 
         await service.StopAsync(CancellationToken.None);

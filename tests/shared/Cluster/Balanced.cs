@@ -11,10 +11,10 @@ namespace NetworkBackend.Tests.Cluster;
 /// </summary>
 internal sealed class Balanced : DelegatingHandler
 {
-    private const int MostAsked = 30;
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    private const int MaxAttempts = 30;
+    private static readonly TimeSpan pollInterval = TimeSpan.FromMilliseconds(200);
     private readonly HttpClient _looking = new(new ConnectionErrorHandler()) { Timeout = TimeSpan.FromSeconds(1) };
-    private readonly CancellationTokenSource _over = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly Task _looks;
     private readonly int _number;
     private ImmutableArray<int> _ready;
@@ -58,7 +58,8 @@ internal sealed class Balanced : DelegatingHandler
         // 409 with Retry-After: the first one still runs, and its answer is there later.
         for (
             var asked = 0;
-            answer is { StatusCode: HttpStatusCode.Conflict, Headers.RetryAfter.Delta: { } wait } && asked < MostAsked;
+            answer is { StatusCode: HttpStatusCode.Conflict, Headers.RetryAfter.Delta: { } wait }
+                && asked < MaxAttempts;
             asked++
         )
         {
@@ -78,10 +79,10 @@ internal sealed class Balanced : DelegatingHandler
 
     protected override void Dispose(bool disposing)
     {
-        _over.Cancel();
+        _stopping.Cancel();
         _looks.GetAwaiter().GetResult();
         _looking.Dispose();
-        _over.Dispose();
+        _stopping.Dispose();
         base.Dispose(disposing);
     }
 
@@ -116,7 +117,7 @@ internal sealed class Balanced : DelegatingHandler
 
     private async Task Look(int port)
     {
-        while (!_over.IsCancellationRequested)
+        while (!_stopping.IsCancellationRequested)
         {
             if (await IsReady(port) is { } isReady)
             {
@@ -129,7 +130,7 @@ internal sealed class Balanced : DelegatingHandler
                             : ports);
             }
 
-            await Task.Delay(PollInterval, _over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(pollInterval, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -138,7 +139,7 @@ internal sealed class Balanced : DelegatingHandler
     {
         try
         {
-            using var answer = await _looking.GetAsync($"http://127.0.0.1:{port}/health/ready", _over.Token);
+            using var answer = await _looking.GetAsync($"http://127.0.0.1:{port}/health/ready", _stopping.Token);
             return answer.IsSuccessStatusCode;
         }
         catch (HttpRequestException)

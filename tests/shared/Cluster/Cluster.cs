@@ -15,7 +15,7 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     {
         ["NETWORK_KEYS_SECRET"] = new string('b', 64),
     };
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(120);
     private readonly ClusterDatabase _database;
     private readonly ImmutableArray<Place> _places;
     private readonly Server?[] _silos;
@@ -62,16 +62,16 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     /// <summary>How long requests went without an answer.</summary>
     public Outages Outages { get; } = new();
 
-    public HttpClient Client => _client ??= With(null);
+    public HttpClient Client => _client ??= CreateClient(null);
 
-    public HttpClient Operator => _operator ??= With(_operatorKey);
+    public HttpClient Operator => _operator ??= CreateClient(_operatorKey);
 
     /// <summary>Starts nothing yet.</summary>
     public static async Task<Cluster> Begin(int silos, int gateways = 1, ClusterDatabase? database = null)
     {
         var ports = Ports.Take(silos * 2);
         return new(
-            database ?? await ClusterDatabase.OfItsOwn(),
+            database ?? await ClusterDatabase.Create(),
             [
                 .. Enumerable
                     .Range(0, silos)
@@ -132,7 +132,7 @@ internal sealed class Cluster : IServed, IAsyncDisposable
             place.By
         );
         _silos[silo] = server;
-        await server.Started(patience);
+        await server.WaitUntilStarted(timeout);
         _operatorKey ??= File.Exists(server.KeyFile) ? server.OperatorKey : null;
     }
 
@@ -160,7 +160,7 @@ internal sealed class Cluster : IServed, IAsyncDisposable
 
     /// <summary>Starts one of the gateways to some of the silos, or to all, and waits until it answers.</summary>
     public async Task StartGateway(int gateway, params Place[] silos) =>
-        await BeginGateway(gateway, silos).Started(patience);
+        await BeginGateway(gateway, silos).WaitUntilStarted(timeout);
 
     public Server Gateway(int gateway) => _gateways[gateway]!;
 
@@ -212,18 +212,18 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     }
 
     /// <summary>Ends when one more is.</summary>
-    public async Task TakenForDead()
+    public async Task WaitUntilDeclaredDead()
     {
         var before = await NumberOfDead();
-        using CancellationTokenSource late = new(patience);
+        using CancellationTokenSource timeLimit = new(timeout);
         while (await NumberOfDead() == before)
         {
-            await Task.Delay(100, late.Token); // nothing says when it is
+            await Task.Delay(100, timeLimit.Token); // nothing says when it is
         }
     }
 
     /// <summary>Goes on by the other gateways, and asks again, until there is an answer.</summary>
-    public HttpClient With(string? key) => Of(new Patient(GatewayPorts, Outages), key);
+    public HttpClient CreateClient(string? key) => Of(new Patient(GatewayPorts, Outages), key);
 
     /// <summary>A client that sends by a handler; a balanced one is for many clients.</summary>
     public HttpClient Of(HttpMessageHandler handler, string? key)
@@ -231,7 +231,7 @@ internal sealed class Cluster : IServed, IAsyncDisposable
         HttpClient client = new(handler, disposeHandler: handler is not Balanced)
         {
             BaseAddress = new($"http://127.0.0.1:{GatewayPorts[0]}"),
-            Timeout = patience,
+            Timeout = timeout,
         };
         client.DefaultRequestHeaders.Authorization = key is null ? null : new AuthenticationHeaderValue("Bearer", key);
         return client;

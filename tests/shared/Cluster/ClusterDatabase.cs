@@ -10,9 +10,9 @@ internal sealed class ClusterDatabase(string connection, string folder, IAsyncDi
     public string Folder => folder;
 
     /// <summary>A new one on the test run's server.</summary>
-    public static async Task<ClusterDatabase> OfItsOwn()
+    public static async Task<ClusterDatabase> Create()
     {
-        var fresh = await Databases.Empty(DatabaseKind.Postgres);
+        var fresh = await Databases.CreateEmpty(DatabaseKind.Postgres);
         return new(fresh.Options.PostgresConnectionString!, fresh.Folder, fresh);
     }
 

@@ -20,7 +20,7 @@ internal sealed class Outages
 
     public void Note(bool isRead, TimeSpan length) => _all.Enqueue((isRead, length));
 
-    public void Refused(string code) => _codes.AddOrUpdate(code, 1, (_, number) => number + 1);
+    public void CountRefusal(string code) => _codes.AddOrUpdate(code, 1, (_, number) => number + 1);
 
     /// <summary>The longest of reads or of writes.</summary>
     public TimeSpan Longest(bool reads) =>

@@ -15,8 +15,8 @@ internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outa
 {
     private const string IdempotencyKey = "Idempotency-Key";
     private const string StillRuns = "idempotency.in_progress";
-    private static readonly TimeSpan ForAll = TimeSpan.FromSeconds(100);
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan forAll = TimeSpan.FromSeconds(100);
+    private static readonly TimeSpan between = TimeSpan.FromMilliseconds(100);
     private int _gateway;
 
     /// <summary>How long it waits for one answer.</summary>
@@ -49,20 +49,20 @@ internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outa
                 return response;
             }
 
-            if (Stopwatch.GetElapsedTime(began) > ForAll)
+            if (Stopwatch.GetElapsedTime(began) > forAll)
             {
-                throw new HttpRequestException($"no answer to {request.Method} {address} in {ForAll.TotalSeconds} s");
+                throw new HttpRequestException($"no answer to {request.Method} {address} in {forAll.TotalSeconds} s");
             }
 
             Interlocked.CompareExchange(ref _gateway, (gateway + 1) % gateways.Length, gateway);
-            await Task.Delay(Between, cancellationToken); // nothing says when there is somebody to answer
+            await Task.Delay(between, cancellationToken); // nothing says when there is somebody to answer
         }
     }
 
     private async Task<HttpResponseMessage?> Attempt(HttpRequestMessage request, CancellationToken cancellation)
     {
-        using CancellationTokenSource patience = new(ForOneAttempt);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
+        using CancellationTokenSource timeout = new(ForOneAttempt);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
         try
         {
             var response = await base.SendAsync(request, either.Token);
@@ -89,7 +89,7 @@ internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outa
                 return response;
             }
 
-            outages.Refused(code);
+            outages.CountRefusal(code);
             return null;
         }
         catch (HttpRequestException)

@@ -9,18 +9,19 @@ namespace NetworkBackend.Tests.Desk;
 /// <summary>The e-mails that a gateway sends to one address, read in order.</summary>
 internal sealed class Inbox(RunningGateway gateway, string address)
 {
-    private int read;
+    private int _read;
 
     public string Address => address;
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
-    private IEnumerable<MailMessage> Unread => gateway.Post.Sent.Where(it => it.RecipientAddress == address).Skip(read);
+    private IEnumerable<MailMessage> Unread =>
+        gateway.MailRecorder.Sent.Where(it => it.RecipientAddress == address).Skip(_read);
 
     /// <summary>The paths of the links that begin with the installation's public address.</summary>
     public string[] LinksIn(MailMessage mail)
     {
-        var site = gateway.Post.SiteUrl;
+        var site = gateway.MailRecorder.SiteUrl;
         return
         [
             .. mail
@@ -30,7 +31,7 @@ internal sealed class Inbox(RunningGateway gateway, string address)
         ];
     }
 
-    public async Task<MailMessage> Next()
+    public async Task<MailMessage> WaitForNext()
     {
         await Waiting.Until(async () =>
         {
@@ -38,11 +39,11 @@ internal sealed class Inbox(RunningGateway gateway, string address)
             return Unread.Any();
         });
         var mail = Unread.First();
-        read++;
+        _read++;
         return mail;
     }
 
-    public async Task<string> NextLink() => LinksIn(await Next())[0];
+    public async Task<string> WaitForNextLink() => LinksIn(await WaitForNext())[0];
 
     /// <summary>Asks as the sign-in page does, but waits for the result. Returns the links that arrive.</summary>
     public async Task<string[]> RequestLinks()
@@ -59,6 +60,6 @@ internal sealed class Inbox(RunningGateway gateway, string address)
             );
             return queued.IsEmpty;
         });
-        return Unread.Any() ? LinksIn(await Next()) : [];
+        return Unread.Any() ? LinksIn(await WaitForNext()) : [];
     }
 }

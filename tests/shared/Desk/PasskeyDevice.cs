@@ -16,13 +16,13 @@ internal sealed class PasskeyDevice : IDisposable
     private const byte PresentVerifiedAndSynced = 0x1D;
     private const byte HasNewKey = 0x40;
 
-    private readonly List<(byte[] Id, ECDsa Key)> passkeys = [];
+    private readonly List<(byte[] Id, ECDsa Key)> _passkeys = [];
 
     /// <summary>The options that the site sent last.</summary>
     public JsonElement Options { get; private set; }
 
     /// <summary>The ids of its passkeys, as pages have them.</summary>
-    public IEnumerable<string> Ids => passkeys.Select(it => Base64Url.EncodeToString(it.Id));
+    public IEnumerable<string> Ids => _passkeys.Select(it => Base64Url.EncodeToString(it.Id));
 
     /// <summary>Sends the form of a page that a passkey completes, as the desk's script does.</summary>
     /// <param name="person">Who has the page open.</param>
@@ -52,7 +52,7 @@ internal sealed class PasskeyDevice : IDisposable
         await person.Send(new(HttpMethod.Post, action) { Content = new FormUrlEncodedContent(fields) });
     }
 
-    public void Dispose() => passkeys.ForEach(it => it.Key.Dispose());
+    public void Dispose() => _passkeys.ForEach(it => it.Key.Dispose());
 
     private string Make(string origin)
     {
@@ -66,7 +66,7 @@ internal sealed class PasskeyDevice : IDisposable
             "InvalidStateError: the device has a passkey of this user"
         );
         var (id, key) = (RandomNumberGenerator.GetBytes(32), ECDsa.Create(ECCurve.NamedCurves.nistP256));
-        passkeys.Add((id, key));
+        _passkeys.Add((id, key));
         var point = key.ExportParameters(false).Q;
 
         // The public key in COSE (RFC 9053, 7.1), and the attestation object around it, both in CBOR.
@@ -105,7 +105,7 @@ internal sealed class PasskeyDevice : IDisposable
     private string SignIn(string origin)
     {
         var allowed = Listed("allowCredentials").ToArray();
-        var (id, key) = passkeys.First(it => allowed.Length == 0 || allowed.Contains(Base64Url.EncodeToString(it.Id)));
+        var (id, key) = _passkeys.First(it => allowed.Length == 0 || allowed.Contains(Base64Url.EncodeToString(it.Id)));
         var (client, data) = (Client("webauthn.get", origin), About(Options.GetProperty("rpId").GetString()!, 0));
         var signature = key.SignData(
             [.. data, .. SHA256.HashData(client)],

@@ -25,11 +25,11 @@ internal sealed class RecordingPost : IMailSender
 
     public IMailConnection Connect() => new Connection(this);
 
-    private sealed class Connection(RecordingPost post) : IMailConnection
+    private sealed class Connection(RecordingPost mailRecorder) : IMailConnection
     {
         public Task Probe(CancellationToken cancellation)
         {
-            post.Probes++;
+            mailRecorder.Probes++;
             ThrowIfDown();
             return Task.CompletedTask;
         }
@@ -37,13 +37,13 @@ internal sealed class RecordingPost : IMailSender
         public Task Send(MailMessage message, CancellationToken cancellation)
         {
             ThrowIfDown();
-            post.Tried.Enqueue(message.RecipientAddress);
-            if (post.Refused.TryGetValue(message.RecipientAddress, out var fault))
+            mailRecorder.Tried.Enqueue(message.RecipientAddress);
+            if (mailRecorder.Refused.TryGetValue(message.RecipientAddress, out var fault))
             {
                 throw new MailException(fault, "no");
             }
 
-            post.Sent.Enqueue(message);
+            mailRecorder.Sent.Enqueue(message);
             return Task.CompletedTask;
         }
 
@@ -51,7 +51,7 @@ internal sealed class RecordingPost : IMailSender
 
         private void ThrowIfDown()
         {
-            if (post.IsDown)
+            if (mailRecorder.IsDown)
             {
                 throw new MailException(MailFault.Server, "down") { IsConnectionFailure = true };
             }

@@ -16,9 +16,9 @@ internal sealed record NamedFile(byte[] Content, string Name);
 /// </summary>
 internal sealed class Visitor(params Uri[] addresses) : IDisposable
 {
-    private readonly CookieContainer cookies = new();
-    private HttpClient? http;
-    private int sent;
+    private readonly CookieContainer _cookies = new();
+    private HttpClient? _http;
+    private int _sent;
 
     public IHtmlDocument Page { get; set; } = new HtmlParser().ParseDocument("");
 
@@ -47,21 +47,21 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     public string Origin => addresses[0].GetLeftPart(UriPartial.Authority);
 
     /// <summary>The cookies, as a request has them.</summary>
-    public string Cookies => cookies.GetCookieHeader(addresses[0]);
+    public string Cookies => _cookies.GetCookieHeader(addresses[0]);
 
     /// <summary>
     /// When the browser forgets its cookies, by its own clock; <see cref="DateTime.MinValue"/> for when it is closed.
     /// </summary>
-    public IEnumerable<DateTime> CookiesExpire => cookies.GetAllCookies().Select(it => it.Expires);
+    public IEnumerable<DateTime> CookiesExpire => _cookies.GetAllCookies().Select(it => it.Expires);
 
     private HttpClient Http =>
-        http ??= new(new TryingAgain(new SocketsHttpHandler { CookieContainer = cookies }), disposeHandler: true);
+        _http ??= new(new TryingAgain(new SocketsHttpHandler { CookieContainer = _cookies }), disposeHandler: true);
 
     /// <summary>A person who has a role somewhere and opened the link that they were given.</summary>
-    public static async Task<Visitor> For(RunningGateway gateway, string organisation, string role = "editor")
+    public static async Task<Visitor> SignInAt(RunningGateway gateway, string organisation, string role = "editor")
     {
         Visitor visitor = new(gateway.Public.Http.BaseAddress!);
-        await visitor.Open($"/logg-inn?kode={await Link(gateway, organisation, role)}");
+        await visitor.Open($"/logg-inn?kode={await IssueLink(gateway, organisation, role)}");
         await visitor.Press("Logg inn");
         return visitor.Address.StartsWith($"/desk/{organisation}", StringComparison.Ordinal)
             ? visitor
@@ -69,9 +69,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     }
 
     /// <summary>The code of a link for a new person with a role.</summary>
-    public static async Task<string> Link(RunningGateway gateway, string organisation, string role)
+    public static async Task<string> IssueLink(RunningGateway gateway, string organisation, string role)
     {
-        var person = (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
+        var person = (await gateway.Operator.Post("/v1/persons", new { name = gateway.UniqueName("Kari") })).Text("id");
         Assert.Equal(
             200,
             (await gateway.Operator.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).Status
@@ -92,7 +92,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     }
 
     /// <summary>The cookies, as a request for this path has them.</summary>
-    public string CookiesFor(string path) => cookies.GetCookieHeader(new(addresses[0], path));
+    public string CookiesFor(string path) => _cookies.GetCookieHeader(new(addresses[0], path));
 
     /// <summary>Asserts that the page's main content contains this exact text.</summary>
     public void Shows(string text) => Assert.Contains(text, Text, StringComparison.Ordinal);
@@ -163,7 +163,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         using (request)
         {
             // Each goes to the next gateway, as behind a load balancer.
-            var gateway = addresses[sent++ % addresses.Length];
+            var gateway = addresses[_sent++ % addresses.Length];
             request.RequestUri = new(gateway, request.RequestUri!);
             if (
                 request.Method == HttpMethod.Post
@@ -186,11 +186,11 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         }
     }
 
-    public void Dispose() => http?.Dispose();
+    public void Dispose() => _http?.Dispose();
 
     /// <summary>Goes on with the session of another browser.</summary>
     public void Take(string others) =>
-        cookies.SetCookies(addresses[0], others.Replace("; ", ",", StringComparison.Ordinal));
+        _cookies.SetCookies(addresses[0], others.Replace("; ", ",", StringComparison.Ordinal));
 
     /// <summary>What a field of a form sends.</summary>
     public static IEnumerable<(string Name, object? Value)> Filled(IHtmlElement element) =>

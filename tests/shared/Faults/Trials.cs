@@ -41,7 +41,7 @@ internal static class Trials
     /// What those who write and read all the time wait after each of their rounds, as people do: what is stopped and
     /// started meanwhile, and the tests beside this one, have their share of the processor. In long runs they don't.
     /// </summary>
-    public static Task Breath() => AreLong ? Task.CompletedTask : Task.Delay(100);
+    public static Task Pause() => AreLong ? Task.CompletedTask : Task.Delay(100);
 
     /// <summary>Notes what a test has tried.</summary>
     public static void Note(string what)

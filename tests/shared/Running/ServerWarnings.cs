@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Running;
 /// </summary>
 internal sealed class ServerWarnings : ILoggerProvider
 {
-    private const int MostLines = 20;
+    private const int MaxLines = 20;
     private static readonly AsyncLocal<ServerWarnings?> current = new();
     private readonly ConcurrentQueue<string> _lines = [];
 
@@ -27,7 +27,7 @@ internal sealed class ServerWarnings : ILoggerProvider
     public void Add(string line)
     {
         _lines.Enqueue(line.ReplaceLineEndings(" "));
-        if (_lines.Count > MostLines)
+        if (_lines.Count > MaxLines)
         {
             _lines.TryDequeue(out _);
         }

@@ -19,12 +19,14 @@ internal static class DemoDatabase
     /// <param name="loadedAt">
     /// When the demo was loaded, for a test that sets its own clock; null for the time of the test run.
     /// </param>
-    public static async Task<FreshDatabase> Fresh(DatabaseKind kind, DateTimeOffset? loadedAt = null) =>
-        await Databases.CopyOf(await templates.GetOrAdd((kind, loadedAt), _ => new(() => Load(kind, loadedAt))).Value);
+    public static async Task<FreshDatabase> Create(DatabaseKind kind, DateTimeOffset? loadedAt = null) =>
+        await Databases.CreateCopyOf(
+            await templates.GetOrAdd((kind, loadedAt), _ => new(() => Load(kind, loadedAt))).Value
+        );
 
     private static async Task<FreshDatabase> Load(DatabaseKind kind, DateTimeOffset? loadedAt)
     {
-        var template = await Databases.Fresh(kind);
+        var template = await Databases.CreateWithSchema(kind);
         Databases.DisposeAtExit(template);
         var clock = loadedAt is { } instant ? new SteppingClock(instant) : TestClock.Provider;
         await using (

@@ -9,15 +9,15 @@ internal static class EveryTable
     /// <summary>
     /// The tables in which any of these words stands, in whichever case. Bytes are looked at as text and as hex digits.
     /// </summary>
-    public static async Task<IReadOnlyList<string>> With(IDatabase database, params string[] words) =>
+    public static async Task<IReadOnlyList<string>> FindContaining(IDatabase database, params string[] words) =>
         [
-            .. (await Contents(database))
+            .. (await ReadContents(database))
                 .Where(table => words.Any(it => table.Text.Contains(it, StringComparison.OrdinalIgnoreCase)))
                 .Select(it => it.Name),
         ];
 
     /// <summary>All rows of each table as one text.</summary>
-    public static async Task<IReadOnlyList<(string Name, string Text)>> Contents(IDatabase database)
+    public static async Task<IReadOnlyList<(string Name, string Text)>> ReadContents(IDatabase database)
     {
         var tables = await database.Read(
             new(

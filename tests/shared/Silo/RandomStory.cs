@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>What staff of the demo network's centres might do, at random but from a seed.</summary>
 internal sealed class RandomStory(IGrainFactory grains, int seed)
 {
-    private static readonly OrganisationId[] Centres =
+    private static readonly OrganisationId[] centres =
     [
         new("sagatun"),
         new("varres"),
@@ -36,8 +36,8 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
         if (Updates.Count == 0 || _random.Next(4) == 0)
         {
             UpdateId id = new($"upd-{seed:x8}{step:x8}");
-            var owner = Any(Centres);
-            var invited = Centres.Where(it => it != owner && _random.Next(2) == 0);
+            var owner = Any(centres);
+            var invited = centres.Where(it => it != owner && _random.Next(2) == 0);
             Must(
                 await grains
                     .Update(id)
@@ -76,19 +76,19 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
                     null,
                     null,
                     null,
-                    [.. Centres.Where(it => it != view.Owner).Take(_random.Next(3))]
+                    [.. centres.Where(it => it != view.Owner).Take(_random.Next(3))]
                 ),
                 CancellationToken.None
             ),
             4 when _random.Next(3) == 0 => await update.Withdraw(By(view.Owner), "Feil", CancellationToken.None),
-            _ => await Answer(update, Any(Centres)),
+            _ => await Answer(update, Any(centres)),
         };
     }
 
     /// <summary>Pins something, or takes its pin off, where it stands and where it may not.</summary>
     private async Task Pin(UpdateId update)
     {
-        var centre = Any(Centres);
+        var centre = Any(centres);
         var (feed, by) =
             _random.Next(2) == 0
                 ? (FeedId.OfCentre(centre), By(centre))

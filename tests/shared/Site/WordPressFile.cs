@@ -9,8 +9,8 @@ namespace NetworkBackend.Tests.Site;
 /// <param name="parent">The path of the site, if it shares its host with others.</param>
 internal sealed class WordPressFile(string host, string parent = "")
 {
-    private readonly StringBuilder items = new();
-    private int last;
+    private readonly StringBuilder _items = new();
+    private int _last;
 
     /// <summary>Adds something and gives its number.</summary>
     public int Add(
@@ -28,14 +28,14 @@ internal sealed class WordPressFile(string host, string parent = "")
         string more = ""
     )
     {
-        var id = ++last;
+        var id = ++_last;
         var categoryElement = category is null
             ? ""
             : $"""<category domain="category" nicename="{category}"><![CDATA[{category}]]></category>""";
         var thumbnailElement = leadPicture is null
             ? ""
             : $"<wp:postmeta><wp:meta_key><![CDATA[_thumbnail_id]]></wp:meta_key><wp:meta_value><![CDATA[{leadPicture}]]></wp:meta_value></wp:postmeta>";
-        items.Append(
+        _items.Append(
             CultureInfo.InvariantCulture,
             $"""
             <item>
@@ -68,9 +68,9 @@ internal sealed class WordPressFile(string host, string parent = "")
     /// <summary>Adds a picture whose file is to be found under its path in the uploads folder.</summary>
     public int AddPicture(string path, string alt, string caption = "")
     {
-        var id = ++last;
+        var id = ++_last;
         var escapedPath = SecurityElement.Escape(path);
-        items.Append(
+        _items.Append(
             CultureInfo.InvariantCulture,
             $"""
             <item>
@@ -97,7 +97,7 @@ internal sealed class WordPressFile(string host, string parent = "")
             <rss version="2.0" xmlns:excerpt="http://wordpress.org/export/1.2/excerpt/" xmlns:content="http://purl.org/rss/1.0/modules/content/"
               xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:wp="http://wordpress.org/export/1.2/">
             <channel><title>Gammel side</title><link>https://{host}{parent}</link><wp:wxr_version>1.2</wp:wxr_version>
-            {items}</channel></rss>
+            {_items}</channel></rss>
             """
         );
         return file;

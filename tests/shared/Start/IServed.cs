@@ -10,5 +10,5 @@ internal interface IServed
     HttpClient Operator { get; }
 
     /// <summary>A client with a key, or as the public.</summary>
-    HttpClient With(string? key);
+    HttpClient CreateClient(string? key);
 }

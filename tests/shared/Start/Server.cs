@@ -26,7 +26,7 @@ internal sealed class Server : IServed, IAsyncDisposable
         read -r _ || { [ -n "$at" ] && [ "$(began "$1")" = "$at" ] && kill -KILL "$1"; }
         """;
 
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(90);
 
     // What a test run has in its environment, and what it would tell the program or its build.
     private static readonly string[] foreign = ["NETWORK_", "OTEL_", "MSBUILD", "VSTEST"];
@@ -99,10 +99,10 @@ internal sealed class Server : IServed, IAsyncDisposable
     public string OperatorKey => File.ReadAllText(KeyFile).Trim();
 
     /// <summary>Asks as the public.</summary>
-    public HttpClient Client => _client ??= With(null);
+    public HttpClient Client => _client ??= CreateClient(null);
 
     /// <summary>Asks as the operator.</summary>
-    public HttpClient Operator => _operator ??= With(OperatorKey);
+    public HttpClient Operator => _operator ??= CreateClient(OperatorKey);
 
     public bool HasExited => _process.HasExited;
 
@@ -113,11 +113,11 @@ internal sealed class Server : IServed, IAsyncDisposable
         new Dictionary<string, string> { ["NETWORK_CLOCK_STARTS"] = $"{instant:O}" };
 
     /// <summary>Starts it on a database and waits until it answers.</summary>
-    public static Task<Server> On(FreshDatabase database, params string[] switches) =>
-        On(database, new Dictionary<string, string>(), switches);
+    public static Task<Server> StartOn(FreshDatabase database, params string[] switches) =>
+        StartOn(database, new Dictionary<string, string>(), switches);
 
     /// <summary>The same with names in its environment.</summary>
-    public static async Task<Server> On(
+    public static async Task<Server> StartOn(
         FreshDatabase database,
         IReadOnlyDictionary<string, string> environment,
         params string[] switches
@@ -135,7 +135,7 @@ internal sealed class Server : IServed, IAsyncDisposable
         );
         try
         {
-            await server.Started();
+            await server.WaitUntilStarted();
             return server;
         }
         catch
@@ -170,18 +170,18 @@ internal sealed class Server : IServed, IAsyncDisposable
     }
 
     /// <summary>Starts one that is installed, by the command that its package has.</summary>
-    public static Server Installed(string command, params string[] switches) => Begin(command, switches, null);
+    public static Server StartInstalled(string command, params string[] switches) => Begin(command, switches, null);
 
     /// <summary>Starts it as people do, by deploy/run.sh.</summary>
-    public static Server ByScript(params string[] switches) => Script("run.sh", switches);
+    public static Server StartByRunScript(params string[] switches) => StartScript("run.sh", switches);
 
     /// <summary>One of the scripts in deploy, with the program that was built with these tests.</summary>
-    public static Server Script(
+    public static Server StartScript(
         string name,
         IEnumerable<string> switches,
         IReadOnlyDictionary<string, string>? environment = null
     ) =>
-        ScriptThatBuilds(
+        StartScriptThatBuilds(
             name,
             switches,
             new Dictionary<string, string>(environment ?? new Dictionary<string, string>())
@@ -194,7 +194,7 @@ internal sealed class Server : IServed, IAsyncDisposable
     /// <remarks>
     /// Bash cannot trap a signal that it inherits as ignored, as when the tests run under <c>nohup</c>.
     /// </remarks>
-    public static Server ScriptThatBuilds(
+    public static Server StartScriptThatBuilds(
         string name,
         IEnumerable<string> switches,
         IReadOnlyDictionary<string, string>? environment = null
@@ -218,28 +218,28 @@ internal sealed class Server : IServed, IAsyncDisposable
         ];
 
     /// <summary>A client with a key, or as the public.</summary>
-    public HttpClient With(string? key)
+    public HttpClient CreateClient(string? key)
     {
-        HttpClient client = new(new ConnectionErrorHandler()) { BaseAddress = Address, Timeout = patience };
+        HttpClient client = new(new ConnectionErrorHandler()) { BaseAddress = Address, Timeout = timeout };
         client.DefaultRequestHeaders.Authorization = key is null ? null : new AuthenticationHeaderValue("Bearer", key);
         return client;
     }
 
     /// <summary>Fails with all that it complained of.</summary>
-    public void HasNotComplained() => Assert.True(Complaints.Length == 0, Complaints);
+    public void AssertNoComplaints() => Assert.True(Complaints.Length == 0, Complaints);
 
     /// <summary>What it said under a heading when it started.</summary>
     public string Line(string heading) =>
         _output.Single(it => it.StartsWith(heading, StringComparison.Ordinal))[heading.Length..].Trim();
 
     /// <summary>Ends when it answers requests.</summary>
-    public Task Started() => Started(patience);
+    public Task WaitUntilStarted() => WaitUntilStarted(timeout);
 
     /// <summary>The same with a patience of one's own.</summary>
-    public async Task Started(TimeSpan patience)
+    public async Task WaitUntilStarted(TimeSpan timeout)
     {
         var ended = _process.WaitForExitAsync();
-        if (await Task.WhenAny(_started.Task, ended).WaitAsync(patience) == ended)
+        if (await Task.WhenAny(_started.Task, ended).WaitAsync(timeout) == ended)
         {
             throw new InvalidOperationException($"The program did not start: {Errors}");
         }
@@ -249,7 +249,7 @@ internal sealed class Server : IServed, IAsyncDisposable
     public async Task<int> Stop()
     {
         Signal("TERM");
-        return await Ended();
+        return await WaitForExit();
     }
 
     /// <summary>Sends it a signal by name, unless it is gone: its number may be another's by now.</summary>
@@ -268,16 +268,16 @@ internal sealed class Server : IServed, IAsyncDisposable
     public async Task Kill()
     {
         _process.Kill();
-        await Ended();
+        await WaitForExit();
     }
 
     /// <summary>Its exit code, once it has one.</summary>
-    public Task<int> Ended() => Ended(patience);
+    public Task<int> WaitForExit() => WaitForExit(timeout);
 
     /// <summary>The same with a patience of one's own.</summary>
-    public async Task<int> Ended(TimeSpan patience)
+    public async Task<int> WaitForExit(TimeSpan timeout)
     {
-        await _process.WaitForExitAsync().WaitAsync(patience);
+        await _process.WaitForExitAsync().WaitAsync(timeout);
         return _process.ExitCode;
     }
 
@@ -285,7 +285,7 @@ internal sealed class Server : IServed, IAsyncDisposable
     /// Asks it for what it dies of, and waits until it has. Whoever asks may have an answer by then: for what is told,
     /// nobody waits longer than two seconds.
     /// </summary>
-    public async Task DiesOf(Func<Task> request)
+    public async Task SendAndWaitForCrash(Func<Task> request)
     {
         try
         {
@@ -296,7 +296,7 @@ internal sealed class Server : IServed, IAsyncDisposable
             // It was gone before it answered.
         }
 
-        Assert.NotEqual(0, await Ended());
+        Assert.NotEqual(0, await WaitForExit());
     }
 
     public async ValueTask DisposeAsync()

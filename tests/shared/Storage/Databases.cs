@@ -70,7 +70,7 @@ public static class Databases
     private static string? Given => Environment.GetEnvironmentVariable("NETWORK_TEST_POSTGRES");
 
     /// <summary>A new database that already has the schema, of this test alone.</summary>
-    internal static async Task<FreshDatabase> Fresh(DatabaseKind kind)
+    internal static async Task<FreshDatabase> CreateWithSchema(DatabaseKind kind)
     {
         var fresh = await Make(kind, async () => await template.Value);
         if (kind == DatabaseKind.Sqlite)
@@ -84,7 +84,7 @@ public static class Databases
     /// <summary>
     /// A new database with the data and the data folder of another one, on which nothing may be running.
     /// </summary>
-    internal static async Task<FreshDatabase> CopyOf(FreshDatabase original)
+    internal static async Task<FreshDatabase> CreateCopyOf(FreshDatabase original)
     {
         var copy = await Make(original.Kind, () =>
             Task.FromResult(new NpgsqlConnectionStringBuilder(original.Options.PostgresConnectionString).Database!)
@@ -118,18 +118,19 @@ public static class Databases
         };
 
     /// <summary>An empty one on another server, with its files in a tablespace.</summary>
-    internal static async Task<FreshDatabase> In(string tablespace, string server)
+    internal static async Task<FreshDatabase> CreateIn(string tablespace, string server)
     {
         var name = $"test_{Environment.ProcessId}_{Interlocked.Increment(ref made)}";
         await Administer(server, $"CREATE DATABASE {name} TEMPLATE template0 TABLESPACE {tablespace}");
-        return new(DatabaseKind.Postgres, Folder(), ConnectionTo(name, server), server);
+        return new(DatabaseKind.Postgres, CreateFolder(), ConnectionTo(name, server), server);
     }
 
     /// <summary>A new database without anything in it.</summary>
-    internal static Task<FreshDatabase> Empty(DatabaseKind kind) => Make(kind, () => Task.FromResult("template0"));
+    internal static Task<FreshDatabase> CreateEmpty(DatabaseKind kind) =>
+        Make(kind, () => Task.FromResult("template0"));
 
     /// <summary>A folder that is removed with the test run's other folders.</summary>
-    internal static string Folder()
+    internal static string CreateFolder()
     {
         var folder = Path.Combine(
             Path.GetTempPath(),
@@ -139,12 +140,12 @@ public static class Databases
     }
 
     /// <summary>The superuser's connection string to the server itself.</summary>
-    internal static Task<string> Server() => server.Value;
+    internal static Task<string> SuperuserConnection() => server.Value;
 
     /// <summary>
     /// That of an ordinary role that may create databases, as a restore or a migration into a new one needs.
     /// </summary>
-    internal static Task<string> Creator() => creator.Value;
+    internal static Task<string> CreatorConnection() => creator.Value;
 
     /// <summary>The superuser's connection string to the database of another one.</summary>
     internal static async Task<string> AsSuperuser(string connection) =>
@@ -163,7 +164,7 @@ public static class Databases
 
     private static async Task<FreshDatabase> Make(DatabaseKind kind, Func<Task<string>> model)
     {
-        var folder = Folder();
+        var folder = CreateFolder();
         if (kind == DatabaseKind.Sqlite)
         {
             return new(kind, folder, connection: null, server: null);
@@ -216,13 +217,13 @@ public static class Databases
             ? Enum.Parse<DatabaseKind>(name, ignoreCase: true)
             : null;
 
-    private static async Task<string> FindServer() => Given ?? await PostgresServer.Start(Folder());
+    private static async Task<string> FindServer() => Given ?? await PostgresServer.Start(CreateFolder());
 
     /// <summary>A file with the schema, to be copied.</summary>
     private static async Task<string> MakeSqliteTemplate()
     {
-        var folder = Folder();
-        await using (var database = OpenStorage.Reach(new StorageOptions { DataFolder = folder }))
+        var folder = CreateFolder();
+        await using (var database = OpenStorage.Connect(new StorageOptions { DataFolder = folder }))
         {
             await new Migrations(
                 database,
@@ -256,7 +257,7 @@ public static class Databases
             }.ToString(),
             DataFolder = Path.GetTempPath(),
         };
-        await using var database = OpenStorage.Reach(options);
+        await using var database = OpenStorage.Connect(options);
         await new Migrations(database, MigrationScript.LoadEmbedded("postgres"), TestClock.Provider).ApplyMissing();
         if (Given is not null)
         {
@@ -292,19 +293,19 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
     /// </summary>
     public async Task WaitForEmptyOutbox()
     {
-        using CancellationTokenSource patience = new(TimeSpan.FromMinutes(3)); // the courier comes each minute to what could not be told
-        await using var database = OpenStorage.Reach(Options);
+        using CancellationTokenSource timeout = new(TimeSpan.FromMinutes(3)); // the courier comes each minute to what could not be told
+        await using var database = OpenStorage.Connect(Options);
         while (
             (
                 await database.Read(
                     Statement.Of($"SELECT count(*) AS number FROM untold"),
                     row => row.Long("number"),
-                    patience.Token
+                    timeout.Token
                 )
             )[0] > 0
         )
         {
-            await Task.Delay(50, patience.Token);
+            await Task.Delay(50, timeout.Token);
         }
     }
 

@@ -17,18 +17,18 @@ namespace NetworkBackend.Tests.Storage;
 internal sealed class OpenStorage : IAsyncDisposable
 {
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    private readonly ServiceProvider services;
+    private readonly ServiceProvider _services;
 
-    private OpenStorage(ServiceProvider services) => this.services = services;
+    private OpenStorage(ServiceProvider services) => _services = services;
 
-    public IEventStore Events => services.GetRequiredService<IEventStore>();
+    public IEventStore Events => _services.GetRequiredService<IEventStore>();
 
-    public IReadModel Rows => services.GetRequiredService<IReadModel>();
+    public IReadModel Rows => _services.GetRequiredService<IReadModel>();
 
-    public IDatabase Database => services.GetRequiredService<IDatabase>();
+    public IDatabase Database => _services.GetRequiredService<IDatabase>();
 
     public T Get<T>()
-        where T : notnull => services.GetRequiredService<T>();
+        where T : notnull => _services.GetRequiredService<T>();
 
     public static async Task<OpenStorage> Open(FreshDatabase database) => await Open(database.Options);
 
@@ -67,7 +67,7 @@ internal sealed class OpenStorage : IAsyncDisposable
     }
 
     /// <summary>A database alone, neither prepared nor looked at.</summary>
-    public static IDatabase Reach(StorageOptions options) =>
+    public static IDatabase Connect(StorageOptions options) =>
         options.PostgresConnectionString is null
             ? new SqliteDatabase(options, NullLogger<SqliteDatabase>.Instance)
             : new PostgresDatabase(options, NullLogger<PostgresDatabase>.Instance);
@@ -80,7 +80,7 @@ internal sealed class OpenStorage : IAsyncDisposable
     public Task<JournalVerificationResult> Verify() => Get<JournalVerifier>().Verify(CancellationToken.None);
 
     /// <summary>The column <c>number</c> of a query.</summary>
-    public async Task<IEnumerable<long>> Numbers(string sql) =>
+    public async Task<IEnumerable<long>> ReadNumbers(string sql) =>
         await Rows.Query(new Statement(sql, []), row => row.Long("number"), CancellationToken.None);
 
     /// <summary>Runs SQL behind the storage's back.</summary>
@@ -92,7 +92,7 @@ internal sealed class OpenStorage : IAsyncDisposable
             return 0;
         });
 
-    public ValueTask DisposeAsync() => services.DisposeAsync();
+    public ValueTask DisposeAsync() => _services.DisposeAsync();
 
     public static AppendRequest Request(string stream, long expected, params string[] types) =>
         new(

@@ -32,7 +32,7 @@ internal static class PostgresServer
         kill -QUIT "$(head -n 1 "$folder/data/postmaster.pid")"; wait; rm -rf "$folder"
         """;
 
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(60);
 
     /// <summary>The folder of the programs that deploy/cluster.sh would use, or null when there is none.</summary>
     public static string? Binaries { get; } = FindBinaries();
@@ -89,7 +89,7 @@ internal static class PostgresServer
                 await Databases.Administer(connection, "SELECT 1");
                 return;
             }
-            catch (NpgsqlException) when (!keeper.HasExited && Stopwatch.GetElapsedTime(began) < patience)
+            catch (NpgsqlException) when (!keeper.HasExited && Stopwatch.GetElapsedTime(began) < timeout)
             {
                 await Task.Delay(50);
             }

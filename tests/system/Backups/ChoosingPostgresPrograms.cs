@@ -12,18 +12,18 @@ namespace NetworkBackend.Tests.Backups;
 public sealed class ChoosingPostgresPrograms : IDisposable
 {
     private const string Connection = "Host=localhost;Database=network";
-    private readonly string folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
     public async Task pg_dump_and_pg_restore_of_the_servers_own_version_are_chosen()
     {
         string[] folders = [Install("newer", 17), Install("older", 14), Install("mixed", 16, 17), Install("same", 16)];
 
-        var found = await PostgresPrograms.FindForServerVersion(Connection, 16, folders);
+        var programs = await PostgresPrograms.FindForServerVersion(Connection, 16, folders);
 
-        Assert.Contains("same", await found.Run("pg_dump", ["where"]), StringComparison.Ordinal);
+        Assert.Contains("same", await programs.Run("pg_dump", ["where"]), StringComparison.Ordinal);
     }
 
     /// <summary>What 17 dumps cannot be restored on 15, by neither.</summary>
@@ -46,7 +46,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     public async Task missing_pg_dump_and_pg_restore_are_reported()
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            PostgresPrograms.FindForServerVersion(Connection, 15, [folder])
+            PostgresPrograms.FindForServerVersion(Connection, 15, [_folder])
         );
 
         Assert.Contains("pg_dump and pg_restore are missing", refused.Message, StringComparison.Ordinal);
@@ -61,14 +61,18 @@ public sealed class ChoosingPostgresPrograms : IDisposable
         string trusted
     )
     {
-        var found = await PostgresPrograms.FindForServerVersion($"{Connection};{settings}", 16, [Install("same", 16)]);
+        var programs = await PostgresPrograms.FindForServerVersion(
+            $"{Connection};{settings}",
+            16,
+            [Install("same", 16)]
+        );
 
-        Assert.Matches(trusted, await found.Run("pg_dump", []));
+        Assert.Matches(trusted, await programs.Run("pg_dump", []));
     }
 
     private string Install(string name, int dump, int? restore = null)
     {
-        var there = Directory.CreateDirectory(Path.Combine(folder, name)).FullName;
+        var there = Directory.CreateDirectory(Path.Combine(_folder, name)).FullName;
         foreach (var (program, version) in new[] { ("pg_dump", dump), ("pg_restore", restore ?? dump) })
         {
             var file = Path.Combine(there, program);

@@ -11,7 +11,7 @@ public class GivingACentreItsData
     [Fact]
     public async Task the_centre_export_script_saves_every_page_including_non_public_data()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Sqlite);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Sqlite);
         await using var server = await home.Start();
         await Story.PutCentre(server.Operator, "kbt");
         for (var number = 1; number <= 101; number++)
@@ -39,10 +39,10 @@ public class GivingACentreItsData
             }
         );
 
-        var folder = Path.Combine(Databases.Folder(), "kbt");
+        var folder = Path.Combine(Databases.CreateFolder(), "kbt");
         string[] given = ["--url", $"{server.Address}", "--key-file", server.KeyFile];
-        var (code, said) = await Installation.Ended(
-            Server.Script("export-centre.sh", ["--centre", "kbt", "--to", folder, .. given])
+        var (code, said) = await Installation.WaitForExit(
+            Server.StartScript("export-centre.sh", ["--centre", "kbt", "--to", folder, .. given])
         );
 
         Assert.True(code == 0, said);
@@ -64,8 +64,8 @@ public class GivingACentreItsData
             StringComparison.Ordinal
         );
 
-        var (unknown, why) = await Installation.Ended(
-            Server.Script("export-centre.sh", ["--centre", "nobody", "--to", $"{folder}-2", .. given])
+        var (unknown, why) = await Installation.WaitForExit(
+            Server.StartScript("export-centre.sh", ["--centre", "nobody", "--to", $"{folder}-2", .. given])
         );
         Assert.NotEqual(0, unknown);
         Assert.Contains("centre.not_found", why, StringComparison.Ordinal);

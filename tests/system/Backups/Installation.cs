@@ -28,9 +28,9 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     public string DatabaseName => new NpgsqlConnectionStringBuilder(connection).Database!;
 
     /// <summary>The names of one that is not there.</summary>
-    public static async Task<Installation> Nowhere(DatabaseKind kind)
+    public static async Task<Installation> Nonexistent(DatabaseKind kind)
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         Directory.Delete(folder);
         var name = $"installation_{Path.GetFileName(folder).Replace('-', '_')}";
         return new(
@@ -38,19 +38,19 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
             folder,
             kind == DatabaseKind.Sqlite
                 ? null
-                : new NpgsqlConnectionStringBuilder(await Databases.Creator()) { Database = name }.ToString()
+                : new NpgsqlConnectionStringBuilder(await Databases.CreatorConnection()) { Database = name }.ToString()
         );
     }
 
     /// <summary>An empty one that can be started.</summary>
-    public static async Task<Installation> Empty(DatabaseKind kind)
+    public static async Task<Installation> CreateEmpty(DatabaseKind kind)
     {
-        var made = await Nowhere(kind);
+        var made = await Nonexistent(kind);
         Directory.CreateDirectory(made.Folder);
         if (kind == DatabaseKind.Postgres)
         {
             await Databases.Administer(
-                await Databases.Creator(),
+                await Databases.CreatorConnection(),
                 $"CREATE DATABASE {made.DatabaseName} TEMPLATE template0"
             );
         }
@@ -70,19 +70,21 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     private async Task<Server> Start(string program, Dictionary<string, string> environment)
     {
         var server = Server.BeginOf(program, [.. Places, "--port", "0", "--empty"], environment);
-        await server.Started();
+        await server.WaitUntilStarted();
         return server;
     }
 
     /// <summary>Has the built program do something and end; gives its exit code and all it said.</summary>
-    public Task<(int Code, string Said)> Ask(params string[] switches) => Ended(Server.Begin([.. Places, .. switches]));
+    public Task<(int Code, string Said)> RunCommand(params string[] switches) =>
+        WaitForExit(Server.Begin([.. Places, .. switches]));
 
     /// <summary>The same, killed where it reaches a failure point.</summary>
-    public Task<(int Code, string Said)> Dies(string point, params string[] switches) => Dies(point, 1, switches);
+    public Task<(int Code, string Said)> RunUntilKilled(string point, params string[] switches) =>
+        RunUntilKilled(point, 1, switches);
 
     /// <summary>The same at the visit of this number.</summary>
-    public Task<(int Code, string Said)> Dies(string point, int visit, params string[] switches) =>
-        Ended(
+    public Task<(int Code, string Said)> RunUntilKilled(string point, int visit, params string[] switches) =>
+        WaitForExit(
             Server.Begin(
                 [.. Places, .. switches],
                 new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{point}:kill:{visit}" }
@@ -90,9 +92,9 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
         );
 
     /// <summary>The same by a script, told of the database in its environment.</summary>
-    public Task<(int Code, string Said)> Script(string name, params string[] switches) =>
-        Ended(
-            Server.Script(
+    public Task<(int Code, string Said)> RunScript(string name, params string[] switches) =>
+        WaitForExit(
+            Server.StartScript(
                 name,
                 switches,
                 connection is null ? null : new Dictionary<string, string> { ["NETWORK_DATABASE"] = connection }
@@ -108,7 +110,7 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     }
 
     /// <summary>Where to ask for the changes that are to come.</summary>
-    public static async Task<string> Cursor(Server server)
+    public static async Task<string> ReadCursor(Server server)
     {
         for (var next = "/v1/changes?limit=100"; ; )
         {
@@ -127,7 +129,7 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
         if (kind == DatabaseKind.Postgres)
         {
             await Databases.Administer(
-                await Databases.Server(),
+                await Databases.SuperuserConnection(),
                 $"DROP DATABASE IF EXISTS {DatabaseName} WITH (FORCE)"
             );
         }
@@ -142,11 +144,11 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
         }
     }
 
-    public static async Task<(int Code, string Said)> Ended(Server asked)
+    public static async Task<(int Code, string Said)> WaitForExit(Server asked)
     {
         await using (asked)
         {
-            var code = await asked.Ended(building);
+            var code = await asked.WaitForExit(building);
             return (code, $"{asked.Output}\n{asked.Errors}".Trim());
         }
     }

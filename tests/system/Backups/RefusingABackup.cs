@@ -12,14 +12,14 @@ public class RefusingABackup
     [Theory, MemberData(nameof(Kinds))]
     public async Task backup_and_restore_refuse_to_overwrite_existing_data(DatabaseKind kind)
     {
-        await using var home = await Installation.Empty(kind);
+        await using var home = await Installation.CreateEmpty(kind);
         var backup = await Backup(home);
         var manifest = await File.ReadAllTextAsync(Path.Combine(backup, "manifest.json"));
 
-        await Refuses(home, "already exists, and a backup overwrites nothing", "--backup-to", backup);
+        await AssertRefused(home, "already exists, and a backup overwrites nothing", "--backup-to", backup);
         Assert.Equal(manifest, await File.ReadAllTextAsync(Path.Combine(backup, "manifest.json")));
         Assert.Equal([backup], Directory.GetFileSystemEntries(Path.GetDirectoryName(backup)!));
-        await Refuses(
+        await AssertRefused(
             home,
             kind == DatabaseKind.Sqlite ? "contains 'network.db" : "This database has tables",
             "--restore-from",
@@ -32,16 +32,16 @@ public class RefusingABackup
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_backup_with_a_changed_or_missing_file_is_not_restored(DatabaseKind kind)
     {
-        await using var home = await Installation.Empty(kind);
+        await using var home = await Installation.CreateEmpty(kind);
         var backup = await Backup(home, "--with-secrets");
-        await using var other = await Installation.Nowhere(kind);
+        await using var other = await Installation.Nonexistent(kind);
         foreach (var file in Directory.GetFiles(backup).Where(it => Path.GetFileName(it) != "manifest.json"))
         {
             var bytes = await File.ReadAllBytesAsync(file);
             byte[] damaged = bytes.Length == 0 ? [1] : [.. bytes];
             damaged[damaged.Length / 2] ^= 1;
             await File.WriteAllBytesAsync(file, damaged);
-            await Refuses(
+            await AssertRefused(
                 other,
                 $"The file {Path.GetFileName(file)} in the backup '{backup}' was changed or damaged",
                 "--restore-from",
@@ -51,27 +51,27 @@ public class RefusingABackup
         }
 
         File.Delete(Path.Combine(backup, "keys.secret"));
-        await Refuses(other, "The file keys.secret is missing", "--restore-from", backup);
+        await AssertRefused(other, "The file keys.secret is missing", "--restore-from", backup);
         File.Delete(Path.Combine(backup, "manifest.json"));
-        await Refuses(other, "is not a complete backup", "--restore-from", backup);
+        await AssertRefused(other, "is not a complete backup", "--restore-from", backup);
     }
 
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_tampered_event_log_fails_the_backup_or_the_restore(DatabaseKind kind)
     {
-        await using var home = await Installation.Empty(kind);
+        await using var home = await Installation.CreateEmpty(kind);
         await using (var server = await home.Start())
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         }
 
         await using (
-            var reached = OpenStorage.Reach(
+            var database = OpenStorage.Connect(
                 new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection }
             )
         )
         {
-            await reached.RunInTransaction(async session =>
+            await database.RunInTransaction(async session =>
             {
                 await session.RunScript("UPDATE journal SET payload = '{}' WHERE stream = 'centre/o:kbt'");
                 await session.Commit();
@@ -79,8 +79,8 @@ public class RefusingABackup
             });
         }
 
-        var backup = Path.Combine(Databases.Folder(), "backup");
-        var (made, said) = await home.Ask("--backup-to", backup, "--with-secrets");
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
+        var (made, said) = await home.RunCommand("--backup-to", backup, "--with-secrets");
         if (kind == DatabaseKind.Sqlite)
         {
             Assert.Equal(1, made);
@@ -89,21 +89,21 @@ public class RefusingABackup
             return;
         }
 
-        await using var other = await Installation.Nowhere(kind);
-        var (restored, told) = await other.Ask("--restore-from", backup);
+        await using var other = await Installation.Nonexistent(kind);
+        var (restored, told) = await other.RunCommand("--restore-from", backup);
         Assert.Equal(1, restored);
         Assert.Contains("The event log is not intact in centre/o:kbt at version 1", told, StringComparison.Ordinal);
         Assert.Contains("drop the database", told, StringComparison.Ordinal);
-        await Refuses(other, "This database contains an incomplete restore", "--port", "0");
+        await AssertRefused(other, "This database contains an incomplete restore", "--port", "0");
     }
 
     [Theory, MemberData(nameof(Kinds))]
     public async Task a_restore_is_refused_without_the_secrets_or_into_another_kind_of_database(DatabaseKind kind)
     {
-        await using var home = await Installation.Empty(kind);
+        await using var home = await Installation.CreateEmpty(kind);
         var backup = await Backup(home);
-        await using var other = await Installation.Nowhere(kind);
-        await Refuses(
+        await using var other = await Installation.Nonexistent(kind);
+        await AssertRefused(
             other,
             "The backup does not contain the secrets: put journal.key and keys.secret into",
             "--restore-from",
@@ -113,10 +113,10 @@ public class RefusingABackup
 
         if (Databases.HasPostgres)
         {
-            await using var strange = await Installation.Nowhere(
+            await using var strange = await Installation.Nonexistent(
                 kind == DatabaseKind.Sqlite ? DatabaseKind.Postgres : DatabaseKind.Sqlite
             );
-            await Refuses(
+            await AssertRefused(
                 strange,
                 kind == DatabaseKind.Sqlite
                     ? "This is a backup of an SQLite file"
@@ -130,14 +130,19 @@ public class RefusingABackup
     [PostgresFact]
     public async Task a_restore_into_a_postgres_database_with_tables_is_refused()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Postgres);
         var backup = await Backup(home, "--with-secrets");
-        await using var other = await Installation.Empty(DatabaseKind.Postgres);
+        await using var other = await Installation.CreateEmpty(DatabaseKind.Postgres);
         await Databases.Administer(other.Connection!, "CREATE TABLE mine (one integer)");
-        await Refuses(other, "This database has tables, and a restore overwrites nothing", "--restore-from", backup);
+        await AssertRefused(
+            other,
+            "This database has tables, and a restore overwrites nothing",
+            "--restore-from",
+            backup
+        );
 
         await Databases.Administer(other.Connection!, "DROP TABLE mine");
-        var (code, said) = await other.Ask("--restore-from", backup);
+        var (code, said) = await other.RunCommand("--restore-from", backup);
         Assert.True(code == 0, said);
     }
 
@@ -147,13 +152,13 @@ public class RefusingABackup
     [PostgresFact]
     public async Task a_restore_is_refused_while_a_server_uses_the_data_folder()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Postgres);
         var backup = await Backup(home);
-        await using var drill = await Installation.Nowhere(DatabaseKind.Postgres);
+        await using var drill = await Installation.Nonexistent(DatabaseKind.Postgres);
         Installation beside = new(DatabaseKind.Postgres, home.Folder, drill.Connection);
         await using (var server = await home.Start())
         {
-            await Refuses(beside, "Another server uses the data folder", "--restore-from", backup);
+            await AssertRefused(beside, "Another server uses the data folder", "--restore-from", backup);
             Assert.Equal(0, await server.Stop());
         }
 
@@ -169,15 +174,15 @@ public class RefusingABackup
             Assert.Equal(0, await server.Stop());
         }
 
-        var backup = Path.Combine(Databases.Folder(), "backup");
-        var (code, said) = await home.Ask(["--backup-to", backup, .. more]);
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
+        var (code, said) = await home.RunCommand(["--backup-to", backup, .. more]);
         Assert.True(code == 0, said);
         return backup;
     }
 
-    private static async Task Refuses(Installation there, string sentence, params string[] switches)
+    private static async Task AssertRefused(Installation target, string sentence, params string[] switches)
     {
-        var (code, said) = await there.Ask(switches);
+        var (code, said) = await target.RunCommand(switches);
         Assert.Equal(1, code);
         Assert.Contains(sentence, Assert.Single(said.Split('\n')), StringComparison.Ordinal);
     }

@@ -10,9 +10,9 @@ public class RestoringABackup
     [Theory, OnDatabases]
     public async Task a_restore_contains_every_write_acknowledged_before_the_backup_began(DatabaseKind kind)
     {
-        await using var home = await Installation.Empty(kind);
-        await using var other = await Installation.Nowhere(kind);
-        var backup = Path.Combine(Databases.Folder(), "backup");
+        await using var home = await Installation.CreateEmpty(kind);
+        await using var other = await Installation.Nonexistent(kind);
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
         string[] before;
         string key,
             seen;
@@ -25,14 +25,14 @@ public class RestoringABackup
         await using (var server = await home.Start())
         {
             await using Writers writers = new(server.Operator);
-            await writers.Reach(30);
+            await writers.WaitForCount(30);
             seen = await server.Client.GetStringAsync("/v1/changes?limit=5");
             before = [.. writers.Acknowledged];
-            var (made, said) = await home.Script("backup.sh", "--to", backup, "--data", home.Folder);
+            var (made, said) = await home.RunScript("backup.sh", "--to", backup, "--data", home.Folder);
 
             Assert.True(made == 0, said);
             Assert.Contains("It does not contain journal.key and keys.secret", said, StringComparison.Ordinal);
-            await writers.Reach(writers.Acknowledged.Count + 10);
+            await writers.WaitForCount(writers.Acknowledged.Count + 10);
             await writers.DisposeAsync();
             Assert.Equal(0, await server.Stop());
         }
@@ -47,10 +47,10 @@ public class RestoringABackup
             new FileInfo(Path.Combine(backup, "anchors.log")).Length
                 < new FileInfo(Path.Combine(other.Folder, "anchors.log")).Length
         );
-        var (restored, told) = await other.Script("restore.sh", "--from", backup, "--data", other.Folder);
+        var (restored, told) = await other.RunScript("restore.sh", "--from", backup, "--data", other.Folder);
         Assert.True(restored == 0, told);
         Assert.Contains("The event log is intact: ", told, StringComparison.Ordinal);
-        Assert.Equal(0, (await other.Ask("--verify")).Code);
+        Assert.Equal(0, (await other.RunCommand("--verify")).Code);
 
         var cursor = Next(seen);
         string since;
@@ -58,37 +58,40 @@ public class RestoringABackup
         {
             Assert.Empty(await Missing(server, before));
             Assert.Equal(HttpStatusCode.Gone, (await server.Client.GetAsync(cursor)).StatusCode);
-            Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.With(key), "sagatun")).StatusCode);
-            since = await Installation.Cursor(server);
+            Assert.Equal(
+                HttpStatusCode.Created,
+                (await Story.PutCentre(server.CreateClient(key), "sagatun")).StatusCode
+            );
+            since = await Installation.ReadCursor(server);
             Assert.Equal(0, await server.Stop());
         }
 
         await using var next = await other.Start();
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync(since)).StatusCode);
         Assert.Equal(HttpStatusCode.Gone, (await next.Client.GetAsync(cursor)).StatusCode);
-        Assert.Equal(0, (await other.Ask("--verify")).Code);
+        Assert.Equal(0, (await other.RunCommand("--verify")).Code);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     [Trait("Size", "long")]
     public async Task a_backup_with_secrets_can_be_restored_without_other_files(DatabaseKind kind)
     {
-        await using var home = await Installation.Empty(kind);
-        await using var other = await Installation.Nowhere(kind);
+        await using var home = await Installation.CreateEmpty(kind);
+        await using var other = await Installation.Nonexistent(kind);
         await using (var server = await home.Start())
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         }
 
-        var backup = Path.Combine(Databases.Folder(), "backup");
-        Assert.Equal(0, (await home.Ask("--backup-to", backup, "--with-secrets")).Code);
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
+        Assert.Equal(0, (await home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
         Assert.All(Directory.GetFiles(backup), file =>
             Assert.True(
                 OperatingSystem.IsWindows()
                     || File.GetUnixFileMode(file) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
             )
         );
-        var (code, said) = await other.Ask("--restore-from", backup);
+        var (code, said) = await other.RunCommand("--restore-from", backup);
 
         Assert.True(code == 0, said);
         await using var restored = await other.Start();

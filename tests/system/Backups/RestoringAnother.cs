@@ -12,24 +12,27 @@ public class RestoringAnother
     [Theory, OnDatabases]
     public async Task the_right_backup_can_be_restored_after_a_wrong_one_was_restored_and_used(DatabaseKind kind)
     {
-        await using var home = await Installation.Empty(kind);
-        var (older, newer) = (Path.Combine(Databases.Folder(), "older"), Path.Combine(Databases.Folder(), "newer"));
+        await using var home = await Installation.CreateEmpty(kind);
+        var (older, newer) = (
+            Path.Combine(Databases.CreateFolder(), "older"),
+            Path.Combine(Databases.CreateFolder(), "newer")
+        );
         await Write(home, "kbt");
         await Backup(home, older);
         await Write(home, "sagatun", "varres", "bikuben");
         await Backup(home, newer);
-        await using var wrong = await Installation.Nowhere(kind);
+        await using var wrong = await Installation.Nonexistent(kind);
         Directory.CreateDirectory(wrong.Folder);
         Bring(home, wrong, "anchors.log", "operator.key");
         await Restore(wrong, older);
         await Write(wrong, "rom-agder");
 
-        await using var right = await Installation.Nowhere(kind);
+        await using var right = await Installation.Nonexistent(kind);
         Directory.CreateDirectory(right.Folder);
         Bring(wrong, right, "anchors.log");
         await Restore(right, newer);
 
-        Assert.Equal(0, (await right.Ask("--verify")).Code);
+        Assert.Equal(0, (await right.RunCommand("--verify")).Code);
         await using var server = await right.Start();
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/centres/bikuben")).StatusCode);
         Assert.Equal(
@@ -44,38 +47,41 @@ public class RestoringAnother
     [PostgresFact]
     public async Task a_restore_ignores_the_statement_timeout()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Postgres);
         await Write(home, "kbt");
-        var backup = Path.Combine(Databases.Folder(), "backup");
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
         await Backup(home, backup);
-        await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
-        Directory.CreateDirectory(there.Folder);
+        await using var target = await Installation.Nonexistent(DatabaseKind.Postgres);
+        Directory.CreateDirectory(target.Folder);
         StorageOptions options = new()
         {
-            PostgresConnectionString = there.Connection,
-            DataFolder = there.Folder,
+            PostgresConnectionString = target.Connection,
+            DataFolder = target.Folder,
             StatementTimeout = TimeSpan.FromMilliseconds(1),
         };
 
-        await new Restoration(options, new PostgresCopy(options), new(there.Folder, null, null)).Run(
+        await new Restoration(options, new PostgresCopy(options), new(target.Folder, null, null)).Run(
             backup,
             isKeyLost: false,
             _ => { },
             CancellationToken.None
         );
 
-        await using var server = await there.Start();
+        await using var server = await target.Start();
     }
 
     [PostgresFact]
     public async Task a_backup_with_the_wrong_data_folder_succeeds_but_warns_that_anchors_log_is_missing()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Postgres);
         await Write(home, "kbt");
-        Installation mistaken = new(DatabaseKind.Postgres, Databases.Folder(), home.Connection);
+        Installation mistaken = new(DatabaseKind.Postgres, Databases.CreateFolder(), home.Connection);
 
-        var (right, said) = await home.Ask("--backup-to", Path.Combine(Databases.Folder(), "backup"));
-        var (wrong, warned) = await mistaken.Ask("--backup-to", Path.Combine(Databases.Folder(), "backup"));
+        var (right, said) = await home.RunCommand("--backup-to", Path.Combine(Databases.CreateFolder(), "backup"));
+        var (wrong, warned) = await mistaken.RunCommand(
+            "--backup-to",
+            Path.Combine(Databases.CreateFolder(), "backup")
+        );
 
         Assert.Equal((0, 0), (right, wrong));
         Assert.DoesNotContain("There is no anchors.log", said, StringComparison.Ordinal);
@@ -86,13 +92,16 @@ public class RestoringAnother
         );
     }
 
-    private static async Task Write(Installation there, params string[] centres)
+    private static async Task Write(Installation target, params string[] centres)
     {
-        await using var server = await there.Start();
+        await using var server = await target.Start();
         foreach (var centre in centres)
         {
-            var key = await File.ReadAllTextAsync(Path.Combine(there.Folder, "operator.key"));
-            Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.With(key.Trim()), centre)).StatusCode);
+            var key = await File.ReadAllTextAsync(Path.Combine(target.Folder, "operator.key"));
+            Assert.Equal(
+                HttpStatusCode.Created,
+                (await Story.PutCentre(server.CreateClient(key.Trim()), centre)).StatusCode
+            );
         }
 
         Assert.Equal(0, await server.Stop());
@@ -100,13 +109,13 @@ public class RestoringAnother
 
     private static async Task Backup(Installation home, string backup)
     {
-        var (code, said) = await home.Ask("--backup-to", backup, "--with-secrets");
+        var (code, said) = await home.RunCommand("--backup-to", backup, "--with-secrets");
         Assert.True(code == 0, said);
     }
 
-    private static async Task Restore(Installation there, string backup)
+    private static async Task Restore(Installation target, string backup)
     {
-        var (code, said) = await there.Ask("--restore-from", backup);
+        var (code, said) = await target.RunCommand("--restore-from", backup);
         Assert.True(code == 0, said);
     }
 

@@ -9,8 +9,8 @@ public class RestoringWithAnOrdinaryRole
     [Trait("Size", "long")]
     public async Task a_restore_skips_and_reports_extensions_and_publications_added_by_an_administrator()
     {
-        await using var from = await Installation.Empty(DatabaseKind.Postgres);
-        await using var to = await Installation.Empty(DatabaseKind.Postgres);
+        await using var from = await Installation.CreateEmpty(DatabaseKind.Postgres);
+        await using var to = await Installation.CreateEmpty(DatabaseKind.Postgres);
         await using (var server = await from.Start())
         {
             (await Story.PutCentre(server.Operator, "kbt")).EnsureSuccessStatusCode();
@@ -20,10 +20,10 @@ public class RestoringWithAnOrdinaryRole
             await Databases.AsSuperuser(from.Connection!),
             "CREATE EXTENSION pg_stat_statements; CREATE PUBLICATION reports FOR TABLE centre_row"
         );
-        var backup = Path.Combine(Databases.Folder(), "backup");
-        Assert.Equal(0, (await from.Ask("--backup-to", backup, "--with-secrets")).Code);
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
+        Assert.Equal(0, (await from.RunCommand("--backup-to", backup, "--with-secrets")).Code);
 
-        var (code, said) = await to.Ask("--restore-from", backup);
+        var (code, said) = await to.RunCommand("--restore-from", backup);
 
         Assert.True(code == 0, said);
         Assert.Contains(

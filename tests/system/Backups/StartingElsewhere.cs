@@ -10,23 +10,23 @@ public class StartingElsewhere
     [PostgresFact]
     public async Task a_restored_database_does_not_start_from_another_folder_without_the_restore_marker()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Postgres);
         string cursor,
             since;
         await using (var server = await home.Start())
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
-            cursor = await Installation.Cursor(server);
+            cursor = await Installation.ReadCursor(server);
             Assert.Equal(0, await server.Stop());
         }
 
-        var backup = Path.Combine(Databases.Folder(), "backup");
-        Assert.Equal(0, (await home.Ask("--backup-to", backup, "--with-secrets")).Code);
-        await using var restored = await Installation.Nowhere(DatabaseKind.Postgres);
-        Assert.Equal(0, (await restored.Ask("--restore-from", backup)).Code);
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
+        Assert.Equal(0, (await home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
+        await using var restored = await Installation.Nonexistent(DatabaseKind.Postgres);
+        Assert.Equal(0, (await restored.RunCommand("--restore-from", backup)).Code);
         await using var elsewhere = Beside(restored, home);
 
-        var (code, said) = await elsewhere.Ask("--port", "0", "--empty");
+        var (code, said) = await elsewhere.RunCommand("--port", "0", "--empty");
         Assert.Equal(1, code);
         Assert.Contains("copy restored.due here", Assert.Single(said.Split('\n')), StringComparison.Ordinal);
 
@@ -34,7 +34,7 @@ public class StartingElsewhere
         await using (var server = await elsewhere.Start())
         {
             Assert.Equal(HttpStatusCode.Gone, (await server.Client.GetAsync(cursor)).StatusCode);
-            since = await Installation.Cursor(server);
+            since = await Installation.ReadCursor(server);
             Assert.Equal(0, await server.Stop());
         }
 
@@ -46,22 +46,22 @@ public class StartingElsewhere
     [PostgresFact]
     public async Task the_restored_option_begins_a_new_epoch_from_another_data_folder()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Postgres);
         string cursor;
         await using (var server = await home.Start())
         {
-            cursor = await Installation.Cursor(server);
+            cursor = await Installation.ReadCursor(server);
             Assert.Equal(0, await server.Stop());
         }
 
-        var backup = Path.Combine(Databases.Folder(), "backup");
-        Assert.Equal(0, (await home.Ask("--backup-to", backup, "--with-secrets")).Code);
-        await using var restored = await Installation.Nowhere(DatabaseKind.Postgres);
-        Assert.Equal(0, (await restored.Ask("--restore-from", backup)).Code);
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
+        Assert.Equal(0, (await home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
+        await using var restored = await Installation.Nonexistent(DatabaseKind.Postgres);
+        Assert.Equal(0, (await restored.RunCommand("--restore-from", backup)).Code);
         await using var elsewhere = Beside(restored, home);
         await using (var told = Server.Begin([.. elsewhere.Places, "--port", "0", "--empty", "--restored"]))
         {
-            await told.Started();
+            await told.WaitUntilStarted();
             Assert.Equal(HttpStatusCode.Gone, (await told.Client.GetAsync(cursor)).StatusCode);
             Assert.Equal(0, await told.Stop());
         }
@@ -72,7 +72,7 @@ public class StartingElsewhere
 
     private static Installation Beside(Installation restored, Installation home)
     {
-        Installation made = new(DatabaseKind.Postgres, Databases.Folder(), restored.Connection);
+        Installation made = new(DatabaseKind.Postgres, Databases.CreateFolder(), restored.Connection);
         made.TakeSecrets(home);
         return made;
     }

@@ -24,7 +24,7 @@ public class TheScripts
         params string[] given
     )
     {
-        var (code, said) = await Installation.Ended(Server.Script(script, given));
+        var (code, said) = await Installation.WaitForExit(Server.StartScript(script, given));
 
         Assert.Equal(2, code);
         Assert.Contains(sentence, Assert.Single(said.Split('\n')), StringComparison.Ordinal);
@@ -43,8 +43,8 @@ public class TheScripts
         params string[] given
     )
     {
-        var ours = Databases.Folder();
-        var theirs = Environment.UserName == "root" ? Databases.Folder() : "/usr";
+        var ours = Databases.CreateFolder();
+        var theirs = Environment.UserName == "root" ? Databases.CreateFolder() : "/usr";
         if (Environment.UserName == "root")
         {
             using var chown = Process.Start("chown", ["nobody", theirs]);
@@ -52,8 +52,8 @@ public class TheScripts
         }
 
         Dictionary<string, string> nowhere = new() { ["NETWORK_ENGINE"] = "none" };
-        var (_, warned) = await Installation.Ended(Server.Script(script, [.. given, theirs], nowhere));
-        var (_, said) = await Installation.Ended(Server.Script(script, [.. given, ours], nowhere));
+        var (_, warned) = await Installation.WaitForExit(Server.StartScript(script, [.. given, theirs], nowhere));
+        var (_, said) = await Installation.WaitForExit(Server.StartScript(script, [.. given, ours], nowhere));
 
         Assert.Contains(
             $"'{theirs}' belongs to {(theirs == "/usr" ? "root" : "nobody")}, but this runs as {Environment.UserName}",
@@ -66,7 +66,7 @@ public class TheScripts
     [Theory, InlineData("backup.sh"), InlineData("restore.sh"), InlineData("migrate.sh")]
     public async Task the_backup_scripts_print_their_usage_with_the_help_option(string script)
     {
-        var (code, said) = await Installation.Ended(Server.Script(script, ["--help"]));
+        var (code, said) = await Installation.WaitForExit(Server.StartScript(script, ["--help"]));
 
         Assert.Equal(0, code);
         Assert.Contains($"bash deploy/{script}", said, StringComparison.Ordinal);

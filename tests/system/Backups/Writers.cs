@@ -21,7 +21,7 @@ internal sealed class Writers : IAsyncDisposable
     public IReadOnlyList<string> Acknowledged => [.. _acknowledged];
 
     /// <summary>Ends when there are so many.</summary>
-    public async Task Reach(int count)
+    public async Task WaitForCount(int count)
     {
         while (_acknowledged.Count < count)
         {
@@ -45,7 +45,7 @@ internal sealed class Writers : IAsyncDisposable
             using var answer = await Story.PutCentre(by, id);
             Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
             _acknowledged.Enqueue(id);
-            await Trials.Breath();
+            await Trials.Pause();
         }
     }
 }

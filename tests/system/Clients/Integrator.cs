@@ -14,19 +14,19 @@ internal sealed class Integrator : IAsyncDisposable
 
     private Integrator(FreshDatabase database, Server server) => (_database, _server) = (database, server);
 
-    public string Folder { get; } = Databases.Folder();
+    public string Folder { get; } = Databases.CreateFolder();
 
     public Server Server => _server;
 
     /// <summary>Begins with what is written in a language.</summary>
-    public static async Task<Integrator> With(string language)
+    public static async Task<Integrator> Start(string language)
     {
-        var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
 
         // The library that verifies webhooks refuses those whose time is not the system's.
         Integrator integrator = new(
             database,
-            await Server.On(database, Server.OnRealClock, "--demo-network", "--sandbox")
+            await Server.StartOn(database, Server.OnRealClock, "--demo-network", "--sandbox")
         );
         foreach (var file in Directory.EnumerateFiles(Generators.Sources(language)))
         {

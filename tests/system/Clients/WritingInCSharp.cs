@@ -6,7 +6,7 @@ public class WritingInCSharp
     [ClientFact(Generators.CSharp)]
     public async Task a_generated_csharp_client_completes_the_readme_tour()
     {
-        await using var by = await Integrator.With(Generators.CSharp);
+        await using var by = await Integrator.Start(Generators.CSharp);
 
         File.Move(Path.Combine(by.Folder, "project.xml"), Path.Combine(by.Folder, "tour.csproj"));
         await by.Follow("dotnet kiota");

@@ -43,7 +43,7 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
     [ClientFact(Generators.TypeScript)]
     public async Task a_generated_client_leads_a_response_while_one_party_answers_at_the_desk()
     {
-        await using var program = await Integrator.With(Generators.TypeScript);
+        await using var program = await Integrator.Start(Generators.TypeScript);
         var script = Path.Combine(compiled.By.Folder, "response.js");
         using var leader = await SignInAsLeader(program.Server, "bikuben");
 
@@ -105,7 +105,7 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
             // This comes first also where the tests are left out.
             if (Generators.AreHere(Generators.TypeScript))
             {
-                By = await Integrator.With(Generators.TypeScript);
+                By = await Integrator.Start(Generators.TypeScript);
                 Directory.CreateSymbolicLink(
                     Path.Combine(By.Folder, "node_modules"),
                     Path.Combine(Generators.Installed(Generators.TypeScript), "node_modules")

@@ -34,13 +34,13 @@ internal sealed class BalancedLoad : IAsyncDisposable
         $"{_reader.Pages} pages, {_rounds.Ledger.Postings.Count} updates, {_balanced.Repeated} requests sent twice, {_balanced.Redispatched} to another gateway than the first, none failed";
 
     /// <summary>Begins.</summary>
-    public static async Task<BalancedLoad> On(Cluster cluster, string name) =>
+    public static async Task<BalancedLoad> Start(Cluster cluster, string name) =>
         new(cluster, await Rounds.Prepare(cluster, name));
 
     /// <summary>
     /// Waits until all gateways take part, and so many more requests of those who write were answered.
     /// </summary>
-    public async Task Answers(int more)
+    public async Task WaitForAnswers(int more)
     {
         for (var waited = 0; !_balanced.HasAll; waited++)
         {
@@ -49,7 +49,7 @@ internal sealed class BalancedLoad : IAsyncDisposable
         }
 
         // Who writes or reads ends when a request has failed.
-        await Task.WhenAny(_rounds.Ledger.Answers(more), _writing, _reading);
+        await Task.WhenAny(_rounds.Ledger.WaitForAnswers(more), _writing, _reading);
         string[] failed = [.. _balanced.Failed, .. _rounds.Ledger.Broken];
         Assert.True(
             failed.Length == 0,
@@ -66,7 +66,7 @@ internal sealed class BalancedLoad : IAsyncDisposable
             .. _balanced.Failed,
             .. _rounds.Ledger.Broken,
             .. _reader.Wrong,
-            .. await _follower.Wrong(),
+            .. await _follower.FindProblems(),
             .. await _rounds.CheckSurvivor(_cluster),
         ];
     }

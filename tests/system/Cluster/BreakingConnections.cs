@@ -17,7 +17,7 @@ public class BreakingConnections
     [PostgresFact]
     public async Task a_hanging_or_cut_database_connection_loses_no_write_and_no_silo()
     {
-        var database = await ClusterDatabase.OfItsOwn();
+        var database = await ClusterDatabase.Create();
         NpgsqlConnectionStringBuilder server = new(database.Connection);
         await using FaultyWire wire = new(server.Host!, server.Port);
         (server.Host, server.Port) = ("127.0.0.1", wire.Port);
@@ -27,19 +27,19 @@ public class BreakingConnections
             new(server.ToString(), database.Folder, database)
         );
         await cluster.StartAll();
-        await using var load = await MixedLoad.On(cluster);
-        await load.Answers(30);
+        await using var load = await MixedLoad.Start(cluster);
+        await load.WaitForAnswers(30);
 
         wire.Hang();
         await TimeOut(cluster);
         wire.Resume();
         for (var i = 0; i < cuts; i++)
         {
-            await load.Answers(30);
+            await load.WaitForAnswers(30);
             wire.Cut();
         }
 
-        await load.Answers(30);
+        await load.WaitForAnswers(30);
         Assert.Empty(await load.End());
         Assert.Equal(0, await cluster.NumberOfDead());
         Trials.Note(
@@ -58,16 +58,16 @@ public class BreakingConnections
         // Orleans' client reads the cluster's types only from a silo whose own port it names, so the other one is
         // reached directly.
         await cluster.StartGateway(0, cluster.Places[0], far with { GatewayPort = wire.Port });
-        await using var load = await MixedLoad.On(cluster);
+        await using var load = await MixedLoad.Start(cluster);
         for (var i = 0; i < cuts; i++)
         {
-            await load.Answers(30);
+            await load.WaitForAnswers(30);
             wire.Cut();
         }
 
-        await load.Answers(30);
+        await load.WaitForAnswers(30);
         wire.Silence();
-        await load.Answers(100);
+        await load.WaitForAnswers(100);
 
         Assert.Empty(await load.End());
         Trials.Note(
@@ -83,12 +83,12 @@ public class BreakingConnections
         var far = cluster.Places[1];
         await using FaultyWire wire = new(far.Address, far.GatewayPort);
         await cluster.StartGateway(0, cluster.Places[0], far with { GatewayPort = wire.Port });
-        await using var load = await MixedLoad.On(cluster);
-        await load.Answers(30);
+        await using var load = await MixedLoad.Start(cluster);
+        await load.WaitForAnswers(30);
 
         wire.Hang();
         wire.Cut();
-        await load.Answers(200);
+        await load.WaitForAnswers(200);
 
         Assert.Empty(await load.End());
         Assert.Equal(0, await cluster.NumberOfDead());

@@ -12,7 +12,7 @@ internal sealed class CentreWriters : IAsyncDisposable
 {
     private const int Writers = 4;
     private const int Awake = 60; // fewer than one silo reads in a moment
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan forOneAttempt = TimeSpan.FromSeconds(1);
     private readonly Cluster _cluster;
     private readonly List<string> _acknowledged = [];
@@ -29,12 +29,12 @@ internal sealed class CentreWriters : IAsyncDisposable
     public int Number => Acknowledged().Length;
 
     /// <summary>Ends when so many more were acknowledged.</summary>
-    public async Task More(int number)
+    public async Task WaitForMore(int number)
     {
-        using CancellationTokenSource late = new(patience);
+        using CancellationTokenSource timeLimit = new(timeout);
         for (var until = Number + number; Number < until; )
         {
-            await await Task.WhenAny(Task.Delay(50, late.Token), _writing); // nothing says when there are more
+            await await Task.WhenAny(Task.Delay(50, timeLimit.Token), _writing); // nothing says when there are more
         }
     }
 
@@ -93,7 +93,7 @@ internal sealed class CentreWriters : IAsyncDisposable
                 _acknowledged.Add(id);
             }
 
-            await Trials.Breath();
+            await Trials.Pause();
         }
     }
 

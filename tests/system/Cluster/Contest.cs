@@ -54,7 +54,7 @@ internal sealed class Contest(IReadOnlyList<HttpClient> writers, string centre)
         );
 
     /// <summary>What was acknowledged and is not as it was, or twice.</summary>
-    public async Task<IReadOnlyList<string>> Wrong()
+    public async Task<IReadOnlyList<string>> FindProblems()
     {
         List<string> wrong =
         [
@@ -85,7 +85,7 @@ internal sealed class Contest(IReadOnlyList<HttpClient> writers, string centre)
     {
         for (var i = 1; !enough.IsCancellationRequested; i++)
         {
-            await Trials.Breath();
+            await Trials.Pause();
             using var read = await client.GetAsync(update, CancellationToken.None);
             var title = string.Create(CultureInfo.InvariantCulture, $"{writer}-{i}");
             using HttpRequestMessage revise = new(HttpMethod.Patch, update)

@@ -33,7 +33,7 @@ public class CuttingOffASilo
         await using var cluster = Cluster.At(
             [.. Enumerable.Range(0, 3).Select(namespaces.Place)],
             2,
-            new(postgres.BySocket, Databases.Folder(), null)
+            new(postgres.BySocket, Databases.CreateFolder(), null)
         );
         cluster.Environment = Watched(ofOthers);
         await cluster.Start(0);
@@ -56,7 +56,7 @@ public class CuttingOffASilo
             await Lose(cluster, namespaces, contest);
         }
 
-        Assert.Empty(await contest.Wrong());
+        Assert.Empty(await contest.FindProblems());
         Assert.True(contest.Lost > 0, "nobody was ever second, so nothing was tried");
         Trials.Note(
             $"cluster: a silo cut off {rounds} times: {contest.Won} revisions acknowledged, each to one, {contest.Lost} refused with 412; told to come again: {cluster.Outages.Refusals}; "
@@ -75,10 +75,10 @@ public class CuttingOffASilo
         await More(contest, writing);
         namespaces.CutOff(CutOff);
         cluster.Silo(CutOff).Signal("STOP");
-        await cluster.TakenForDead();
+        await cluster.WaitUntilDeclaredDead();
         await More(contest, writing); // others have its grains now, and write them
         cluster.Silo(CutOff).Signal("CONT"); // with what it knew before, and requests that waited for it
-        await cluster.Silo(CutOff).Ended(); // the others said that it is dead, and it found that in the list of members
+        await cluster.Silo(CutOff).WaitForExit(); // the others said that it is dead, and it found that in the list of members
         namespaces.Join(CutOff);
         await cluster.Start(CutOff);
         await More(contest, writing);

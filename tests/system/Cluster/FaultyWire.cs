@@ -8,7 +8,7 @@ internal sealed class FaultyWire : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly Lock _gate = new();
-    private readonly CancellationTokenSource _over = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly HashSet<Socket> _open = [];
     private readonly HashSet<Socket> _silenced = [];
     private readonly DnsEndPoint _target;
@@ -58,47 +58,47 @@ internal sealed class FaultyWire : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _over.CancelAsync();
+        await _stopping.CancelAsync();
         await _accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _listener.Dispose();
-        _over.Dispose();
+        _stopping.Dispose();
     }
 
     private async Task Accept()
     {
         while (true)
         {
-            _ = Relay(await _listener.AcceptSocketAsync(_over.Token), _over.Token);
+            _ = Relay(await _listener.AcceptSocketAsync(_stopping.Token), _stopping.Token);
         }
     }
 
-    private async Task Relay(Socket accepted, CancellationToken over)
+    private async Task Relay(Socket accepted, CancellationToken stopping)
     {
         using var client = accepted;
         using Socket server = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         client.NoDelay = true;
-        await server.ConnectAsync(_target, over);
+        await server.ConnectAsync(_target, stopping);
         lock (_gate)
         {
             _open.UnionWith([client, server]);
         }
 
-        await Task.WhenAny(Carry(client, server, over), Carry(server, client, over));
+        await Task.WhenAny(Carry(client, server, stopping), Carry(server, client, stopping));
         lock (_gate)
         {
             _open.ExceptWith([client, server]);
         }
     }
 
-    private async Task Carry(Socket from, Socket to, CancellationToken over)
+    private async Task Carry(Socket from, Socket to, CancellationToken stopping)
     {
         var buffer = new byte[64 * 1024];
-        while (await from.ReceiveAsync(buffer, over) is > 0 and var read)
+        while (await from.ReceiveAsync(buffer, stopping) is > 0 and var read)
         {
-            await (Volatile.Read(ref _held)?.Task.WaitAsync(over) ?? Task.CompletedTask);
+            await (Volatile.Read(ref _held)?.Task.WaitAsync(stopping) ?? Task.CompletedTask);
             if (!IsSilenced(from))
             {
-                await to.SendAsync(buffer.AsMemory(..read), over);
+                await to.SendAsync(buffer.AsMemory(..read), stopping);
             }
         }
     }

@@ -28,7 +28,7 @@ internal sealed class Follower(HttpClient client)
     }
 
     /// <summary>What does not fit: out of order, or not what somebody sees who begins only now.</summary>
-    public async Task<IEnumerable<string>> Wrong()
+    public async Task<IEnumerable<string>> FindProblems()
     {
         Follower late = new(client);
         await late.Follow(new CancellationToken(canceled: true));

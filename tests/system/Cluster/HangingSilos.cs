@@ -16,27 +16,27 @@ public class HangingSilos
     {
         await using var cluster = await Cluster.Begin(silos: 2);
         await cluster.StartAll();
-        await using var load = await MixedLoad.On(cluster);
+        await using var load = await MixedLoad.Start(cluster);
         for (var i = 0; i < rounds; i++)
         {
             var (hanging, other) = (i % 2, (i + 1) % 2);
-            await load.Answers(30);
+            await load.WaitForAnswers(30);
             cluster.Silo(hanging).Signal("STOP");
-            await cluster.TakenForDead();
-            await load.Answers(60);
+            await cluster.WaitUntilDeclaredDead();
+            await load.WaitForAnswers(60);
             await cluster.RestartGateway(0);
-            await load.Answers(60);
+            await load.WaitForAnswers(60);
 
             // It wakes with what it knew and with the requests that waited for it, and ends when it reads that it is
             // dead.
             cluster.Silo(hanging).Signal("CONT");
-            await cluster.Silo(hanging).Ended();
+            await cluster.Silo(hanging).WaitForExit();
             await cluster.Silo(hanging).DisposeAsync();
             await cluster.Start(hanging);
 
             // Only the new process on the old port is left.
             await cluster.Kill(other);
-            await load.Answers(60);
+            await load.WaitForAnswers(60);
             await cluster.Start(other);
         }
 

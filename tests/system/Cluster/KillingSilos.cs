@@ -13,15 +13,15 @@ public class KillingSilos
         Random random = new(Trials.Seed);
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();
-        await using var load = await MixedLoad.On(cluster);
-        await load.Answers(30);
+        await using var load = await MixedLoad.Start(cluster);
+        await load.WaitForAnswers(30);
         for (var i = 0; i < kills; i++)
         {
             var victim = random.Next(3);
             await cluster.Kill(victim);
             await Task.Delay(random.Next(0, 2000)); // a supervisor is quicker or slower
             await cluster.Start(victim);
-            await load.Answers(random.Next(5, 60));
+            await load.WaitForAnswers(random.Next(5, 60));
         }
 
         Assert.Empty(await load.End());

@@ -13,13 +13,13 @@ public class LosingAGateway
         var kills = Trials.Size(2, 3, 10);
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();
-        await using var load = await MixedLoad.On(cluster);
+        await using var load = await MixedLoad.Start(cluster);
         for (var i = 0; i < kills; i++)
         {
-            await load.Answers(60);
+            await load.WaitForAnswers(60);
             await cluster.Gateway(i % 2).Kill();
             await cluster.Gateway(i % 2).DisposeAsync();
-            await load.Answers(60);
+            await load.WaitForAnswers(60);
             await cluster.StartGateway(i % 2);
         }
 

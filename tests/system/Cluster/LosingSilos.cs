@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Cluster;
 [Collection("cluster")]
 public class LosingSilos
 {
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(60);
     private static readonly int rounds = Trials.Size(1, 1, 5);
 
     [PostgresFact]
@@ -21,13 +21,13 @@ public class LosingSilos
         await using CentreWriters centres = new(cluster);
         for (var i = 0; i < rounds; i++)
         {
-            await centres.More(60);
+            await centres.WaitForMore(60);
             one.Add(await LoseOne(cluster, i % 3, centres));
-            await centres.More(20);
+            await centres.WaitForMore(20);
             all.Add(await LoseAll(cluster, (i + 1) % 3, centres));
         }
 
-        await centres.More(20);
+        await centres.WaitForMore(20);
         await centres.End();
         Trials.Note(
             string.Create(
@@ -53,7 +53,7 @@ public class LosingSilos
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/health/live")).StatusCode);
 
         await cluster.Start(0);
-        await gateway.Started();
+        await gateway.WaitUntilStarted();
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/v1/centres")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/health/ready")).StatusCode);
     }
@@ -109,7 +109,7 @@ public class LosingSilos
         var began = TestClock.Provider.GetTimestamp();
         while (!await holds())
         {
-            Assert.True(TestClock.Provider.GetElapsedTime(began) < patience, "it takes too long");
+            Assert.True(TestClock.Provider.GetElapsedTime(began) < timeout, "it takes too long");
 
             // Nothing says when it holds.
             await Task.Delay(100);

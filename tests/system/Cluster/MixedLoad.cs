@@ -22,8 +22,8 @@ internal sealed class MixedLoad : IAsyncDisposable
     private MixedLoad(Cluster cluster, Rounds rounds)
     {
         (_cluster, Rounds) = (cluster, rounds);
-        _follower = new(cluster.With(null));
-        _readers = [.. Enumerable.Range(0, Readers).Select(_ => new PageReader(cluster.With(null)))];
+        _follower = new(cluster.CreateClient(null));
+        _readers = [.. Enumerable.Range(0, Readers).Select(_ => new PageReader(cluster.CreateClient(null)))];
         _writing = rounds.Write(cluster, int.MaxValue, _enough.Token);
         _acting = Task.WhenAll([_writing, .. _readers.Select(it => it.Read(_enough.Token))]);
         _following = _follower.Follow(_written.Token);
@@ -32,10 +32,10 @@ internal sealed class MixedLoad : IAsyncDisposable
     public Rounds Rounds { get; }
 
     /// <summary>Begins.</summary>
-    public static async Task<MixedLoad> On(Cluster cluster) => new(cluster, await Rounds.Prepare(cluster, "mixed"));
+    public static async Task<MixedLoad> Start(Cluster cluster) => new(cluster, await Rounds.Prepare(cluster, "mixed"));
 
     /// <summary>Waits until so many more requests of those who write were answered.</summary>
-    public Task Answers(int more) => Rounds.Ledger.Answers(more, _writing);
+    public Task WaitForAnswers(int more) => Rounds.Ledger.WaitForAnswers(more, _writing);
 
     /// <summary>Lets it end, and gives what is wrong.</summary>
     public async Task<IReadOnlyList<string>> End()
@@ -44,7 +44,7 @@ internal sealed class MixedLoad : IAsyncDisposable
         List<string> wrong =
         [
             .. _readers.SelectMany(it => it.Wrong),
-            .. await _follower.Wrong(),
+            .. await _follower.FindProblems(),
             .. await Rounds.CheckSurvivor(_cluster),
         ];
         if (_readers.Any(it => it.Pages == 0) || _follower.Seen.Count == 0 || Rounds.Ledger.Postings.Count == 0)

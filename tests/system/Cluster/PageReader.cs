@@ -27,7 +27,7 @@ internal sealed class PageReader(HttpClient client)
                     Entries(page).Where(it => !seen.Add(it)).Select(it => $"{it} came twice while turning pages")
                 );
                 next = page.RootElement.GetProperty("next").GetString();
-                await Trials.Breath();
+                await Trials.Pause();
             }
 
             await Task.Delay(20, CancellationToken.None); // a reader looks

@@ -10,7 +10,7 @@ public class PreparingBesideSilos
     [PostgresFact]
     public async Task prepare_beside_running_silos_needs_the_advertise_option_and_its_own_data_folder()
     {
-        var database = await ClusterDatabase.OfItsOwn();
+        var database = await ClusterDatabase.Create();
         await using var cluster = await Cluster.Begin(silos: 1, database: database);
         await cluster.StartAll();
 
@@ -44,6 +44,6 @@ public class PreparingBesideSilos
             database.Connection,
             .. switches,
         ]);
-        return (await preparing.Ended(), preparing.Output);
+        return (await preparing.WaitForExit(), preparing.Output);
     }
 }

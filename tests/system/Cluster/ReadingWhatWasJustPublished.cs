@@ -35,15 +35,15 @@ public class ReadingWhatWasJustPublished
             }),
         ];
         using CancellationTokenSource enough = new();
-        var reading = Task.WhenAll(gateways.Select(gateway => Read(gateway, enough.Token)));
+        var reading = Task.WhenAll(gateways.Select(gateway => PollFeedUntilCancelled(gateway, enough.Token)));
 
-        var old = await Task.WhenAll(
-            Enumerable.Range(0, Writers).Select(writer => Write(cluster, gateways, writer, each))
+        var staleReads = await Task.WhenAll(
+            Enumerable.Range(0, Writers).Select(writer => WriteAndFindStaleReads(cluster, gateways, writer, each))
         );
         await enough.CancelAsync();
         var reads = (await reading).Sum();
 
-        Assert.Empty(old.SelectMany(it => it));
+        Assert.Empty(staleReads.SelectMany(it => it));
         Trials.Note(
             $"cluster: three silos and two gateways, {Writers * each} updates published and withdrawn, each looked for at once on both gateways while they served {reads} pages"
         );
@@ -51,9 +51,14 @@ public class ReadingWhatWasJustPublished
     }
 
     /// <summary>Publishes and withdraws, and gives what a gateway showed otherwise.</summary>
-    private static async Task<List<string>> Write(Cluster cluster, HttpClient[] gateways, int writer, int count)
+    private static async Task<List<string>> WriteAndFindStaleReads(
+        Cluster cluster,
+        HttpClient[] gateways,
+        int writer,
+        int count
+    )
     {
-        List<string> old = [];
+        List<string> staleReads = [];
         for (var i = 0; i < count; i++)
         {
             var written = await Post(
@@ -65,7 +70,7 @@ public class ReadingWhatWasJustPublished
             );
             var id = written.Body.GetProperty("id").GetString()!;
             var published = await Post(cluster, gateways[i % 2], $"/v1/updates/{id}/publish", written.Tag, null);
-            old.AddRange(
+            staleReads.AddRange(
                 (await Task.WhenAll(gateways.Select(it => IsShown(it, id))))
                     .Select(
                         (isShown, gateway) =>
@@ -80,7 +85,7 @@ public class ReadingWhatWasJustPublished
                 published.Tag,
                 new { reason = "Feil" }
             );
-            old.AddRange(
+            staleReads.AddRange(
                 (await Task.WhenAll(gateways.Select(it => IsShown(it, id))))
                     .Select(
                         (isShown, gateway) =>
@@ -90,7 +95,7 @@ public class ReadingWhatWasJustPublished
             );
         }
 
-        return old;
+        return staleReads;
     }
 
     private static async Task<(JsonElement Body, string? Tag)> Post(
@@ -118,13 +123,13 @@ public class ReadingWhatWasJustPublished
         (await gateway.GetStringAsync(Page)).Contains(update, StringComparison.Ordinal);
 
     /// <summary>Keeps a gateway's copy in use.</summary>
-    private static async Task<int> Read(HttpClient gateway, CancellationToken enough)
+    private static async Task<int> PollFeedUntilCancelled(HttpClient gateway, CancellationToken enough)
     {
         var pages = 0;
         for (; !enough.IsCancellationRequested; pages++)
         {
             await gateway.GetStringAsync(Page, CancellationToken.None);
-            await Trials.Breath();
+            await Trials.Pause();
         }
 
         return pages;

@@ -14,18 +14,18 @@ public class RestartingAll
     {
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();
-        await using var load = await BalancedLoad.On(cluster, "rolling");
+        await using var load = await BalancedLoad.Start(cluster, "rolling");
         for (var i = 0; i < rounds; i++)
         {
             for (var silo = 0; silo < 3; silo++)
             {
-                await load.Answers(20);
+                await load.WaitForAnswers(20);
                 await cluster.RestartSilo(silo);
             }
 
             for (var gateway = 0; gateway < 2; gateway++)
             {
-                await load.Answers(20);
+                await load.WaitForAnswers(20);
                 await cluster.RestartGateway(gateway);
             }
         }

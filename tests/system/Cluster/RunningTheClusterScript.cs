@@ -14,19 +14,19 @@ namespace NetworkBackend.Tests.Cluster;
 [Collection("cluster")]
 public sealed class RunningTheClusterScript : IDisposable
 {
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(4);
 
-    private readonly string folder = Directory.CreateTempSubdirectory("a cluster ").FullName;
-    private readonly string port = Ports.Take().ToString(CultureInfo.InvariantCulture);
-    private readonly HttpClient http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly string _folder = Directory.CreateTempSubdirectory("a cluster ").FullName;
+    private readonly string _port = Ports.Take().ToString(CultureInfo.InvariantCulture);
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
 
     public void Dispose()
     {
-        http.Dispose();
+        _http.Dispose();
 
         // After a failure, the kernel stops the processes.
         AllHaveEnded(seconds: 60);
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(_folder, recursive: true);
     }
 
     [PostgresFact]
@@ -36,9 +36,9 @@ public sealed class RunningTheClusterScript : IDisposable
         await using (var first = await Running("--dashboard"))
         {
             key = first.OperatorKey;
-            http.DefaultRequestHeaders.Authorization = new("Bearer", key);
+            _http.DefaultRequestHeaders.Authorization = new("Bearer", key);
             await Shows(first, "active", "active", "active");
-            await RefusesOthers();
+            await AssertRefusesOthers();
 
             Signal("KILL", ProcessOf(first, "silo-2"));
             await Shows(first, "active", "dead", "active");
@@ -57,7 +57,7 @@ public sealed class RunningTheClusterScript : IDisposable
         Assert.Equal((key, "not loaded: the database is not new"), (second.OperatorKey, second.Line("Demo network")));
         await Shows(second, "active", "active", "active");
         Assert.NotEmpty(
-            (await http.GetFromJsonAsync<JsonElement>($"{AddressOf(second, "gateway-2")}/v1/centres"))
+            (await _http.GetFromJsonAsync<JsonElement>($"{AddressOf(second, "gateway-2")}/v1/centres"))
                 .GetProperty("items")
                 .EnumerateArray()
         );
@@ -66,7 +66,7 @@ public sealed class RunningTheClusterScript : IDisposable
         await Shows(second, "active", "active", "dead");
 
         second.Signal("HUP");
-        Assert.Equal(0, await second.Ended());
+        Assert.Equal(0, await second.WaitForExit());
         Assert.True(AllHaveEnded(seconds: 0));
     }
 
@@ -121,16 +121,16 @@ public sealed class RunningTheClusterScript : IDisposable
     {
         using var probe = Process.Start(
             "flock",
-            ["-w", $"{seconds}", Path.Combine(folder, "cluster", "processes.lock"), "true"]
+            ["-w", $"{seconds}", Path.Combine(_folder, "cluster", "processes.lock"), "true"]
         );
         probe.WaitForExit();
         return probe.ExitCode == 0;
     }
 
     private Server Begin(params string[] switches) =>
-        Server.Script(
+        Server.StartScript(
             "cluster.sh",
-            ["--port", port, "--data", folder, .. switches],
+            ["--port", _port, "--data", _folder, .. switches],
             new Dictionary<string, string> { ["NETWORK_OFFLINE"] = "true" }
         );
 
@@ -139,7 +139,7 @@ public sealed class RunningTheClusterScript : IDisposable
         var script = Begin(switches);
         try
         {
-            await script.Started(patience);
+            await script.WaitUntilStarted(timeout);
             await Waiting.Until(() => script.Output.Contains("The cluster is running", StringComparison.Ordinal));
             return script;
         }
@@ -150,13 +150,13 @@ public sealed class RunningTheClusterScript : IDisposable
         }
     }
 
-    private async Task RefusesOthers()
+    private async Task AssertRefusesOthers()
     {
         await using var second = Begin();
-        Assert.Equal(1, await second.Ended());
+        Assert.Equal(1, await second.WaitForExit());
         Assert.Contains("Another cluster runs on", second.Errors, StringComparison.Ordinal);
 
-        var connection = await File.ReadAllTextAsync(Path.Combine(folder, "cluster", "database"));
+        var connection = await File.ReadAllTextAsync(Path.Combine(_folder, "cluster", "database"));
         foreach (var user in (string[])["network", "postgres"])
         {
             await using NpgsqlConnection guess = new(
@@ -177,7 +177,7 @@ public sealed class RunningTheClusterScript : IDisposable
         {
             await Waiting.Until(async () =>
             {
-                using var response = await http.GetAsync($"{AddressOf(script, gateway)}/v1/status");
+                using var response = await _http.GetAsync($"{AddressOf(script, gateway)}/v1/status");
                 if (response.StatusCode == HttpStatusCode.ServiceUnavailable)
                 {
                     return false;

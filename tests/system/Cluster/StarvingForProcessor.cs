@@ -14,7 +14,7 @@ public class StarvingForProcessor
         var length = TimeSpan.FromSeconds(Trials.Size(10, 20, 60));
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 1);
         await cluster.StartAll();
-        await using var load = await MixedLoad.On(cluster);
+        await using var load = await MixedLoad.Start(cluster);
         var busy = Enumerable
             .Range(0, 4 * Environment.ProcessorCount)
             .Select(_ => Process.Start("/bin/sh", ["-c", $"timeout {length.TotalSeconds} sh -c 'while :; do :; done'"]))

@@ -18,7 +18,7 @@ public class TracingAcrossProcesses
         await using var cluster = await Cluster.Begin(silos: 2);
         cluster.Everywhere = ["--otlp-endpoint", collector.Address];
         await cluster.StartAll();
-        using var client = cluster.With(cluster.OperatorKey);
+        using var client = cluster.CreateClient(cluster.OperatorKey);
         client.DefaultRequestHeaders.TryAddWithoutValidation("traceparent", $"00-{Trace}-{Caller}-01");
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(client, "kbt")).StatusCode);
         await cluster.Stop();

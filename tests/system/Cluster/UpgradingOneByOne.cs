@@ -40,13 +40,13 @@ public class UpgradingOneByOne
         cluster.Clock = Server.OnRealClock; // the previous release has no other
         cluster.Program = PreviousProgram(previous);
         await cluster.StartAll();
-        await using var load = await BalancedLoad.On(cluster, "upgrading");
+        await using var load = await BalancedLoad.Start(cluster, "upgrading");
 
         cluster.Program = Server.Program;
         await Upgrade(cluster, load);
         cluster.Program = PreviousProgram(previous);
         await RollOneBack(cluster, load);
-        await load.Answers(Between);
+        await load.WaitForAnswers(Between);
 
         Assert.Empty(await load.End());
         Trials.Note(
@@ -58,22 +58,22 @@ public class UpgradingOneByOne
     {
         for (var silo = 0; silo < 3; silo++)
         {
-            await load.Answers(Between);
+            await load.WaitForAnswers(Between);
             await cluster.RestartSilo(silo);
         }
 
         for (var gateway = 0; gateway < 2; gateway++)
         {
-            await load.Answers(Between);
+            await load.WaitForAnswers(Between);
             await cluster.RestartGateway(gateway);
         }
     }
 
     private static async Task RollOneBack(Cluster cluster, BalancedLoad load)
     {
-        await load.Answers(Between);
+        await load.WaitForAnswers(Between);
         await cluster.RestartGateway(0);
-        await load.Answers(Between);
+        await load.WaitForAnswers(Between);
         await cluster.RestartSilo(0);
     }
 

@@ -21,17 +21,17 @@ public class WithoutPostgres
         await using var cluster = await Cluster.Begin(
             silos: 3,
             gateways: 2,
-            new(postgres.Connection, Databases.Folder(), null)
+            new(postgres.Connection, Databases.CreateFolder(), null)
         );
         await cluster.StartAll();
-        await using var load = await MixedLoad.On(cluster);
-        await load.Answers(100);
+        await using var load = await MixedLoad.Start(cluster);
+        await load.WaitForAnswers(100);
         using var plain = cluster.Of(new SocketsHttpHandler { UseProxy = false }, null);
         using var writer = cluster.Of(new SocketsHttpHandler { UseProxy = false }, load.Rounds.Ledger.KeyOf("kbt"));
 
         // Every commit empties the cache, also one that leaves this feed as it is. Only a page read after the last one
         // outlasts the outage.
-        await load.Rounds.Ledger.WhileQuiet(async () =>
+        await load.Rounds.Ledger.RunWhileQuiet(async () =>
         {
             await WaitForLastCommit(postgres);
             using var cached = await Page(plain);
@@ -40,7 +40,7 @@ public class WithoutPostgres
         });
         var seen = await Watch(plain, writer);
         await postgres.StartAgain();
-        await load.Answers(100);
+        await load.WaitForAnswers(100);
 
         Assert.All(seen.Pages, it => Assert.Equal(HttpStatusCode.OK, it));
         Assert.All(seen.Writes, it =>
@@ -62,7 +62,7 @@ public class WithoutPostgres
         List<(HttpStatusCode Status, string? Type, bool SaysWhen)> Writes
     )> Watch(HttpClient reader, HttpClient writer)
     {
-        using CancellationTokenSource over = new(outage);
+        using CancellationTokenSource stopping = new(outage);
         List<HttpStatusCode> pages = [];
         List<(HttpStatusCode, string?, bool)> writes = [];
         await Task.WhenAll(Repeat(Read), Repeat(Write));
@@ -87,7 +87,7 @@ public class WithoutPostgres
 
         async Task Repeat(Func<Task> act)
         {
-            while (!over.IsCancellationRequested)
+            while (!stopping.IsCancellationRequested)
             {
                 await act();
                 await Task.Delay(100, CancellationToken.None);

@@ -11,13 +11,13 @@ public sealed class BackingUpTheComposeCluster : IDisposable
 {
     private const int DumpBytes = 1_024_000;
 
-    private readonly string folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
 
     public BackingUpTheComposeCluster()
     {
-        Directory.CreateDirectory($"{folder}/deploy/secrets");
-        Directory.CreateDirectory($"{folder}/backups");
-        File.Copy($"{DeploymentFile.Root}/compose-backup.sh", $"{folder}/deploy/compose-backup.sh");
+        Directory.CreateDirectory($"{_folder}/deploy/secrets");
+        Directory.CreateDirectory($"{_folder}/backups");
+        File.Copy($"{DeploymentFile.Root}/compose-backup.sh", $"{_folder}/deploy/compose-backup.sh");
         WriteProgram("df", "echo; echo disk 3500 0 $((3500 - $(du -sk backups | cut -f 1)))");
         WriteProgram("dump", $"head -c {DumpBytes} /dev/urandom");
         WriteProgram(
@@ -33,23 +33,23 @@ public sealed class BackingUpTheComposeCluster : IDisposable
     }
 
     private string[] Files =>
-        [.. new DirectoryInfo($"{folder}/backups").GetFiles().Select(it => it.Name).Order(StringComparer.Ordinal)];
+        [.. new DirectoryInfo($"{_folder}/backups").GetFiles().Select(it => it.Name).Order(StringComparer.Ordinal)];
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [PostgresFact]
     public async Task the_first_backup_records_its_success_and_the_disk_shortfall_in_the_database()
     {
         Assert.StartsWith("The disk lacks", await BackUp(), StringComparison.Ordinal);
 
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
-        foreach (var statement in await File.ReadAllLinesAsync($"{folder}/reports.sql"))
+        foreach (var statement in await File.ReadAllLinesAsync($"{_folder}/reports.sql"))
         {
             await storage.Run(statement);
         }
 
-        var ended = File.GetLastWriteTimeUtc($"{folder}/reports.sql");
+        var ended = File.GetLastWriteTimeUtc($"{_folder}/reports.sql");
         Assert.Equal(BackupState.Recent, await BackupTimestamp.ReadBackupState(storage.Database, ended, default));
         Assert.InRange(
             await BackupShortfall.ReadMissingBytes(storage.Database, default),
@@ -61,10 +61,10 @@ public sealed class BackingUpTheComposeCluster : IDisposable
     [Fact]
     public async Task keeping_fewer_nights_deletes_older_dumps_and_ends_the_warning()
     {
-        await File.WriteAllTextAsync($"{folder}/deploy/secrets/environment", "NETWORK_KEEP_BACKUPS=1\n");
+        await File.WriteAllTextAsync($"{_folder}/deploy/secrets/environment", "NETWORK_KEEP_BACKUPS=1\n");
         AddFiles("2001.dump");
-        var old = $"{folder}/backups/2001.dump";
-        File.SetLastWriteTimeUtc(old, File.GetLastWriteTimeUtc(old).AddDays(-1));
+        var oldPath = $"{_folder}/backups/2001.dump";
+        File.SetLastWriteTimeUtc(oldPath, File.GetLastWriteTimeUtc(oldPath).AddDays(-1));
 
         Assert.Empty(await BackUp());
         Assert.DoesNotContain("2001.dump", Files);
@@ -100,7 +100,7 @@ public sealed class BackingUpTheComposeCluster : IDisposable
         Assert.Equal("2001.dump", Assert.Single(Files));
         Assert.DoesNotContain(
             "'backup'",
-            await File.ReadAllTextAsync($"{folder}/reports.sql"),
+            await File.ReadAllTextAsync($"{_folder}/reports.sql"),
             StringComparison.Ordinal
         );
     }
@@ -111,19 +111,19 @@ public sealed class BackingUpTheComposeCluster : IDisposable
         WriteProgram("dump", "mkdir once && bash deploy/compose-backup.sh; echo whole");
 
         Assert.Contains("Another backup", await BackUp(), StringComparison.Ordinal);
-        Assert.Equal("whole\n", await File.ReadAllTextAsync($"{folder}/backups/{Files[0]}"));
+        Assert.Equal("whole\n", await File.ReadAllTextAsync($"{_folder}/backups/{Files[0]}"));
     }
 
     /// <summary>Returns the warnings.</summary>
     private async Task<string> BackUp(int exitCode = 0)
     {
-        await using var script = Server.Installed(
+        await using var script = Server.StartInstalled(
             "env",
-            $"PATH={folder}:/usr/bin:/bin",
+            $"PATH={_folder}:/usr/bin:/bin",
             "bash",
-            $"{folder}/deploy/compose-backup.sh"
+            $"{_folder}/deploy/compose-backup.sh"
         );
-        Assert.Equal(exitCode, await script.Ended());
+        Assert.Equal(exitCode, await script.WaitForExit());
         return script.Errors;
     }
 
@@ -131,15 +131,15 @@ public sealed class BackingUpTheComposeCluster : IDisposable
     {
         foreach (var name in names)
         {
-            File.WriteAllBytes($"{folder}/backups/{name}", new byte[DumpBytes]);
+            File.WriteAllBytes($"{_folder}/backups/{name}", new byte[DumpBytes]);
         }
     }
 
     private void WriteProgram(string name, string commands)
     {
-        File.WriteAllText($"{folder}/{name}", $"#!/bin/bash\n{commands}\n");
+        File.WriteAllText($"{_folder}/{name}", $"#!/bin/bash\n{commands}\n");
         File.SetUnixFileMode(
-            $"{folder}/{name}",
+            $"{_folder}/{name}",
             UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
         );
     }

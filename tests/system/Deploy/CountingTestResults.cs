@@ -19,7 +19,7 @@ public sealed class CountingTestResults
         int exitCode
     )
     {
-        var folder = Directory.CreateDirectory(Databases.Folder()).FullName;
+        var folder = Directory.CreateDirectory(Databases.CreateFolder()).FullName;
         await File.WriteAllTextAsync(Path.Combine(folder, "label"), "faults\n");
         await File.WriteAllTextAsync(Path.Combine(folder, "end"), $"{stageExitCode} 12\n");
         await File.WriteAllTextAsync(Path.Combine(folder, "log"), $"{log}\n");
@@ -42,7 +42,7 @@ public sealed class CountingTestResults
     public async Task a_failure_message_with_control_characters_is_listed()
     {
         const string Failure = "  Failed Random.test [1 s]\n  Error Message:\n   seed 7: a\0b\u0003\n";
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         await File.WriteAllTextAsync(Path.Combine(folder, "log"), Failure);
         var script = Path.Combine(DeploymentFile.Root, "testing", "results.sh");
 
@@ -66,7 +66,7 @@ public sealed class CountingTestResults
             count_tests .
             report
             """;
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         await File.WriteAllTextAsync(Path.Combine(folder, "label"), "faults\n");
         await File.WriteAllTextAsync(Path.Combine(folder, "end"), "0 12\n");
         await File.WriteAllTextAsync(Path.Combine(folder, "log"), $"{NoneFailed}\n");

@@ -12,7 +12,7 @@ public sealed class DebianMachine : IAsyncLifetime
     private const string Release = "trixie";
     private const string Packages =
         "systemd,systemd-sysv,dbus,libicu76,tzdata,ca-certificates,openssl,curl,postgresql,nginx-light,caddy";
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(5);
 
     // Outside the repository, because the formatter follows its links into /proc, and never ends.
     private static readonly string root = Path.Combine("/var/cache/network-backend-tests", $"debian-{Release}");
@@ -30,8 +30,8 @@ public sealed class DebianMachine : IAsyncLifetime
         wait $!
         """;
 
-    private System.Diagnostics.Process? guard;
-    private string first = "";
+    private System.Diagnostics.Process? _guard;
+    private string _first = "";
 
     /// <summary>
     /// The folder with the previous release's program, which is <c>/mnt/previous</c> in the container; null if there is
@@ -68,7 +68,7 @@ public sealed class DebianMachine : IAsyncLifetime
             Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..")
         );
         string[] previousBinding = Previous is null ? [] : [$"--bind-ro={Previous}:/mnt/previous"];
-        guard = System.Diagnostics.Process.Start(
+        _guard = System.Diagnostics.Process.Start(
             new ProcessStartInfo(
                 "/bin/sh",
                 [
@@ -96,14 +96,14 @@ public sealed class DebianMachine : IAsyncLifetime
                 RedirectStandardError = true,
             }
         )!;
-        var container = (await guard.StandardOutput.ReadLineAsync())!;
-        var errors = guard.StandardError.ReadToEndAsync();
+        var container = (await _guard.StandardOutput.ReadLineAsync())!;
+        var errors = _guard.StandardError.ReadToEndAsync();
 
         // By its name: the first child of systemd-nspawn only prepares the container, and ends.
         await Waiting.Until(async () =>
             errors.IsCompleted
             || (
-                first = (await Ended("pgrep", ["--parent", container, "--exact", "systemd"], "", patience)).Said.Trim()
+                _first = (await Ended("pgrep", ["--parent", container, "--exact", "systemd"], "", timeout)).Said.Trim()
             ).Length > 0
         );
         if (errors.IsCompleted)
@@ -130,12 +130,12 @@ public sealed class DebianMachine : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        if (guard is not null)
+        if (_guard is not null)
         {
-            guard.StandardInput.Close();
-            using CancellationTokenSource limit = new(patience);
-            await guard.WaitForExitAsync(limit.Token);
-            guard.Dispose();
+            _guard.StandardInput.Close();
+            using CancellationTokenSource limit = new(timeout);
+            await _guard.WaitForExitAsync(limit.Token);
+            _guard.Dispose();
         }
     }
 
@@ -151,11 +151,11 @@ public sealed class DebianMachine : IAsyncLifetime
 
     /// <summary>The same for a script that may fail.</summary>
     public Task<(int Code, string Said)> Run(string script, string typed = "") =>
-        Ended("nsenter", ["--target", first, "--all", "--wd", .. cleanShell, script], typed, patience);
+        Ended("nsenter", ["--target", _first, "--all", "--wd", .. cleanShell, script], typed, timeout);
 
-    private static async Task Succeed(string program, string[] arguments, TimeSpan patience)
+    private static async Task Succeed(string program, string[] arguments, TimeSpan timeout)
     {
-        var (code, said) = await Ended(program, arguments, "", patience);
+        var (code, said) = await Ended(program, arguments, "", timeout);
         Assert.True(code == 0, said);
     }
 
@@ -163,7 +163,7 @@ public sealed class DebianMachine : IAsyncLifetime
         string program,
         string[] arguments,
         string typed,
-        TimeSpan patience
+        TimeSpan timeout
     )
     {
         using var process = System.Diagnostics.Process.Start(
@@ -177,7 +177,7 @@ public sealed class DebianMachine : IAsyncLifetime
         var (said, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.StandardInput.WriteAsync(typed);
         process.StandardInput.Close();
-        using CancellationTokenSource limit = new(patience);
+        using CancellationTokenSource limit = new(timeout);
         await process.WaitForExitAsync(limit.Token);
         return (process.ExitCode, await said + await errors);
     }

@@ -14,19 +14,19 @@ namespace NetworkBackend.Tests.Deploy;
 public sealed class InstallingAPackage : IAsyncLifetime
 {
     private static readonly TimeSpan building = TimeSpan.FromMinutes(25);
-    private readonly string folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
 
-    private string Packages => Path.Combine(folder, "packages");
+    private string Packages => Path.Combine(_folder, "packages");
 
     public async Task InitializeAsync()
     {
-        await using var made = Server.ScriptThatBuilds("package.sh", ["--to", Packages]);
-        Assert.True(await made.Ended(building) == 0, made.Errors);
+        await using var made = Server.StartScriptThatBuilds("package.sh", ["--to", Packages]);
+        Assert.True(await made.WaitForExit(building) == 0, made.Errors);
     }
 
     public Task DisposeAsync()
     {
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(_folder, recursive: true);
         return Task.CompletedTask;
     }
 
@@ -37,8 +37,8 @@ public sealed class InstallingAPackage : IAsyncLifetime
         Assert.All(Directory.GetFiles(Packages), it => Assert.InRange(new FileInfo(it).Length, 1, 80_000_000));
         var compiled = Assert.Single(Directory.GetFiles(Packages, "*-linux-x64.tar.gz"));
         var portable = Assert.Single(Directory.GetFiles(Packages, "*.tar.gz"), it => it != compiled);
-        await Run("tar", "-xzf", portable, "-C", folder);
-        var unpacked = Assert.Single(Directory.GetDirectories(folder, "network-backend-*"));
+        await Run("tar", "-xzf", portable, "-C", _folder);
+        var unpacked = Assert.Single(Directory.GetDirectories(_folder, "network-backend-*"));
         Assert.All(
             new[]
             {
@@ -56,11 +56,11 @@ public sealed class InstallingAPackage : IAsyncLifetime
         await Publish(Path.Combine(unpacked, "network-backend"));
 
         Directory.Delete(unpacked, recursive: true);
-        await Run("tar", "-xzf", compiled, "-C", folder);
+        await Run("tar", "-xzf", compiled, "-C", _folder);
         await Publish(Path.Combine(unpacked, "network-backend"));
 
         // From the folder alone: a registry may have a package of this name.
-        var sources = Path.Combine(folder, "nuget.config");
+        var sources = Path.Combine(_folder, "nuget.config");
         await File.WriteAllTextAsync(
             sources,
             $"<configuration><packageSources><clear /><add key=\"here\" value=\"{Packages}\" /></packageSources></configuration>"
@@ -71,23 +71,23 @@ public sealed class InstallingAPackage : IAsyncLifetime
             "install",
             "network-backend",
             "--tool-path",
-            Path.Combine(folder, "tools"),
+            Path.Combine(_folder, "tools"),
             "--configfile",
             sources
         );
-        await Publish(Path.Combine(folder, "tools", "network-backend"));
+        await Publish(Path.Combine(_folder, "tools", "network-backend"));
     }
 
     private async Task Publish(string program)
     {
-        await using var server = Server.Installed(
+        await using var server = Server.StartInstalled(
             program,
             "--data",
-            Path.Combine(folder, $"data-{Guid.NewGuid():N}"),
+            Path.Combine(_folder, $"data-{Guid.NewGuid():N}"),
             "--port",
             "0"
         );
-        await server.Started();
+        await server.WaitUntilStarted();
         Assert.Equal("loaded", server.Line("Demo network"));
         var draft = await server.Operator.PostAsJsonAsync(
             "/v1/updates",

@@ -12,7 +12,7 @@ internal static class LoopbackService
     /// <summary>Starts it, and waits until it listens.</summary>
     public static async Task<Server> Start(int port, params string[] command)
     {
-        var service = Server.Installed(command[0], command[1..]);
+        var service = Server.StartInstalled(command[0], command[1..]);
         await Waiting.Until(async () =>
         {
             Assert.False(service.HasExited, service.Errors);

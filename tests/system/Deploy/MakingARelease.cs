@@ -10,17 +10,17 @@ namespace NetworkBackend.Tests.Deploy;
 [Trait("Size", "long")]
 public sealed class MakingARelease
 {
-    private readonly string folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
 
     private async Task<string> Run(string program, params string[] arguments)
     {
         ProcessStartInfo start = new(program, arguments)
         {
-            WorkingDirectory = folder,
+            WorkingDirectory = _folder,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        start.Environment["PATH"] = $"{folder}/bin:{Environment.GetEnvironmentVariable("PATH")}";
+        start.Environment["PATH"] = $"{_folder}/bin:{Environment.GetEnvironmentVariable("PATH")}";
         foreach (var who in new[] { "AUTHOR", "COMMITTER" })
         {
             start.Environment[$"GIT_{who}_NAME"] = "Release";
@@ -51,11 +51,11 @@ public sealed class MakingARelease
             }
         )
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(folder, file))!);
-            await File.WriteAllTextAsync(Path.Combine(folder, file), text);
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(_folder, file))!);
+            await File.WriteAllTextAsync(Path.Combine(_folder, file), text);
         }
 
-        File.SetUnixFileMode(Path.Combine(folder, "bin/dotnet"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        File.SetUnixFileMode(Path.Combine(_folder, "bin/dotnet"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
         Assert.StartsWith("0", await Run("git", "init", "-q"), StringComparison.Ordinal);
         await Run("git", "add", ".");
         await Run("git", "commit", "-q", "-m", "Begin");
@@ -84,7 +84,7 @@ public sealed class MakingARelease
                 "Directory.Build.props",
                 "clients/typescript/package.json",
             ],
-            it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(folder, it)), StringComparison.Ordinal)
+            it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(_folder, it)), StringComparison.Ordinal)
         );
 
         await Run("git", "tag", "-d", "v0.2.0");
@@ -100,7 +100,7 @@ public sealed class MakingARelease
     public async Task no_tag_is_made_if_the_source_compatibility_test_fails()
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
-        var sdk = Path.Combine(folder, "bin/dotnet");
+        var sdk = Path.Combine(_folder, "bin/dotnet");
         File.SetUnixFileMode(sdk, File.GetUnixFileMode(sdk) | UnixFileMode.UserWrite);
         await File.AppendAllTextAsync(sdk, "case \"$*\" in *CompilingEarlierSource*) exit 1 ;; esac\n");
 
@@ -113,7 +113,7 @@ public sealed class MakingARelease
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n\n## 0.1.0\n\n- Updates.\n");
         await File.WriteAllTextAsync(
-            Path.Combine(folder, "tests/Releases/0.1.0/commit"),
+            Path.Combine(_folder, "tests/Releases/0.1.0/commit"),
             (await Run("git", "rev-parse", "HEAD"))[2..]
         );
 
@@ -128,7 +128,7 @@ public sealed class MakingARelease
         await ReleaseWithStandInPackage();
         await Run("git", "clone", "-q", "--no-tags", ".", "clone");
         Assert.Equal("0", await Run("git", "-C", "clone", "tag"));
-        File.Copy(Path.Combine(folder, "deploy/package.sh"), Path.Combine(folder, "package.sh"));
+        File.Copy(Path.Combine(_folder, "deploy/package.sh"), Path.Combine(_folder, "package.sh"));
 
         // An upgrade can begin at the commit of a release, whose files do not name that release yet.
         foreach (var start in new[] { "origin/HEAD", "origin/HEAD~2", "origin/HEAD~3" })
@@ -150,7 +150,7 @@ public sealed class MakingARelease
     public async Task a_shallow_clone_is_told_to_fetch_the_latest_release()
     {
         await ReleaseWithStandInPackage();
-        await Run("git", "clone", "-q", "--depth", "1", "--no-tags", $"file://{folder}", "clone");
+        await Run("git", "clone", "-q", "--depth", "1", "--no-tags", $"file://{_folder}", "clone");
 
         var printed = await Run("bash", "clone/deploy/package.sh", "--release");
 
@@ -163,19 +163,19 @@ public sealed class MakingARelease
     private async Task ReleaseWithStandInPackage()
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- [Courses](concepts.md#glossary).\n\n## 0.1.0\n\n- Updates.\n");
-        var script = Path.Combine(folder, "deploy/package.sh");
+        var script = Path.Combine(_folder, "deploy/package.sh");
         await File.WriteAllTextAsync(
             script,
             """mkdir "$3" && echo "$1 $(cat "${0%/*}/../Directory.Build.props")" >"$3/0.2.0.deb" """
         );
-        File.Copy(Path.Combine(DeploymentFile.Root, "program.sh"), Path.Combine(folder, "deploy/program.sh"));
+        File.Copy(Path.Combine(DeploymentFile.Root, "program.sh"), Path.Combine(_folder, "deploy/program.sh"));
         await Run("git", "add", ".");
         await Run("git", "commit", "-q", "-m", "Add the scripts");
         await Run("bash", "deploy/release.sh", "0.3.0");
 
         File.Copy(Path.Combine(DeploymentFile.Root, "package.sh"), script, overwrite: true);
         await Run("git", "commit", "-q", "-am", "Change the script");
-        var sdk = Path.Combine(folder, "bin/dotnet");
+        var sdk = Path.Combine(_folder, "bin/dotnet");
         File.SetUnixFileMode(sdk, File.GetUnixFileMode(sdk) | UnixFileMode.UserWrite);
         await File.WriteAllTextAsync(sdk, "#!/bin/sh\necho 10.0.100\n");
     }
@@ -184,7 +184,7 @@ public sealed class MakingARelease
     public async Task a_relative_backup_folder_keeps_its_meaning_when_the_script_first_builds_the_server()
     {
         await Prepare("# Releases\n");
-        var sdk = Path.Combine(folder, "bin/dotnet");
+        var sdk = Path.Combine(_folder, "bin/dotnet");
         File.SetUnixFileMode(sdk, File.GetUnixFileMode(sdk) | UnixFileMode.UserWrite);
         await File.WriteAllTextAsync(
             sdk,
@@ -212,7 +212,7 @@ public sealed class MakingARelease
     {
         await Prepare("# Releases\n");
         await File.WriteAllTextAsync(
-            Path.Combine(folder, "bin/dotnet"),
+            Path.Combine(_folder, "bin/dotnet"),
             """
             #!/bin/bash
             case $1 in
@@ -239,8 +239,8 @@ public sealed class MakingARelease
             StringComparison.Ordinal
         );
 
-        Assert.True(File.Exists(Path.Combine(folder, "network-backend-0.2.0/licences/NOTICES.txt")));
-        ArchivedManual manual = new(Path.Combine(folder, "network-backend-0.2.0"));
+        Assert.True(File.Exists(Path.Combine(_folder, "network-backend-0.2.0/licences/NOTICES.txt")));
+        ArchivedManual manual = new(Path.Combine(_folder, "network-backend-0.2.0"));
         Assert.Empty(manual.MissingFiles);
         Assert.Empty(manual.CommandsForAClone);
         Assert.Empty(manual.BrokenLinks);
@@ -266,10 +266,10 @@ public sealed class MakingARelease
         var dependencies = Path.Combine(AppContext.BaseDirectory, "NetworkBackend.Api.deps.json");
         Assert.Equal("0", await Run("bash", Path.Combine(DeploymentFile.Root, "notices.sh"), dependencies, "."));
 
-        var notices = await File.ReadAllTextAsync(Path.Combine(folder, "NOTICES.txt"));
+        var notices = await File.ReadAllTextAsync(Path.Combine(_folder, "NOTICES.txt"));
         Assert.Matches("(?s)GeoNames.*Markdig.*Copyright Alexandre Mutel", notices);
-        Assert.True(File.Exists(Path.Combine(folder, "Markdig/BSD-2-Clause.txt")));
-        Assert.True(File.Exists(Path.Combine(folder, "PdfPig/Apache-2.0.txt")));
+        Assert.True(File.Exists(Path.Combine(_folder, "Markdig/BSD-2-Clause.txt")));
+        Assert.True(File.Exists(Path.Combine(_folder, "PdfPig/Apache-2.0.txt")));
     }
 
     [Fact]

@@ -9,7 +9,7 @@ public class MakingSecrets
     [Fact]
     public async Task the_secrets_script_writes_each_secret_once_into_an_owner_only_folder()
     {
-        var deploy = Directory.CreateDirectory(Path.Combine(Databases.Folder(), "deploy")).FullName;
+        var deploy = Directory.CreateDirectory(Path.Combine(Databases.CreateFolder(), "deploy")).FullName;
         var script = Path.Combine(deploy, "secrets.sh");
         File.Copy(Path.Combine(DeploymentFile.Root, "secrets.sh"), script);
         var folder = Path.Combine(deploy, "secrets");

@@ -14,9 +14,9 @@ public class MakingTheDatabaseRole
     {
         Skipping.Unless(PostgresServer.Binaries is not null, PostgresServer.Missing);
 
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         var superuser = new NpgsqlConnectionStringBuilder(await PostgresServer.Start(folder));
-        var secret = Path.Combine(Databases.Folder(), "database-password");
+        var secret = Path.Combine(Databases.CreateFolder(), "database-password");
         await File.WriteAllTextAsync(secret, "it's a \"secret\"\n");
         ProcessStartInfo start = new(
             "/bin/sh",
@@ -70,7 +70,11 @@ public class MakingTheDatabaseRole
             Pooling = false,
         };
         await using var storage = await OpenStorage.Open(
-            new StorageOptions { PostgresConnectionString = program.ConnectionString, DataFolder = Databases.Folder() }
+            new StorageOptions
+            {
+                PostgresConnectionString = program.ConnectionString,
+                DataFolder = Databases.CreateFolder(),
+            }
         );
     }
 

@@ -23,7 +23,7 @@ public class RunningOneContainer
     public async Task a_backup_is_restored_after_an_upgrade_and_on_another_machine()
     {
         Skipping.Unless(Environment.UserName == "root", "only root can mount a file system");
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         await File.WriteAllLinesAsync($"{folder}/image.env", ImageVariables());
         var script = $$"""
             cd '{{folder}}'
@@ -61,7 +61,7 @@ public class RunningOneContainer
             docker stop network-backend
             """;
 
-        await using var run = Server.Installed(
+        await using var run = Server.StartInstalled(
             "unshare",
             "--mount-proc",
             "--net",
@@ -72,7 +72,7 @@ public class RunningOneContainer
             script
         );
 
-        Assert.True(await run.Ended(TimeSpan.FromMinutes(5)) == 0, run.Output + run.Errors);
+        Assert.True(await run.WaitForExit(TimeSpan.FromMinutes(5)) == 0, run.Output + run.Errors);
         Assert.Equal(
             ["before 201", "after 201", "lost 201", "after 200", "lost 404", "before 200", "moved 201"],
             await File.ReadAllLinesAsync($"{folder}/responses")

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Deploy;
 [Trait("Size", "long")]
 public partial class RunningTheBenchmarks
 {
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(25);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(25);
 
     /// <summary>For each mode, the beginning of the last row that it prints.</summary>
     private static readonly Dictionary<string, string> lastRows = new()
@@ -35,8 +35,8 @@ public partial class RunningTheBenchmarks
     [Fact]
     public async Task the_benchmark_test_covers_every_mode_in_the_scripts_help()
     {
-        await using var help = Server.Script("bench.sh", ["--help"]);
-        Assert.Equal(0, await help.Ended());
+        await using var help = Server.StartScript("bench.sh", ["--help"]);
+        Assert.Equal(0, await help.WaitForExit());
 
         var modes = help.Output.Split("Options:")[0];
         Assert.Equal(lastRows.Keys.Order(), Mode().Matches(modes).Select(it => it.Value).Order());
@@ -57,9 +57,9 @@ public partial class RunningTheBenchmarks
             ["BUILT_BENCH"] = built,
             ["BENCH_PORTS"] = string.Join(' ', Ports.Take(3)),
         };
-        await using var run = Server.Script("bench.sh", ["--tiny", .. modes], environment);
+        await using var run = Server.StartScript("bench.sh", ["--tiny", .. modes], environment);
 
-        var code = await run.Ended(patience);
+        var code = await run.WaitForExit(timeout);
         Assert.True(code == 0, $"It failed after {run.Output.Split('\n')[^1]}: {run.Errors}");
         Assert.All(modes, mode => Assert.Contains($"\n| {lastRows[mode]}", run.Output, StringComparison.Ordinal));
         var rows = run

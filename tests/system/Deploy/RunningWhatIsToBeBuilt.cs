@@ -29,7 +29,7 @@ public class RunningWhatIsToBeBuilt
         {
             RedirectStandardError = true,
         };
-        var path = Databases.Folder();
+        var path = Databases.CreateFolder();
         File.CreateSymbolicLink(Path.Combine(path, "dirname"), "/usr/bin/dirname");
         start.Environment["PATH"] = path;
 

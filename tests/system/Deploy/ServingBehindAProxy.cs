@@ -14,10 +14,10 @@ public sealed class ServingBehindAProxy : IDisposable
     private const string Caddy = "/usr/bin/caddy";
     private const string Nginx = "/usr/sbin/nginx";
 
-    private readonly string folder = Databases.Folder();
-    private readonly int port = Ports.Take();
+    private readonly string _folder = Databases.CreateFolder();
+    private readonly int _port = Ports.Take();
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [ProgramFact(Caddy)]
     public Task the_site_works_behind_caddy() => VisitThroughCaddy(hasTwoGateways: false);
@@ -28,35 +28,35 @@ public sealed class ServingBehindAProxy : IDisposable
     [ProgramFact(Nginx)]
     public async Task nginx_proxies_the_site_serves_acme_challenges_and_logs_no_query_strings()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--trusted-proxies", "127.0.0.1/32");
-        var (certificate, _) = LoopbackService.WriteCertificate(folder);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database, "--trusted-proxies", "127.0.0.1/32");
+        var (certificate, _) = LoopbackService.WriteCertificate(_folder);
         var plain = $"127.0.0.1:{Ports.Take()}";
         var site = Adapt(
             "nginx.conf",
             ("listen 80", $"listen {plain}"),
-            ("listen 443", $"listen 127.0.0.1:{port}"),
+            ("listen 443", $"listen 127.0.0.1:{_port}"),
             ("listen [::]", "# "),
-            ("/etc/letsencrypt/live/nettverk.example.org", folder),
-            ("/var/log/nginx", folder),
-            ("/var/www/html", folder),
+            ("/etc/letsencrypt/live/nettverk.example.org", _folder),
+            ("/var/log/nginx", _folder),
+            ("/var/www/html", _folder),
             ("127.0.0.1:8080", $"127.0.0.1:{Ports.Take()}; server {server.Address.Authority}")
         );
         var temporary = string.Concat(
-            "client_body proxy fastcgi uwsgi scgi".Split(' ').Select(it => $"{it}_temp_path {folder}/{it};")
+            "client_body proxy fastcgi uwsgi scgi".Split(' ').Select(it => $"{it}_temp_path {_folder}/{it};")
         );
         await File.WriteAllTextAsync(
-            $"{folder}/main.conf",
+            $"{_folder}/main.conf",
             $$"""
-            daemon off; master_process off; pid {{folder}}/pid; events {}
+            daemon off; master_process off; pid {{_folder}}/pid; events {}
             http { access_log off; {{temporary}} include {{site}}; }
             """
         );
         await File.WriteAllTextAsync(
-            $"{Directory.CreateDirectory($"{folder}/.well-known/acme-challenge").FullName}/token",
+            $"{Directory.CreateDirectory($"{_folder}/.well-known/acme-challenge").FullName}/token",
             "proof"
         );
-        await using var proxy = await LoopbackService.Start(port, Nginx, "-e", "stderr", "-c", $"{folder}/main.conf");
+        await using var proxy = await LoopbackService.Start(_port, Nginx, "-e", "stderr", "-c", $"{_folder}/main.conf");
         using var client = ClientTrusting(certificate);
 
         Assert.Equal("proof", await client.GetStringAsync($"http://{plain}/.well-known/acme-challenge/token"));
@@ -67,20 +67,23 @@ public sealed class ServingBehindAProxy : IDisposable
         await Visit(client, server);
 
         await proxy.Stop();
-        var log = proxy.Errors + string.Concat(Directory.GetFiles(folder, "*.log").Select(File.ReadAllText));
+        var log = proxy.Errors + string.Concat(Directory.GetFiles(_folder, "*.log").Select(File.ReadAllText));
         Assert.Contains("GET /sok 200", log, StringComparison.Ordinal);
         Assert.DoesNotContain("hemmelig", log, StringComparison.Ordinal);
     }
 
     private async Task VisitThroughCaddy(bool hasTwoGateways)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--trusted-proxies", "127.0.0.1/32");
-        var (certificate, key) = LoopbackService.WriteCertificate(folder);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database, "--trusted-proxies", "127.0.0.1/32");
+        var (certificate, key) = LoopbackService.WriteCertificate(_folder);
         var file = Adapt(
             "Caddyfile",
             ("\n{\n", "\n{\n\tadmin off\n\tauto_https off\n\tocsp_stapling off\n"),
-            ("\nnettverk.example.org {", $"\nhttps://127.0.0.1:{port} {{\n\tbind 127.0.0.1\n\ttls {certificate} {key}"),
+            (
+                "\nnettverk.example.org {",
+                $"\nhttps://127.0.0.1:{_port} {{\n\tbind 127.0.0.1\n\ttls {certificate} {key}"
+            ),
             ("# health_", hasTwoGateways ? "health_" : "# health_"),
             (
                 "127.0.0.1:8080",
@@ -88,10 +91,10 @@ public sealed class ServingBehindAProxy : IDisposable
             )
         );
         await using var proxy = await LoopbackService.Start(
-            port,
+            _port,
             "env",
-            $"XDG_DATA_HOME={folder}",
-            $"XDG_CONFIG_HOME={folder}",
+            $"XDG_DATA_HOME={_folder}",
+            $"XDG_CONFIG_HOME={_folder}",
             Caddy,
             "run",
             "--config",
@@ -177,7 +180,7 @@ public sealed class ServingBehindAProxy : IDisposable
             text = text.Replace(part, replacement, StringComparison.Ordinal);
         }
 
-        var file = Path.Combine(folder, example);
+        var file = Path.Combine(_folder, example);
         File.WriteAllText(file, text);
         return file;
     }
@@ -191,6 +194,6 @@ public sealed class ServingBehindAProxy : IDisposable
             RevocationMode = X509RevocationMode.NoCheck,
         };
         handler.SslOptions.CertificateChainPolicy.CustomTrustStore.ImportFromPemFile(certificate);
-        return new(handler) { BaseAddress = new($"https://127.0.0.1:{port}") };
+        return new(handler) { BaseAddress = new($"https://127.0.0.1:{_port}") };
     }
 }

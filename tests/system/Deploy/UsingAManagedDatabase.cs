@@ -19,23 +19,23 @@ public class UsingAManagedDatabase
             .Select(it => it.Trim().Replace("…", "hemmelig")),
     ];
 
-    private readonly string folder = Databases.Folder();
-    private readonly int port = Ports.Take();
-    private readonly Dictionary<string, string> environment = [];
+    private readonly string _folder = Databases.CreateFolder();
+    private readonly int _port = Ports.Take();
+    private readonly Dictionary<string, string> _environment = [];
 
     [ProgramFact(PgBouncer)]
     public async Task installation_backup_and_restore_work_on_postgres_behind_a_tls_pooler()
     {
-        var (certificate, key) = LoopbackService.WriteCertificate(folder);
+        var (certificate, key) = LoopbackService.WriteCertificate(_folder);
         await using var pooler = await StartPooler(await StartPostgres(), certificate, key);
         await Ends(1, "Root Certificate=", "network", "--prepare");
-        environment["SSL_CERT_FILE"] = certificate;
+        _environment["SSL_CERT_FILE"] = certificate;
         await Ends(1, "set pool_mode = session", "shared", "--prepare");
 
-        var backups = Path.Combine(folder, "backups");
+        var backups = Path.Combine(_folder, "backups");
         await using (var server = Begin("network", "--empty"))
         {
-            await server.Started();
+            await server.WaitUntilStarted();
             await Task.WhenAll(Load(server, "before"));
             await Task.WhenAll([
                 .. Load(server, "during"),
@@ -47,14 +47,14 @@ public class UsingAManagedDatabase
                 await server.Operator.GetStringAsync("/v1/status"),
                 StringComparison.Ordinal
             );
-            server.HasNotComplained();
+            server.AssertNoComplaints();
         }
 
         // The pooler has to release the lock of the killed server.
         await Ends(0, "ready for this version", "network", "--prepare");
         await Ends(0, "Restored the state", "network_2", "--restore-from", Directory.GetDirectories(backups).Single());
         await using var restored = Begin("network_2", "--empty");
-        await restored.Started();
+        await restored.WaitUntilStarted();
         (await restored.Client.GetAsync("/v1/centres/before-47")).EnsureSuccessStatusCode();
     }
 
@@ -70,7 +70,7 @@ public class UsingAManagedDatabase
     /// <summary>Returns its port. The provider's administrator is no superuser either.</summary>
     private static async Task<int> StartPostgres()
     {
-        var superuser = await PostgresServer.Start(Databases.Folder(), "-c max_connections=20");
+        var superuser = await PostgresServer.Start(Databases.CreateFolder(), "-c max_connections=20");
         await Databases.Administer(superuser, "CREATE ROLE administrator LOGIN CREATEDB CREATEROLE");
         foreach (var statement in manual.Where(it => it.Split(' ')[0] is "CREATE" or "GRANT"))
         {
@@ -83,19 +83,19 @@ public class UsingAManagedDatabase
 
     private async Task<Server> StartPooler(int postgresPort, string certificate, string key)
     {
-        await File.WriteAllTextAsync($"{folder}/users", "\"network\" \"hemmelig\"\n");
+        await File.WriteAllTextAsync($"{_folder}/users", "\"network\" \"hemmelig\"\n");
         await File.WriteAllTextAsync(
-            $"{folder}/pgbouncer.ini",
+            $"{_folder}/pgbouncer.ini",
             $"""
             [databases]
             shared = host=127.0.0.1 port={postgresPort} dbname=postgres pool_mode=transaction pool_size=1
             * = host=127.0.0.1 port={postgresPort}
             [pgbouncer]
             listen_addr = 127.0.0.1
-            listen_port = {port}
+            listen_port = {_port}
             unix_socket_dir =
             auth_type = scram-sha-256
-            auth_file = {folder}/users
+            auth_file = {_folder}/users
             client_tls_sslmode = require
             client_tls_cert_file = {certificate}
             client_tls_key_file = {key}
@@ -105,19 +105,19 @@ public class UsingAManagedDatabase
             """
         );
         string[] user = Environment.IsPrivilegedProcess ? ["--user", "nobody"] : [];
-        return await LoopbackService.Start(port, [PgBouncer, .. user, $"{folder}/pgbouncer.ini"]);
+        return await LoopbackService.Start(_port, [PgBouncer, .. user, $"{_folder}/pgbouncer.ini"]);
     }
 
     /// <summary>The first trial is killed. No server opens what it leaves, and the second one removes it.</summary>
     private async Task TryARestore(string backups)
     {
         string[] trial = ["--try-restore", backups, "--scratch-database", "network_trial"];
-        environment["NETWORK_FAILURE_POINT"] = "restore-settled:kill:1";
+        _environment["NETWORK_FAILURE_POINT"] = "restore-settled:kill:1";
         await Ends(137, "Trying the backup", "network", trial);
-        environment.Remove("NETWORK_FAILURE_POINT");
+        _environment.Remove("NETWORK_FAILURE_POINT");
         await Ends(1, "copy of a trial restore", "network_trial", "--prepare");
         await Ends(0, "can be restored", "network", trial);
-        Assert.Empty(Directory.GetDirectories(Path.Combine(folder, "network")));
+        Assert.Empty(Directory.GetDirectories(Path.Combine(_folder, "network")));
     }
 
     private Server Begin(string database, params string[] switches)
@@ -126,7 +126,7 @@ public class UsingAManagedDatabase
         NpgsqlConnectionStringBuilder connection = new(documented)
         {
             Host = "127.0.0.1",
-            Port = port,
+            Port = _port,
             Database = database,
         };
         return Server.Begin(
@@ -134,7 +134,7 @@ public class UsingAManagedDatabase
                 "--port",
                 "0",
                 "--data",
-                Path.Combine(folder, database),
+                Path.Combine(_folder, database),
                 "--database",
                 connection.ConnectionString,
                 "--journal-key",
@@ -143,13 +143,13 @@ public class UsingAManagedDatabase
                 new('b', 64),
                 .. switches,
             ],
-            environment
+            _environment
         );
     }
 
     private async Task Ends(int expected, string sentence, string database, params string[] switches)
     {
-        var (code, said) = await Installation.Ended(Begin(database, switches));
+        var (code, said) = await Installation.WaitForExit(Begin(database, switches));
         Assert.True(
             code == expected && said.Contains(sentence, StringComparison.Ordinal),
             $"{switches[0]} ended with {code}: {said}"

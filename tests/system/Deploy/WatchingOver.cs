@@ -156,14 +156,14 @@ public class WatchingOver
     /// <summary>What a process with all of it tells, and a gateway beside it, over a request of each sort.</summary>
     private static async Task<IReadOnlyList<Instrument>> Told()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await Databases.Administer(
             database.Options.PostgresConnectionString!,
             "INSERT INTO installation (name, value) VALUES ('backup', '2026-03-01T12:00:00.0000000+00:00')"
         );
         await using var collector = await Collector.Start();
         var (silos, gateways) = (Ports.Take(), Ports.Take());
-        await using var server = await Server.On(
+        await using var server = await Server.StartOn(
             database,
             [
                 "--otlp-endpoint",
@@ -187,7 +187,7 @@ public class WatchingOver
             collector.Address,
         ]);
         await Publish(server);
-        await gateway.Started();
+        await gateway.WaitUntilStarted();
         await Ready(gateway);
         Assert.Equal(HttpStatusCode.OK, (await gateway.Client.GetAsync("/v1/feeds/joint")).StatusCode);
         Assert.Equal(0, await gateway.Stop());

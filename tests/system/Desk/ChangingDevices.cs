@@ -13,7 +13,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 {
     private const string Home = "/desk/fyret";
 
-    private readonly Inbox inbox = new(server, "kari@fyret.example");
+    private readonly Inbox _inbox = new(server, "kari@fyret.example");
 
     [BrowserFact]
     public async Task a_sole_leader_moves_from_phone_to_computer_and_later_signs_in_from_email_links()
@@ -57,8 +57,8 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 
     private async Task AnswerJointText(Device phone)
     {
-        var neighbour = await server.Centre();
-        using var lead = await Visitor.For(server, neighbour, "leader");
+        var neighbour = await server.CreateCentre();
+        using var lead = await Visitor.SignInAt(server, neighbour, "leader");
         await lead.Open($"/desk/{neighbour}/svar/ny");
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Departementet"), ("frist", "2099-03-01"));
         await lead.Press("Be om svar", ("tekst-del", "Vi støtter forslaget."), ("med", "fyret"));
@@ -74,11 +74,11 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 
     private async Task SetAddress(Device phone)
     {
-        await phone.Open($"/logg-inn?kode={await Visitor.Link(server, "fyret", "leader")}");
+        await phone.Open($"/logg-inn?kode={await Visitor.IssueLink(server, "fyret", "leader")}");
         await phone.SignIn();
-        await phone.Fill("innloggingsadresse", inbox.Address);
+        await phone.Fill("innloggingsadresse", _inbox.Address);
         await phone.Press("Bruk e-post");
-        await phone.Open(await inbox.NextLink());
+        await phone.Open(await _inbox.WaitForNextLink());
         await phone.Press("Bekreft adressen");
 
         await phone.ShowsNo("neste gang");
@@ -94,7 +94,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         );
 
         await computer.Open("/desk");
-        await computer.Fill("innloggingsadresse", inbox.Address);
+        await computer.Fill("innloggingsadresse", _inbox.Address);
         await computer.Press("Send meg en lenke");
         await computer.Open(await LinkTo("/logg-inn"));
         await computer.SignIn();
@@ -107,7 +107,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
     /// <summary>Skips e-mails about other tasks.</summary>
     private async Task<string> LinkTo(string page)
     {
-        var links = inbox.LinksIn(await inbox.Next());
+        var links = _inbox.LinksIn(await _inbox.WaitForNext());
         return links.FirstOrDefault(it => it.Contains(page, StringComparison.Ordinal)) ?? await LinkTo(page);
     }
 

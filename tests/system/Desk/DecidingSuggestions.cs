@@ -70,7 +70,7 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
             await lead.Page.InnerTextAsync("form[action$='/send']")
         );
         await lead.Press("Lag det ferdige svaret");
-        var letter = await WordFile(lead);
+        var letter = await DownloadWordFile(lead);
         Assert.Contains(string.Concat(expected), letter, StringComparison.Ordinal);
         Assert.Matches("(?s)Signert av: Fyret og Varden.*Naustet.*Loven bør trekkes", letter);
         Assert.DoesNotMatch("Brygga|senter-1", letter);
@@ -162,7 +162,7 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
         var mailer = server.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        var mail = server.Post.Sent.Last(it => it.RecipientAddress == address);
+        var mail = server.MailRecorder.Sent.Last(it => it.RecipientAddress == address);
         return LinkPattern().Match(mail.Text).Groups["path"].Value;
     }
 

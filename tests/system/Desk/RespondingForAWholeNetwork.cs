@@ -26,24 +26,24 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await AskEverybody(lead);
         await lead.Answer("Ja");
         var tapsToAsk = lead.Taps;
-        var text = $"/v1/consultations/{new Uri(lead.Page.Url).Segments[^1]}";
+        var textPath = $"/v1/consultations/{new Uri(lead.Page.Url).Segments[^1]}";
         await TakeOneOff(onDetour);
-        await Sign(text, centres[1..5]);
+        await Sign(textPath, centres[1..5]);
         await lead.OpenTask();
         await lead.Unfold("Lag det ferdige svaret");
         await lead.Press("Lag det ferdige svaret");
         await lead.Examine();
         Assert.Matches(
             "Signert av: senter-1, senter-2, senter-3, senter-4 og senter-5Vi ber om fire ukr",
-            await WordFile(lead)
+            await DownloadWordFile(lead)
         );
-        await server.Public.Get($"{text}/submission").IsStatus(404);
+        await server.Public.Get($"{textPath}/submission").IsStatus(404);
 
-        await CorrectTypo(onDetour, text);
+        await CorrectTypo(onDetour, textPath);
         await lead.Press("Vi har sendt svaret");
 
         Assert.Equal(15, tapsToAsk + lead.Taps);
-        await lead.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{text.Split('/')[^1]}");
+        await lead.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{textPath.Split('/')[^1]}");
         Assert.Matches("(?s)fire uker.*60 sentre har skrevet under.*senter-60", await lead.Text());
         Assert.Contains("response.sent", await TasksOf("senter-64"));
         Assert.DoesNotContain("response.sent", await TasksOf("senter-65"));
@@ -88,7 +88,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await lead.OpenTask();
         await lead.Unfold("Lag det ferdige svaret");
         await lead.Press("Lag det ferdige svaret");
-        Assert.Matches("Signert av: 60 organisasjoner.*fire uker", await WordFile(lead));
+        Assert.Matches("Signert av: 60 organisasjoner.*fire uker", await DownloadWordFile(lead));
     }
 
     private async Task Sign(string text, string[] signers)

@@ -66,7 +66,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
 
         await Finish(lead);
         Assert.Equal(11, tapsToAsk + lead.Taps);
-        var letter = await WordFile(lead);
+        var letter = await DownloadWordFile(lead);
         await lead.Page.GotoAsync(lead.Home);
         await lead.Shows("Svaret er ferdig. Send det");
         await lead.OpenTask();
@@ -74,12 +74,12 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await silent.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{id}");
         await silent.Examine();
         var page = await silent.Text();
-        Assert.All([letter, page], HasTextAndObjections);
+        Assert.All([letter, page], AssertTextAndObjections);
         Assert.Matches(@"(?s)Fyret\s*Signerer\s*\d.*Brygga\s*Signerer\s*\d.*Varden\s*Signerer med forbehold", letter);
         Assert.Matches(@"Fyret\s*Signert\s*Brygga\s*Signert\s*Varden\s*Signert med forbehold", page);
     }
 
-    private static void HasTextAndObjections(string text)
+    private static void AssertTextAndObjections(string text)
     {
         Assert.Matches(@"(?s)fire måneder.*Det haster mye.*2027\s*120.*Tema 6", text);
         Assert.Matches(@"(?s)Tallet er for lavt.*Naustet.*gjelder et tidligere utkast.*Loven bør trekkes", text);
@@ -161,7 +161,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await lead.Examine();
     }
 
-    internal static async Task<string> WordFile(Phone lead)
+    internal static async Task<string> DownloadWordFile(Phone lead)
     {
         var download = await lead.Page.RunAndWaitForDownloadAsync(() => lead.Follow("Last ned fila som skal sendes"));
         await using var file = await ZipFile.OpenReadAsync(await download.PathAsync());
@@ -227,7 +227,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
             );
             var page = await context.NewPageAsync();
             var site = server.Public.Http.BaseAddress;
-            await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, centre, "leader")}");
+            await page.GotoAsync($"{site}logg-inn?kode={await Visitor.IssueLink(server, centre, "leader")}");
             await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
             return new(page, $"{site}desk/{centre}");
         }

@@ -30,9 +30,9 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         Laptop = 1280,
         Height = 844;
 
-    private readonly List<string> barriers = [];
-    private IPage page = null!;
-    private int taps;
+    private readonly List<string> _barriers = [];
+    private IPage _page = null!;
+    private int _taps;
 
     [BrowserFact, Trait("Size", "long")]
     public async Task running_networks_needs_the_operator_only_to_add_organisations_and_first_leaders()
@@ -43,8 +43,8 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
                 ViewportSize = new() { Width = Phone, Height = Height },
             }
         );
-        page = await context.NewPageAsync();
-        page.SetDefaultTimeout(60_000);
+        _page = await context.NewPageAsync();
+        _page.SetDefaultTimeout(60_000);
         await SetUp();
 
         await Play(StartsARegionalNetwork);
@@ -55,7 +55,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Play(OrganiseTheNationalConference);
         await Play(PublishTogether);
 
-        Assert.True(barriers.Count == 0, string.Join('\n', barriers));
+        Assert.True(_barriers.Count == 0, string.Join('\n', _barriers));
     }
 
     /// <summary>A scene that gets stuck says where, and lets the others play.</summary>
@@ -63,7 +63,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     {
         if (await Record.ExceptionAsync(scene) is { } failure)
         {
-            barriers.Add($"{failure}\n{page.Url}: {(await page.InnerTextAsync("main")).ReplaceLineEndings(" ")}");
+            _barriers.Add($"{failure}\n{_page.Url}: {(await _page.InnerTextAsync("main")).ReplaceLineEndings(" ")}");
         }
     }
 
@@ -93,8 +93,8 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
 
         foreach (var name in new[] { Centre, OtherCentre, Municipality, Governor, Association, Institute, Peers })
         {
-            await Open($"/logg-inn?kode={await Visitor.Link(site, Id(name), "leader")}");
-            await Tap(SiteInABrowser.Follow(SiteInABrowser.SignInButton(page)));
+            await Open($"/logg-inn?kode={await Visitor.IssueLink(site, Id(name), "leader")}");
+            await Tap(SiteInABrowser.Follow(SiteInABrowser.SignInButton(_page)));
         }
     }
 
@@ -108,7 +108,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Tick("hvem", OtherCentre, Municipality, Governor, Institute, Peers);
         await Examine("start");
         await Press("Start nettverket");
-        Assert.InRange(taps, 1, 12);
+        Assert.InRange(_taps, 1, 12);
 
         await Answer("Ja, vi blir med", Municipality, Institute);
         await Answer("Nei", Governor);
@@ -123,8 +123,8 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Follow("Start et nettverk");
         await Type("navn", Learning);
         await Type("formal", "Kommunene lærer av hverandre, sammen med folk som har egen erfaring.");
-        await page.CheckAsync("[value=Learning]");
-        await page.CheckAsync("[name=medlemmer-legger-ut]");
+        await _page.CheckAsync("[value=Learning]");
+        await _page.CheckAsync("[name=medlemmer-legger-ut]");
         await Type("til", Day(400));
         await Tick("hvem", Municipality, Governor, Peers);
         await Press("Start nettverket");
@@ -146,7 +146,8 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Follow(Learning);
         await Follow("Skriv en sak");
         await Write("Veileder i recovery");
-        await page.Locator("input[type=file][accept*=pdf]")
+        await _page
+            .Locator("input[type=file][accept*=pdf]")
             .First.SetInputFilesAsync(
                 new FilePayload
                 {
@@ -188,7 +189,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await As(Centre);
         await Follow("Skriv en sak");
         await Write("Felles hilsen");
-        var national = page.Locator($"[name=nettverk][value={Id(National)}]");
+        var national = _page.Locator($"[name=nettverk][value={Id(National)}]");
         await Tick("spor", Peers);
         Assert.False(await national.IsCheckedAsync());
         await Tick("spor", OtherCentre);
@@ -226,7 +227,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         {
             if (!(await Read(path)).Contains(text, StringComparison.Ordinal))
             {
-                barriers.Add($"{path} lacks {text}. The desk says: {await page.InnerTextAsync("main")}");
+                _barriers.Add($"{path} lacks {text}. The desk says: {await _page.InnerTextAsync("main")}");
             }
         }
     }
@@ -243,7 +244,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     private async Task Write(string title)
     {
         await Type("tittel-nb", title);
-        await page.Locator(".written").First.FillAsync("Slik spør vi hva som er viktig, og slik følger vi det opp.");
+        await _page.Locator(".written").First.FillAsync("Slik spør vi hva som er viktig, og slik følger vi det opp.");
     }
 
     private Task Tick(string name, params string[] organisations) => Choose(name, [.. organisations.Select(Id)]);
@@ -252,14 +253,14 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     {
         foreach (var box in values.Select(it => $"[name={name}][value={it}]"))
         {
-            var folds = page.Locator($"details:not([open]):has({box}) > summary");
-            for (; await folds.CountAsync() > 0; taps++)
+            var folds = _page.Locator($"details:not([open]):has({box}) > summary");
+            for (; await folds.CountAsync() > 0; _taps++)
             {
                 await folds.First.ClickAsync();
             }
 
-            taps++;
-            await page.CheckAsync(box);
+            _taps++;
+            await _page.CheckAsync(box);
         }
     }
 
@@ -267,41 +268,41 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     {
         foreach (var width in new[] { Laptop, Phone })
         {
-            await page.SetViewportSizeAsync(width, Height);
+            await _page.SetViewportSizeAsync(width, Height);
             var path = Path.Combine(Repository.Root, "artifacts", "screenshots", $"{name}-{width}.png");
-            await page.ScreenshotAsync(new() { Path = path, FullPage = true });
+            await _page.ScreenshotAsync(new() { Path = path, FullPage = true });
         }
 
-        barriers.AddRange((await Axe.Violations(page)).Select(it => $"{name}: {it}"));
-        if (await page.EvaluateAsync<int>("document.documentElement.scrollWidth") > Phone)
+        _barriers.AddRange((await Axe.Violations(_page)).Select(it => $"{name}: {it}"));
+        if (await _page.EvaluateAsync<int>("document.documentElement.scrollWidth") > Phone)
         {
-            barriers.Add($"{name} is too wide");
+            _barriers.Add($"{name} is too wide");
         }
     }
 
     private Task As(string organisation)
     {
-        taps = 0;
+        _taps = 0;
         return Open($"/desk/{Id(organisation)}?sprak=nb");
     }
 
-    private Task Type(string name, string text) => Tap(page.FillAsync($"[name={name}]", text));
+    private Task Type(string name, string text) => Tap(_page.FillAsync($"[name={name}]", text));
 
-    private Task Unfold(string title) => Tap(page.ClickAsync($"summary:text-is('{title}')"));
+    private Task Unfold(string title) => Tap(_page.ClickAsync($"summary:text-is('{title}')"));
 
     private Task Follow(string link) =>
-        Tap(SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).First));
+        Tap(SiteInABrowser.Follow(_page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).First));
 
     private Task Press(string button) =>
-        Tap(SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).First));
+        Tap(SiteInABrowser.Follow(_page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).First));
 
     private Task Tap(Task action)
     {
-        taps++;
+        _taps++;
         return action;
     }
 
-    private async Task Open(string path) => await page.GotoAsync(site.Address + path);
+    private async Task Open(string path) => await _page.GotoAsync(site.Address + path);
 
     private Task<string> Read(string path) => site.Public.Http.GetStringAsync(path);
 

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Desk;
 /// </summary>
 internal sealed class SharedComputer(SiteInABrowser site, Regex secrets) : IDisposable
 {
-    private readonly DirectoryInfo profile = Directory.CreateTempSubdirectory("shared-computer");
+    private readonly DirectoryInfo _profile = Directory.CreateTempSubdirectory("shared-computer");
 
     /// <summary>Each secret that was found, with its place.</summary>
     public SortedSet<string> Traces { get; } = new(StringComparer.Ordinal);
@@ -22,7 +22,7 @@ internal sealed class SharedComputer(SiteInABrowser site, Regex secrets) : IDisp
     /// <summary>Starts the browser, and closes it afterwards, which writes the profile.</summary>
     public async Task Use(Func<IPage, Task> work)
     {
-        await using var browser = await site.OpenProfile(profile.FullName);
+        await using var browser = await site.OpenProfile(_profile.FullName);
         await work(browser.Pages[0]);
     }
 
@@ -68,7 +68,7 @@ internal sealed class SharedComputer(SiteInABrowser site, Regex secrets) : IDisp
         });
     }
 
-    public void Dispose() => profile.Delete(recursive: true);
+    public void Dispose() => _profile.Delete(recursive: true);
 
     private async Task SearchPage(string way, IPage page)
     {
@@ -84,7 +84,7 @@ internal sealed class SharedComputer(SiteInABrowser site, Regex secrets) : IDisp
     private List<string> Query(string file, string sql)
     {
         using SqliteConnection database = new(
-            $"Data Source={Path.Combine(profile.FullName, "Default", file)};Pooling=false"
+            $"Data Source={Path.Combine(_profile.FullName, "Default", file)};Pooling=false"
         );
         database.Open();
         using SqliteCommand command = new(sql, database);

@@ -10,8 +10,8 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
 {
     private const string HarmlessWord = "vaffelkafe";
 
-    private string activity = "";
-    private string doorLink = "";
+    private string _activity = "";
+    private string _doorLink = "";
 
     private string Desk => $"{site.Address}/desk/sagatun";
 
@@ -36,7 +36,7 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
 
         // These show that the browser has saved anything at all.
         Assert.Contains(HarmlessWord, computer.Suggestions);
-        Assert.Contains(doorLink, computer.Addresses);
+        Assert.Contains(_doorLink, computer.Addresses);
         Assert.True(computer.Traces.Count == 0, string.Join('\n', computer.Traces));
     }
 
@@ -51,20 +51,20 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
             "/v1/activities",
             ExampleItems.Activity("sagatun", starts, starts.AddHours(1), seats: 9)
         );
-        activity = created.IsStatus(201).Text("id");
+        _activity = created.IsStatus(201).Text("id");
         await site
-            .Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, IfMatch.Any)
+            .Operator.Post($"/v1/activities/{_activity}/confirm", new { announce = false }, IfMatch.Any)
             .IsStatus(200);
-        await site.Operator.Post($"/v1/activities/{activity}/open", null, IfMatch.Any).IsStatus(200);
+        await site.Operator.Post($"/v1/activities/{_activity}/open", null, IfMatch.Any).IsStatus(200);
     }
 
     private async Task SignUpAndLeave(IPage page)
     {
         await page.GotoAsync($"{site.Address}/sok");
         await Submit(page, "Søk", ("q", HarmlessWord));
-        await page.GotoAsync($"{site.Address}/pamelding/{activity}/mistet-lenken");
+        await page.GotoAsync($"{site.Address}/pamelding/{_activity}/mistet-lenken");
         await Submit(page, "Send meg lenken", ("epost", "solveig@senteret.example"));
-        await page.GotoAsync($"{site.Address}/pamelding/{activity}");
+        await page.GotoAsync($"{site.Address}/pamelding/{_activity}");
         await Submit(
             page,
             "Meld meg på",
@@ -79,7 +79,7 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
 
     private async Task WorkAndSignOut(IPage page)
     {
-        await page.GotoAsync($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "leader")}");
+        await page.GotoAsync($"{site.Address}/logg-inn?kode={await Visitor.IssueLink(site, "sagatun", "leader")}");
         await page.Locator("[name=delt]").First.CheckAsync();
         await Submit(page, await SiteInABrowser.SignInButton(page).InnerTextAsync());
         await KeepTheList(page);
@@ -90,7 +90,7 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
 
     private async Task KeepTheList(IPage page)
     {
-        await page.GotoAsync($"{Desk}/aktiviteter/{activity}/folk");
+        await page.GotoAsync($"{Desk}/aktiviteter/{_activity}/folk");
         await Submit(page, "Legg til", ("navn", "Torvald Moe"), ("kontakt", "torvald@senteret.example"));
         await Submit(page, "Legg til", ("navn", "Gunnhild Vik"), ("kontakt", "gunnhild@senteret.example"));
         await OpenFormOfFirstPerson(page, "Rett");
@@ -99,9 +99,9 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
         await OpenFormOfFirstPerson(page, "Egen lenke");
         await Submit(page, "Vis personens egen lenke");
         await Submit(page, "Lag en lenke");
-        doorLink = await page.Locator("#dor input[readonly]").InputValueAsync();
+        _doorLink = await page.Locator("#dor input[readonly]").InputValueAsync();
         await FindByName(page, "moe Torvald", "Torvald Moe");
-        await page.GotoAsync($"{Desk}/aktiviteter/{activity}/kursbevis");
+        await page.GotoAsync($"{Desk}/aktiviteter/{_activity}/kursbevis");
     }
 
     private async Task AnswerARequest(IPage page)
@@ -123,7 +123,7 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
 
     private async Task HelpAtTheDoor(IPage page)
     {
-        await page.GotoAsync(doorLink);
+        await page.GotoAsync(_doorLink);
         await Submit(page, "Åpne lista");
         await FindByName(page, "Solveig", "Solveig Lie");
         await page.GetByRole(AriaRole.Button, new() { Name = "Kryss av" }).ClickAsync();

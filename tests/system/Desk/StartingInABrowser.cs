@@ -13,7 +13,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
         IClassFixture<RunningGateway>
 {
     private const int Width = 320;
-    private readonly List<string> barriers = [];
+    private readonly List<string> _barriers = [];
 
     [BrowserFact, Trait("Size", "long")]
     public async Task first_sign_in_and_operator_pages_have_no_accessibility_violation_on_a_small_phone()
@@ -50,7 +50,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
 
         await context.ClearCookiesAsync();
         await SignInAsOperator(page, empty);
-        Assert.True(barriers.Count == 0, string.Join('\n', barriers));
+        Assert.True(_barriers.Count == 0, string.Join('\n', _barriers));
     }
 
     private async Task SignInAsOperator(IPage page, RunningGateway gateway)
@@ -71,10 +71,10 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
 
     private async Task Examine(IPage page)
     {
-        barriers.AddRange((await Axe.Violations(page)).Select(it => $"{page.Url}: {it}"));
+        _barriers.AddRange((await Axe.Violations(page)).Select(it => $"{page.Url}: {it}"));
         if (await page.EvaluateAsync<int>("document.documentElement.scrollWidth") > Width)
         {
-            barriers.Add($"{page.Url} is too wide");
+            _barriers.Add($"{page.Url} is too wide");
         }
     }
 }

@@ -53,7 +53,7 @@ public partial class WorkingInABrowser
     private async Task<IPage> BeginActivity(IBrowserContext context)
     {
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "varres", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "varres", "editor"));
         await page.GotoAsync($"{site.Address}/desk/varres/aktiviteter/ny");
         return page;
     }

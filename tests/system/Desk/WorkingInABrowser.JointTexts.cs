@@ -92,7 +92,7 @@ public partial class WorkingInABrowser
                 }
             );
             var page = await context.NewPageAsync();
-            await site.SignIn(page, await Visitor.Link(site, organisation, "leader"));
+            await site.SignIn(page, await Visitor.IssueLink(site, organisation, "leader"));
             return new(page, $"{site.Address}/desk/{organisation}");
         }
 

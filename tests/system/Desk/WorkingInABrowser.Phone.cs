@@ -24,7 +24,7 @@ public partial class WorkingInABrowser
             }
         );
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         foreach (
             var (form, mostFields) in new[]
             {

@@ -93,7 +93,7 @@ public partial class WorkingInABrowser
     private async Task<IPage> BeginUpdate(IBrowserContext context)
     {
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         await page.GotoAsync($"{site.Address}/desk/sagatun/saker/ny");
         return page;
     }

@@ -89,9 +89,9 @@ public partial class WorkingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
-        var form = $"{site.Address}/desk/sagatun/svar/ny";
-        await page.GotoAsync(form);
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
+        var formPath = $"{site.Address}/desk/sagatun/svar/ny";
+        await page.GotoAsync(formPath);
         await page.RouteAsync("**/ulagret?*", it => it.AbortAsync());
         await page.Locator("[name=tittel]").FillAsync(Typed);
         await page.GetByText("Ikke nett: tatt vare på her i nettleseren").WaitForAsync();
@@ -104,7 +104,7 @@ public partial class WorkingInABrowser
         await page.GotoAsync($"{site.Address}/desk/sagatun");
         var held = await delivery.Task.WaitAsync(TimeSpan.FromSeconds(60));
         await page.RouteAsync(
-            form,
+            formPath,
             async route =>
             {
                 var withoutTheText = await route.FetchAsync();
@@ -118,7 +118,7 @@ public partial class WorkingInABrowser
             new() { Times = 1 }
         );
 
-        await page.EvaluateAsync("(it) => location.assign(it)", form);
+        await page.EvaluateAsync("(it) => location.assign(it)", formPath);
 
         await Assertions.Expect(page.Locator("[name=tittel]")).ToHaveValueAsync(Typed);
     }
@@ -128,7 +128,7 @@ public partial class WorkingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         await page.GotoAsync($"{site.Address}/desk/sagatun/svar/ny");
         await page.EvaluateAsync("() => dispatchEvent(new Event('beforeunload'))");
 
@@ -147,7 +147,7 @@ public partial class WorkingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
-        await page.GotoAsync($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "editor")}");
+        await page.GotoAsync($"{site.Address}/logg-inn?kode={await Visitor.IssueLink(site, "sagatun", "editor")}");
         await page.GetByLabel("Andre bruker også denne maskinen").CheckAsync();
         await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         await page.GetByText("Du er logget inn").WaitForAsync();
@@ -181,7 +181,7 @@ public partial class WorkingInABrowser
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         await context.AddInitScriptAsync("Object.defineProperty(navigator, 'onLine', { value: false })");
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         await page.GotoAsync($"{site.Address}/desk/sagatun/svar/ny");
         var button = page.Locator("form[data-keep] button:not([type=button])").First;
 
@@ -202,7 +202,7 @@ public partial class WorkingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         await page.EvaluateAsync(
             """
             () => localStorage.setItem('desk:horing-ny', JSON.stringify({
@@ -272,7 +272,7 @@ public partial class WorkingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "leader"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "leader"));
         List<string> lost = [];
         foreach (var address in addresses)
         {

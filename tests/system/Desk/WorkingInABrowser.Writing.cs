@@ -130,11 +130,11 @@ public partial class WorkingInABrowser
     public async Task the_rich_text_editor_produces_the_expected_markdown_in_firefox()
     {
         await using var firefox = await Firefox.Start();
-        await firefox.Open($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "editor")}");
+        await firefox.Open($"{site.Address}/logg-inn?kode={await Visitor.IssueLink(site, "sagatun", "editor")}");
         await firefox.Run(
             "[...document.querySelectorAll('button')].find((it) => it.textContent.includes('Logg inn som')).click()"
         );
-        await firefox.Until("location.pathname.startsWith('/desk/')");
+        await firefox.WaitUntil("location.pathname.startsWith('/desk/')");
         await firefox.Open($"{site.Address}/desk/sagatun/saker/ny");
         await firefox.Run("document.querySelector('[name=tittel-nb]').focus()");
         await firefox.Type("Tur{Tab}{Tab}Bli med til {Control+b}elva{Control+b} nå{Enter}Kaffe");
@@ -144,7 +144,7 @@ public partial class WorkingInABrowser
         await firefox.Run(
             "[...document.querySelectorAll('button')].find((it) => it.textContent.trim() === 'Lagre uten å publisere').click()"
         );
-        await firefox.Until("document.body.textContent.includes('Utkastet er lagret.')");
+        await firefox.WaitUntil("document.body.textContent.includes('Utkastet er lagret.')");
 
         Assert.Equal(
             "Bli med til **fjorden** nå\n\n- Kaffe og te\n- Tur\n\nTakk!",
@@ -299,7 +299,7 @@ public partial class WorkingInABrowser
     private async Task<IPage> OpenItem(IBrowserContext context)
     {
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         await page.GotoAsync($"{site.Address}/desk/sagatun/saker/ny");
         return page;
     }

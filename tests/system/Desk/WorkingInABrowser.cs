@@ -20,11 +20,11 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     public async Task the_most_used_desk_pages_have_no_accessibility_violation() =>
         Assert.Equal(
             "",
-            await site.Barriers(
+            await site.FindBarriers(
                 ["/desk/sagatun", "/desk/sagatun/saker/ny"],
                 320,
                 ColorScheme.Light,
-                await Visitor.Link(site, "sagatun", "leader")
+                await Visitor.IssueLink(site, "sagatun", "leader")
             )
         );
 
@@ -42,7 +42,10 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
             }
         )
         {
-            Assert.Equal("", await site.Barriers(all, width, scheme, await Visitor.Link(site, "sagatun", "leader")));
+            Assert.Equal(
+                "",
+                await site.FindBarriers(all, width, scheme, await Visitor.IssueLink(site, "sagatun", "leader"))
+            );
         }
     }
 
@@ -80,7 +83,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
             )
         )!.Value.GetProperty("authenticatorId").GetString()!;
         var address = site.Address.Replace("127.0.0.1", "localhost", StringComparison.Ordinal); // passkeys belong to names, not to numbers
-        await page.GotoAsync($"{address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "leader")}");
+        await page.GotoAsync($"{address}/logg-inn?kode={await Visitor.IssueLink(site, "sagatun", "leader")}");
         await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         await PressAndWaitFor(page, "Lag passnøkkel", "Passnøkkelen er lagret");
         await page.GotoAsync($"{address}/desk/sagatun/meg");
@@ -114,7 +117,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     {
         await page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
         await page.GetByText(text).WaitForAsync();
-        await SiteInABrowser.UntilLoaded(page);
+        await SiteInABrowser.WaitUntilLoaded(page);
     }
 
     /// <summary>Until 0.4.0, a passkey's user handle named person and organisation.</summary>
@@ -135,7 +138,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Skriv en sak" }));
         await page.GetByLabel("Tittel").FillAsync("Halvferdig");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Jeg skrev lenge på dette.");
@@ -156,7 +159,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "editor"));
         await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Skriv en sak" }));
         await page.GetByLabel("Tittel").FillAsync("Tur");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Kl. 10.");
@@ -180,7 +183,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     {
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "sagatun", "leader"));
+        await site.SignIn(page, await Visitor.IssueLink(site, "sagatun", "leader"));
         List<string> addresses = [.. pages.Select(it => $"/desk/sagatun{it}"), "/logg-inn", "/logg-inn?kode=x"];
         foreach (
             var (list, parts) in new[]

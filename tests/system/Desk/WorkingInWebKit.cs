@@ -12,8 +12,8 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     [WebKitFact]
     public async Task staff_publish_a_joint_update_with_bold_text_and_photographs_in_webkit()
     {
-        var centre = await gateway.Centre();
-        var members = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => gateway.Member()));
+        var centre = await gateway.CreateCentre();
+        var members = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => gateway.CreateMember()));
         await using WebKit browser = new();
         await SignIn(browser, centre);
         var photograph = Path.Combine(browser.Folder, "tur.jpg");
@@ -43,8 +43,8 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     [WebKitFact]
     public async Task a_joint_response_can_be_answered_corrected_and_submitted_in_webkit()
     {
-        var centre = await gateway.Centre();
-        using var lead = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press(
             "Lagre",
@@ -80,7 +80,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
         var created = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(
-                await gateway.Centre(),
+                await gateway.CreateCentre(),
                 "2099-01-19T12:00",
                 "2099-01-19T14:00",
                 "Kaffe",
@@ -105,7 +105,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     private async Task SignIn(WebKit browser, string centre)
     {
         await browser.Start();
-        var code = await Visitor.Link(gateway, centre, "leader");
+        var code = await Visitor.IssueLink(gateway, centre, "leader");
         await browser.Open($"{gateway.Public.Http.BaseAddress}logg-inn?kode={code}&sprak=nb");
         await browser.Click("//button[starts-with(., 'Logg inn som')]");
         await browser.Find("//h1[. = 'Venter på deg']");

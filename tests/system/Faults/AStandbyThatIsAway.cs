@@ -51,7 +51,7 @@ public class AStandbyThatIsAway
         await Leave(postgres);
 
         var append = storage.Append(request);
-        while (!(await storage.Numbers($"SELECT 1::bigint AS number {Waiting}")).Any())
+        while (!(await storage.ReadNumbers($"SELECT 1::bigint AS number {Waiting}")).Any())
         {
             await Task.Delay(20);
         }
@@ -83,7 +83,7 @@ public class AStandbyThatIsAway
             "--database",
             $"{postgres.Connection};Command Timeout=3",
         ]);
-        await server.Started();
+        await server.WaitUntilStarted();
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         await Leave(postgres);
 

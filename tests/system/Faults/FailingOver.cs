@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Faults;
 [Trait("Size", "long")]
 public class FailingOver
 {
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(60);
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task a_failover_to_an_older_copy_stops_the_server_until_started_with_the_restored_option(
@@ -21,7 +21,7 @@ public class FailingOver
         string[] switches = ["--data", postgres.Data, "--port", "0", "--empty", "--database", postgres.Connection];
         await using (var server = Server.Begin(switches))
         {
-            await server.Started();
+            await server.WaitUntilStarted();
             Assert.Equal(HttpStatusCode.Created, await Put(server, "kbt"));
             await postgres.Stop();
             await postgres.SetAside();
@@ -32,7 +32,7 @@ public class FailingOver
             await postgres.FallBack();
             await postgres.StartAgain();
 
-            Assert.Equal(1, await server.Ended());
+            Assert.Equal(1, await server.WaitForExit());
             Assert.Contains(
                 "The database does not match the events known to this server",
                 server.Errors,
@@ -43,7 +43,7 @@ public class FailingOver
 
         await using (var unaware = Server.Begin(switches))
         {
-            Assert.Equal(1, await unaware.Ended());
+            Assert.Equal(1, await unaware.WaitForExit());
             Assert.Contains(
                 "start once with --restored",
                 Assert.Single(unaware.Errors.Split('\n')),
@@ -53,7 +53,7 @@ public class FailingOver
 
         await using (var restored = Server.Begin([.. switches, "--restored"]))
         {
-            await restored.Started();
+            await restored.WaitUntilStarted();
             Assert.Equal(HttpStatusCode.OK, (await restored.Client.GetAsync("/v1/centres/kbt")).StatusCode);
             Assert.Equal(HttpStatusCode.NotFound, (await restored.Client.GetAsync("/v1/centres/sagatun")).StatusCode);
             Assert.Equal(HttpStatusCode.Created, await Put(restored, "sagatun"));
@@ -61,7 +61,7 @@ public class FailingOver
         }
 
         await using var next = Server.Begin(switches);
-        await next.Started();
+        await next.WaitUntilStarted();
         Trials.Note($"a failover to an older copy beneath a running program, {kind}: noticed");
     }
 
@@ -73,7 +73,7 @@ public class FailingOver
         string[] switches = ["--data", postgres.Data, "--port", "0", "--empty", "--database", postgres.Connection];
         await using (var server = Server.Begin(switches))
         {
-            await server.Started();
+            await server.WaitUntilStarted();
             await postgres.Stop();
             await postgres.SetAside();
             await postgres.StartAgain();
@@ -86,7 +86,7 @@ public class FailingOver
         await postgres.StartAgain();
         await using var unaware = Server.Begin(switches);
 
-        Assert.Equal(1, await unaware.Ended());
+        Assert.Equal(1, await unaware.WaitForExit());
         Assert.Contains(
             "start once with --restored",
             Assert.Single(unaware.Errors.Split('\n')),
@@ -104,12 +104,12 @@ public class FailingOver
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();
         await using var server = Server.Begin(SiloOn(postgres));
-        await server.Started();
+        await server.WaitUntilStarted();
         await postgres.Stop();
 
         server.Signal("TERM");
 
-        Assert.Equal(0, await server.Ended(TimeSpan.FromSeconds(60)));
+        Assert.Equal(0, await server.WaitForExit(TimeSpan.FromSeconds(60)));
         Assert.True(File.Exists(Path.Combine(postgres.Data, "anchors.newest")));
         Trials.Note($"a silo that is stopped while its database is away, {kind}: ends in time");
     }
@@ -123,7 +123,7 @@ public class FailingOver
         var switches = SiloOn(postgres);
         await using (var server = Server.Begin(switches))
         {
-            await server.Started();
+            await server.WaitUntilStarted();
             await postgres.Stop();
             await postgres.SetAside();
             await postgres.StartAgain();
@@ -138,7 +138,7 @@ public class FailingOver
         await postgres.StartAgain();
         await using var unaware = Server.Begin(switches);
 
-        Assert.Equal(1, await unaware.Ended());
+        Assert.Equal(1, await unaware.WaitForExit());
         Assert.Contains(
             "start once with --restored",
             Assert.Single(unaware.Errors.Split('\n')),
@@ -172,7 +172,7 @@ public class FailingOver
     /// <summary>Creates a centre, again and again while the database is not back.</summary>
     private static async Task<HttpStatusCode> Put(Server server, string centre)
     {
-        using CancellationTokenSource late = new(patience);
+        using CancellationTokenSource timeLimit = new(timeout);
         while (true)
         {
             using var answer = await Story.PutCentre(server.Operator, centre);
@@ -181,7 +181,7 @@ public class FailingOver
                 return answer.StatusCode;
             }
 
-            await Task.Delay(100, late.Token);
+            await Task.Delay(100, timeLimit.Token);
         }
     }
 }

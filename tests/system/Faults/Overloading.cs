@@ -22,7 +22,7 @@ public class Overloading
     /// About twice as many requests as the server lets run and wait. Each holds a socket, and a test host that runs out
     /// of file descriptors crashes with "Out of memory".
     /// </summary>
-    private const int MostUnanswered = 1500;
+    private const int MaxUnanswered = 1500;
 
     private static readonly TimeSpan storm = TimeSpan.FromSeconds(Trials.Size(4, 10, 30));
     private static readonly TimeSpan calm = TimeSpan.FromSeconds(Trials.Size(2, 3, 5));
@@ -30,9 +30,9 @@ public class Overloading
     [Theory, OnDatabases]
     public async Task tenfold_overload_gets_503_responses_and_the_server_recovers_afterwards(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         // Each request that waits has a connection of its own here, and what is told of is how requests are refused.
-        await using var server = await Server.On(database, [.. Rounds.Switches, "--connections", "0"]);
+        await using var server = await Server.StartOn(database, [.. Rounds.Switches, "--connections", "0"]);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         var issued = await server.Operator.PostAsJsonAsync(
             "/v1/keys",
@@ -43,7 +43,7 @@ public class Overloading
                 role = "editor",
             }
         );
-        using var client = server.With(
+        using var client = server.CreateClient(
             (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()
         );
         var sustainable = await Sustainable(client);
@@ -107,7 +107,7 @@ public class Overloading
     }
 
     /// <summary>
-    /// So many come each second, in fifty waves. Those beyond <see cref="MostUnanswered"/> stay away.
+    /// So many come each second, in fifty waves. Those beyond <see cref="MaxUnanswered"/> stay away.
     /// </summary>
     private static async Task<IReadOnlyCollection<Answer>> Come(HttpClient client, int aSecond, TimeSpan length)
     {
@@ -119,7 +119,7 @@ public class Overloading
             for (var due = (int)(Stopwatch.GetElapsedTime(began).TotalSeconds * aSecond); come < due; come++)
             {
                 var unanswered = coming.Count - answers.Count;
-                if (unanswered < MostUnanswered)
+                if (unanswered < MaxUnanswered)
                 {
                     coming.Add(Task.Run(async () => answers.Enqueue(await Write(client))));
                 }

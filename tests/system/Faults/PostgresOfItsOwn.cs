@@ -7,11 +7,11 @@ namespace NetworkBackend.Tests.Faults;
 /// <summary>A PostgreSQL server of one test, which may die or stop and start again.</summary>
 internal sealed class PostgresOfItsOwn : IDisposable
 {
-    private readonly string _folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
     private Process? _again;
 
     /// <summary>A folder for the data of what runs on it.</summary>
-    public string Data { get; } = Databases.Folder();
+    public string Data { get; } = Databases.CreateFolder();
 
     /// <summary>A connection string.</summary>
     public string Connection { get; private set; } = "";
@@ -81,14 +81,14 @@ internal sealed class PostgresOfItsOwn : IDisposable
     {
         var pid = int.Parse((await File.ReadAllLinesAsync(PidFile))[0], CultureInfo.InvariantCulture);
         await Shell($"kill -{signal} {pid}");
-        using CancellationTokenSource patience = new(TimeSpan.FromSeconds(60));
+        using CancellationTokenSource timeout = new(TimeSpan.FromSeconds(60));
         while (
             Process
                 .GetProcessesByName("postgres")
                 .Any(it => CommandFolder(it) == _folder && (signal != "KILL" || it.Id != pid))
         )
         {
-            await Task.Delay(20, patience.Token);
+            await Task.Delay(20, timeout.Token);
         }
     }
 

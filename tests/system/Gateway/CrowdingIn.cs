@@ -21,8 +21,8 @@ public class CrowdingIn
     [Fact]
     public async Task a_full_request_queue_returns_503_immediately_and_still_serves_a_cached_feed()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(
             database,
             new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-commit:wait:1500" },
             switches
@@ -62,8 +62,8 @@ public class CrowdingIn
     [Fact]
     public async Task slow_request_bodies_do_not_block_other_writes()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, switches);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database, switches);
         List<TcpClient> slow = [];
         for (var i = 0; i < 6; i++)
         {
@@ -93,13 +93,13 @@ public class CrowdingIn
     [Fact]
     public async Task one_client_address_can_take_only_half_of_the_request_capacity()
     {
-        using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
+        using RequestLimiter limiter = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
         ClientKey one = new(null, 1, 1),
             other = new(null, 2, 2);
-        var taken = await Enter(crowd, one, 4, reads: false);
+        var taken = await Enter(limiter, one, 4, reads: false);
         Assert.DoesNotContain(null, taken);
-        Assert.Null(await crowd.AcquireCapacity(one, reads: false, CancellationToken.None));
-        var waiting = crowd.AcquireCapacity(other, reads: false, CancellationToken.None);
+        Assert.Null(await limiter.AcquireCapacity(one, reads: false, CancellationToken.None));
+        var waiting = limiter.AcquireCapacity(other, reads: false, CancellationToken.None);
         taken[0]!.Dispose();
         using (var stay = await waiting)
         {
@@ -107,29 +107,31 @@ public class CrowdingIn
         }
 
         taken.Skip(1).ToList().ForEach(it => it!.Dispose());
-        Assert.Equal(0, crowd.ClientCount);
+        Assert.Equal(0, limiter.ClientCount);
     }
 
     [Fact]
     public async Task the_request_limiter_reserves_slots_for_writes_however_many_reads_wait()
     {
-        using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
+        using RequestLimiter limiter = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
         ClientKey one = new(null, 1, 1);
-        var taken = await Enter(crowd, one, 3, reads: true);
-        Assert.Null(await crowd.AcquireCapacity(one, reads: true, CancellationToken.None));
+        var taken = await Enter(limiter, one, 3, reads: true);
+        Assert.Null(await limiter.AcquireCapacity(one, reads: true, CancellationToken.None));
         var waiting = Enumerable
             .Range(2, 3)
-            .Select(it => crowd.AcquireCapacity(new(null, (ulong)it, 0), reads: true, CancellationToken.None).AsTask())
+            .Select(it =>
+                limiter.AcquireCapacity(new(null, (ulong)it, 0), reads: true, CancellationToken.None).AsTask()
+            )
             .ToArray();
-        Assert.Null(await crowd.AcquireCapacity(new(null, 9, 0), reads: true, CancellationToken.None));
+        Assert.Null(await limiter.AcquireCapacity(new(null, 9, 0), reads: true, CancellationToken.None));
 
-        var writing = crowd.AcquireCapacity(one, reads: false, CancellationToken.None);
+        var writing = limiter.AcquireCapacity(one, reads: false, CancellationToken.None);
         Assert.True(writing.IsCompleted);
         Assert.All(waiting, it => Assert.False(it.IsCompleted));
         (await writing)!.Dispose();
         taken.ForEach(it => it!.Dispose());
         (await Task.WhenAll(waiting)).ToList().ForEach(it => it!.Dispose());
-        Assert.Equal(0, crowd.ClientCount);
+        Assert.Equal(0, limiter.ClientCount);
     }
 
     /// <summary>
@@ -138,7 +140,7 @@ public class CrowdingIn
     [Fact]
     public async Task the_request_limiter_keeps_its_limits_and_leaks_nothing_under_random_cancellation()
     {
-        using RequestLimiter crowd = new(new() { RequestsAtOnce = 8, RequestsWaiting = 100 }, TestClock.Provider);
+        using RequestLimiter limiter = new(new() { RequestsAtOnce = 8, RequestsWaiting = 100 }, TestClock.Provider);
         int[] inside = [0, 0],
             most = [0, 0];
         await Task.WhenAll(
@@ -153,7 +155,7 @@ public class CrowdingIn
                         {
                             using CancellationTokenSource gone = new();
                             var reads = random.Next(2);
-                            var entering = crowd.AcquireCapacity(who, reads == 1, gone.Token);
+                            var entering = limiter.AcquireCapacity(who, reads == 1, gone.Token);
                             if (random.Next(4) == 0)
                             {
                                 await gone.CancelAsync();
@@ -177,11 +179,11 @@ public class CrowdingIn
 
         Assert.InRange(most[0], 1, 8);
         Assert.InRange(most[1], 1, 6);
-        Assert.Equal(0, crowd.ClientCount);
+        Assert.Equal(0, limiter.ClientCount);
     }
 
     private static async Task<List<RequestLimiter.CapacityLease?>> Enter(
-        RequestLimiter crowd,
+        RequestLimiter limiter,
         ClientKey who,
         int times,
         bool reads
@@ -190,17 +192,17 @@ public class CrowdingIn
         List<RequestLimiter.CapacityLease?> taken = [];
         for (var i = 0; i < times; i++)
         {
-            taken.Add(await crowd.AcquireCapacity(who, reads, CancellationToken.None));
+            taken.Add(await limiter.AcquireCapacity(who, reads, CancellationToken.None));
         }
 
         return taken;
     }
 
-    private static void InterlockedMax(ref int most, int number)
+    private static void InterlockedMax(ref int maximum, int number)
     {
-        for (var seen = Volatile.Read(ref most); number > seen; )
+        for (var seen = Volatile.Read(ref maximum); number > seen; )
         {
-            seen = Interlocked.CompareExchange(ref most, number, seen) is var now && now == seen ? number : now;
+            seen = Interlocked.CompareExchange(ref maximum, number, seen) is var now && now == seen ? number : now;
         }
     }
 }

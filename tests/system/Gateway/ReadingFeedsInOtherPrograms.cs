@@ -119,11 +119,11 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
 
     private async Task<(string Centre, List<Reply> Updates)> Posted(int count)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         List<Reply> updates = [];
         for (var i = 0; i < count; i++)
         {
-            updates.Add(await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}: «æøå» <b> & 👩‍⚕️"));
+            updates.Add(await RunningGateway.PublishUpdate(gateway.Operator, centre, $"Nr {i}: «æøå» <b> & 👩‍⚕️"));
         }
 
         return (centre, updates);

@@ -15,7 +15,7 @@ internal static class Answers
     ];
 
     /// <summary>Every body, by its address.</summary>
-    public static async Task<IReadOnlyList<string>> Of(Server server, string cursor)
+    public static async Task<IReadOnlyList<string>> ReadAll(Server server, string cursor)
     {
         List<string> bodies = [];
         foreach (var list in lists.Append(cursor))

@@ -18,26 +18,26 @@ public class EncryptingEarlierPictures
         string variant
     )
     {
-        await using var data = await GoldenData.Of(release, variant);
+        await using var data = await GoldenData.Load(release, variant);
         var files = await PlainFiles(data.Home);
         var erased = files[0];
-        var backup = Path.Combine(Databases.Folder(), "backup");
-        Assert.Equal(0, (await data.Home.Ask("--backup-to", backup, "--with-secrets")).Code);
+        var backup = Path.Combine(Databases.CreateFolder(), "backup");
+        Assert.Equal(0, (await data.Home.RunCommand("--backup-to", backup, "--with-secrets")).Code);
 
-        Assert.Equal(137, (await data.Home.Dies("picture-encrypted", visit: 3, "--prepare")).Code);
+        Assert.Equal(137, (await data.Home.RunUntilKilled("picture-encrypted", visit: 3, "--prepare")).Code);
 
         Assert.Equal(files.Length, (await PlainFiles(data.Home)).Length);
         await using (var upgraded = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant)))
         {
             await Serves(upgraded, data.OperatorKey, files);
-            using var client = upgraded.With(data.OperatorKey);
+            using var client = upgraded.CreateClient(data.OperatorKey);
             using var deleted = await client.DeleteAsync($"/v1/pictures/{erased.Picture}");
             Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
             Assert.Equal(0, await upgraded.Stop());
         }
 
-        await using var other = await Installation.Nowhere(data.Home.Kind);
-        Assert.Equal(0, (await other.Ask("--restore-from", backup)).Code);
+        await using var other = await Installation.Nonexistent(data.Home.Kind);
+        Assert.Equal(0, (await other.RunCommand("--restore-from", backup)).Code);
         File.Copy(
             Path.Combine(data.Home.Folder, DataFiles.Erased),
             Path.Combine(other.Folder, DataFiles.Erased),
@@ -45,27 +45,27 @@ public class EncryptingEarlierPictures
         );
         await using var restored = await other.StartAt(GoldenAnswers.TimeOf(release, variant).AddMinutes(5));
         await Serves(restored, data.OperatorKey, files.RemoveAll(it => it.Picture == erased.Picture));
-        using var staff = restored.With(data.OperatorKey);
+        using var staff = restored.CreateClient(data.OperatorKey);
         Assert.Equal(HttpStatusCode.NotFound, (await staff.GetAsync(erased.Address)).StatusCode);
     }
 
     [PostgresFact]
     public async Task old_pictures_are_still_served_after_a_migration_to_postgres()
     {
-        await using var data = GoldenData.Of(release);
-        await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
+        await using var data = GoldenData.Load(release);
+        await using var target = await Installation.Nonexistent(DatabaseKind.Postgres);
         var files = await PlainFiles(data.Home);
 
-        Assert.Equal(0, (await data.Home.Ask([.. there.Places[2..], "--move-to", there.Folder])).Code);
+        Assert.Equal(0, (await data.Home.RunCommand([.. target.Places[2..], "--move-to", target.Folder])).Code);
 
-        await using var moved = await there.StartAt(GoldenAnswers.TimeOf(release));
+        await using var moved = await target.StartAt(GoldenAnswers.TimeOf(release));
         await Serves(moved, data.OperatorKey, files);
     }
 
     private static async Task Serves(Server server, string key, ImmutableArray<PlainFile> files)
     {
         Assert.NotEmpty(files);
-        using var client = server.With(key);
+        using var client = server.CreateClient(key);
         foreach (var file in files)
         {
             Assert.Equal(file.Content, await client.GetByteArrayAsync(file.Address));
@@ -74,7 +74,7 @@ public class EncryptingEarlierPictures
 
     private static async Task<ImmutableArray<PlainFile>> PlainFiles(Installation home)
     {
-        await using var database = OpenStorage.Reach(
+        await using var database = OpenStorage.Connect(
             new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection }
         );
         return await database.Read(

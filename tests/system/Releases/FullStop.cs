@@ -11,7 +11,7 @@ internal static class FullStop
     /// </summary>
     public static async Task<MigrationScript?> After(Release release)
     {
-        await using var data = GoldenData.Of(release);
+        await using var data = GoldenData.Load(release);
         return After(
             data.Rows("SELECT number FROM schema_script")
                 .Select(it => Convert.ToInt32(it[0], CultureInfo.InvariantCulture))

@@ -178,7 +178,7 @@ internal static partial class GoldenAnswers
 
     private static HttpClient Client(Server server, string key, string audience)
     {
-        var client = server.With(null);
+        var client = server.CreateClient(null);
         client.DefaultRequestHeaders.Authorization =
             audience == Operator ? new AuthenticationHeaderValue("Bearer", key) : null;
         return client;

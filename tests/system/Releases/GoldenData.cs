@@ -23,9 +23,9 @@ internal sealed class GoldenData : IAsyncDisposable
 
     public string OperatorKey => File.ReadAllText(Path.Combine(Home.Folder, "operator.key")).Trim();
 
-    public static GoldenData Of(Release release)
+    public static GoldenData Load(Release release)
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         ZipFile.ExtractToDirectory(release.Data, folder);
         return new(folder);
     }
@@ -33,9 +33,9 @@ internal sealed class GoldenData : IAsyncDisposable
     /// <summary>
     /// One of a release's <see cref="Release.Variants"/>, in a database of its own where it was one of PostgreSQL.
     /// </summary>
-    public static async Task<GoldenData> Of(Release release, string variant)
+    public static async Task<GoldenData> Load(Release release, string variant)
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         ZipFile.ExtractToDirectory(release.DataOf(variant), folder);
         var dump = Path.Combine(folder, "network.sql");
         if (!File.Exists(dump))
@@ -43,7 +43,7 @@ internal sealed class GoldenData : IAsyncDisposable
             return new(folder);
         }
 
-        var empty = await Installation.Empty(DatabaseKind.Postgres);
+        var empty = await Installation.CreateEmpty(DatabaseKind.Postgres);
         Directory.Delete(empty.Folder);
         Installation home = new(DatabaseKind.Postgres, folder, empty.Connection);
         await Postgres("psql", home, "-q", "-v", "ON_ERROR_STOP=1", "-f", dump);

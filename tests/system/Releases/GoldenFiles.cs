@@ -19,8 +19,8 @@ public sealed class GoldenFiles : IAsyncLifetime
 
         if (Release.Current.Lacks(Release.Current.Description))
         {
-            await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-            await using var server = await Server.On(database);
+            await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+            await using var server = await Server.StartOn(database);
             await File.WriteAllTextAsync(
                 Release.Current.Description,
                 await server.Client.GetStringAsync("/openapi/v1.json")
@@ -43,7 +43,7 @@ public sealed class GoldenFiles : IAsyncLifetime
 
     private static async Task WriteData()
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         await using (
             var server = Server.Begin([
                 "--data",
@@ -56,7 +56,7 @@ public sealed class GoldenFiles : IAsyncLifetime
             ])
         )
         {
-            await server.Started();
+            await server.WaitUntilStarted();
             await new GoldenStory(server.Operator).Tell();
             Assert.Equal(0, await server.Stop());
         }
@@ -66,7 +66,7 @@ public sealed class GoldenFiles : IAsyncLifetime
 
     private static async Task WritePostgresData()
     {
-        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var home = await Installation.CreateEmpty(DatabaseKind.Postgres);
         await using (
             var server = Server.Begin([
                 .. home.Places,
@@ -78,7 +78,7 @@ public sealed class GoldenFiles : IAsyncLifetime
             ])
         )
         {
-            await server.Started();
+            await server.WaitUntilStarted();
             await new GoldenStory(server.Operator).Tell();
             Assert.Equal(0, await server.Stop());
         }
@@ -89,7 +89,7 @@ public sealed class GoldenFiles : IAsyncLifetime
     /// <summary>Of a process that found all this when it started.</summary>
     private static async Task WriteAnswers(string variant)
     {
-        await using var data = await GoldenData.Of(Release.Current, variant);
+        await using var data = await GoldenData.Load(Release.Current, variant);
         await using var server = await data.Home.Start();
         foreach (var audience in new[] { GoldenAnswers.Public, GoldenAnswers.Operator })
         {

@@ -3,9 +3,9 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>Changes whose events name the centre that made them, which the operator's do not.</summary>
 internal sealed partial class GoldenStory
 {
-    private async Task ChangesByACentre()
+    private async Task RecordChangesByACentre()
     {
-        var (_, key) = await PersonWithKey("Gro Nordmann", "kbt");
+        var (_, key) = await CreatePersonWithKey("Gro Nordmann", "kbt");
         var walk = await Send(
             "/v1/activities",
             new
@@ -24,22 +24,22 @@ internal sealed partial class GoldenStory
         );
         await Send(HttpMethod.Post, $"{walk}/organisers/sagatun/accept");
         await Send(HttpMethod.Post, $"{walk}/confirm");
-        await As(key, HttpMethod.Patch, walk, new { title = "Sommertur" });
+        await SendAs(key, HttpMethod.Patch, walk, new { title = "Sommertur" });
         var profile = new
         {
             kind = "gathering",
             title = "Sommertur",
             place = "Ladestien",
         };
-        await As(key, HttpMethod.Patch, walk, new { profile });
+        await SendAs(key, HttpMethod.Patch, walk, new { profile });
         var nextDay = new
         {
             to = "physical",
             starts = "2099-08-04T18:00",
             reason = "Regn",
         };
-        await As(key, HttpMethod.Post, $"{walk}/shape", nextDay);
-        await As(key, HttpMethod.Post, $"{walk}/door-link");
+        await SendAs(key, HttpMethod.Post, $"{walk}/shape", nextDay);
+        await SendAs(key, HttpMethod.Post, $"{walk}/door-link");
 
         var consultation = await Send(
             "/v1/consultations",
@@ -51,6 +51,6 @@ internal sealed partial class GoldenStory
                 deadline = Later,
             }
         );
-        await As(key, HttpMethod.Patch, consultation, new { reference = "26/2" });
+        await SendAs(key, HttpMethod.Patch, consultation, new { reference = "26/2" });
     }
 }

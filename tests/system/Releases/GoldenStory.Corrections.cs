@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>Texts that were erased after a correction, and what people ask the organisations to do.</summary>
 internal sealed partial class GoldenStory
 {
-    private async Task ErasedTexts()
+    private async Task RecordErasedTexts()
     {
         await Send(
             HttpMethod.Put,
@@ -81,7 +81,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{past}/minutes/redactions", new { version = 1, reason = "Et navn" });
     }
 
-    private async Task Offerings()
+    private async Task RecordOfferings()
     {
         object[] mondays =
         [
@@ -119,7 +119,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{cafe}/publish");
     }
 
-    private async Task Recommendations()
+    private async Task RecordRecommendations()
     {
         var report = await Send(
             "/v1/updates",
@@ -131,16 +131,16 @@ internal sealed partial class GoldenStory
             }
         );
         await Send(HttpMethod.Post, $"{report}/publish");
-        var there = $"{report}/recommendations";
+        var path = $"{report}/recommendations";
         await Send(
             HttpMethod.Put,
-            there,
+            path,
             new { items = new[] { new { text = "Kari Nordmann bør bli spurt.", service = "trondheim" } } },
             "If-None-Match"
         );
         await Send(
             HttpMethod.Put,
-            there,
+            path,
             new
             {
                 items = new[]
@@ -157,7 +157,7 @@ internal sealed partial class GoldenStory
         );
         await Send(
             HttpMethod.Put,
-            $"{there}/1/answer",
+            $"{path}/1/answer",
             new
             {
                 answer = "will-do",
@@ -165,14 +165,14 @@ internal sealed partial class GoldenStory
                 again = "2099-09-01",
             }
         );
-        await Send(HttpMethod.Post, $"{there}/1/seen", new { text = "Det er gjort." });
+        await Send(HttpMethod.Post, $"{path}/1/seen", new { text = "Det er gjort." });
     }
 
     /// <summary>A centre answers a hearing that another one registered, after it said that it would not.</summary>
-    private async Task TakenConsultation()
+    private async Task RecordTakenConsultation()
     {
-        var (_, key) = await PersonWithKey("Siri Hansen", "sagatun");
-        var there = await Send(
+        var (_, key) = await CreatePersonWithKey("Siri Hansen", "sagatun");
+        var path = await Send(
             "/v1/consultations",
             new
             {
@@ -182,13 +182,13 @@ internal sealed partial class GoldenStory
                 deadline = Later,
             }
         );
-        await Send(HttpMethod.Post, $"{there}/open");
-        await As(key, HttpMethod.Post, $"{there}/centres/sagatun/decline", new { });
-        await As(key, HttpMethod.Post, $"{there}/centres/sagatun/reconsider", new { });
-        await As(
+        await Send(HttpMethod.Post, $"{path}/open");
+        await SendAs(key, HttpMethod.Post, $"{path}/centres/sagatun/decline", new { });
+        await SendAs(key, HttpMethod.Post, $"{path}/centres/sagatun/reconsider", new { });
+        await SendAs(
             key,
             HttpMethod.Post,
-            $"{there}/response",
+            $"{path}/response",
             new
             {
                 lead = "sagatun",
@@ -203,14 +203,14 @@ internal sealed partial class GoldenStory
         );
         await Send(
             HttpMethod.Put,
-            $"{there}/response/sections/1",
+            $"{path}/response/sections/1",
             new { title = "Innledning", text = "Vi støtter forslaget." },
             "If-Match",
             "\"1\""
         );
         await Send(
             HttpMethod.Post,
-            $"{there}/response/redactions",
+            $"{path}/response/redactions",
             new
             {
                 part = "section",
@@ -219,13 +219,13 @@ internal sealed partial class GoldenStory
                 reason = "Et navn",
             }
         );
-        await Send(HttpMethod.Post, $"{there}/response/sections/2/move", new { before = 1 });
+        await Send(HttpMethod.Post, $"{path}/response/sections/2/move", new { before = 1 });
     }
 
     /// <summary>
     /// Somebody asks what a centre has about them, and wants it erased. Their activity has a message for everybody.
     /// </summary>
-    private async Task RequestedData()
+    private async Task RecordRequestedData()
     {
         var evening = await Send(
             "/v1/activities",
@@ -251,7 +251,7 @@ internal sealed partial class GoldenStory
                 phone = "22 33 44 55",
             }
         );
-        using var leader = await AtTheDesk("Nina Nordmann", "leader");
+        using var leader = await SignInAtDesk("Nina Nordmann", "leader");
 
         // Without a mail server, the page has no form for messages.
         await leader.Send(
@@ -270,21 +270,21 @@ internal sealed partial class GoldenStory
         await leader.Press("Slett alt for godt");
     }
 
-    private async Task EndedCredentials()
+    private async Task RecordEndedCredentials()
     {
-        using var colleague = await AtTheDesk("Eva Vikar", "editor");
+        using var colleague = await SignInAtDesk("Eva Vikar", "editor");
         await colleague.Follow("Meg");
         await colleague.Follow("Logg ut overalt");
         await colleague.Press("Logg ut overalt");
 
-        var role = $"/v1/centres/kbt/staff/{colleague.CurrentId}";
-        await Send(HttpMethod.Delete, role);
-        await Send(HttpMethod.Put, role, new { role = "reader" });
+        var rolePath = $"/v1/centres/kbt/staff/{colleague.CurrentId}";
+        await Send(HttpMethod.Delete, rolePath);
+        await Send(HttpMethod.Put, rolePath, new { role = "reader" });
     }
 
-    private async Task<Visitor> AtTheDesk(string name, string role)
+    private async Task<Visitor> SignInAtDesk(string name, string role)
     {
-        var person = await Id(HttpMethod.Post, "/v1/persons", new { name });
+        var person = await SendAndReadId(HttpMethod.Post, "/v1/persons", new { name });
         await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{person}", new { role });
         using var link = await Send(
             HttpMethod.Post,

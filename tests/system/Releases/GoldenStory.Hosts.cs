@@ -3,11 +3,11 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>What happens in the house of Havang, which is closed at Christmas in 2099.</summary>
 internal sealed partial class GoldenStory
 {
-    private async Task BorrowedHouse()
+    private async Task RecordBorrowedHouse()
     {
         var location = new { kind = "house", centre = "havang" };
         string[] days = ["2026-01-05", "2099-12-28"];
-        var course = await Id(
+        var course = await SendAndReadId(
             HttpMethod.Post,
             "/v1/activities",
             new
@@ -32,7 +32,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"/v1/activities/{course}/confirm");
         await Send(HttpMethod.Post, $"/v1/activities/{course}/organisers/ks/leave");
         await Send(HttpMethod.Post, $"/v1/activities/{course}/hold", new { attended = new { physical = 6 } });
-        using var staff = await AtTheDesk("Tove Nordmann", "editor");
+        using var staff = await SignInAtDesk("Tove Nordmann", "editor");
         await staff.Open($"/desk/kbt/aktiviteter/{course}");
         await staff.Press("Det går likevel");
         await staff.Press("Ja, de har sagt ja");

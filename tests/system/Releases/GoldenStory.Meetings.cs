@@ -10,9 +10,9 @@ namespace NetworkBackend.Tests.Releases;
 /// </summary>
 internal sealed partial class GoldenStory
 {
-    private async Task Meetings()
+    private async Task RecordMeetings()
     {
-        var kari = await PersonWithKey("Kari Nordmann", "kbt");
+        var kari = await CreatePersonWithKey("Kari Nordmann", "kbt");
         var day = await Send(
             "/v1/activities",
             new
@@ -42,7 +42,7 @@ internal sealed partial class GoldenStory
         var hers = await Send($"{day}/registrations", new { mode = "physical", party = 1 }, kari.Key);
         var waits = await Send(
             $"{day}/registrations",
-            new { mode = "physical", person = (await PersonWithKey("Per Hansen", "sagatun")).Id }
+            new { mode = "physical", person = (await CreatePersonWithKey("Per Hansen", "sagatun")).Id }
         );
         await Send(HttpMethod.Post, $"{hers}/cancel");
         await Send(HttpMethod.Post, $"{waits}/accept");
@@ -63,7 +63,7 @@ internal sealed partial class GoldenStory
         );
         await Send(HttpMethod.Post, $"{past}/confirm");
         await Send(HttpMethod.Post, $"{past}/hold");
-        await Evaluated(past);
+        await RecordEvaluation(past);
         await Send(
             HttpMethod.Put,
             $"{past}/minutes",
@@ -71,15 +71,15 @@ internal sealed partial class GoldenStory
             "If-None-Match"
         );
         await Send(HttpMethod.Post, $"{past}/report");
-        await ChangedPlace();
+        await RecordChangedPlace();
     }
 
-    private async Task Evaluated(string there)
+    private async Task RecordEvaluation(string path)
     {
         var questions = new[] { new { key = "overall" }, new { key = "best" } };
         await Send(
             HttpMethod.Put,
-            $"{there}/evaluation",
+            $"{path}/evaluation",
             new
             {
                 questions,
@@ -88,7 +88,7 @@ internal sealed partial class GoldenStory
             },
             "If-None-Match"
         );
-        using var made = await Send(HttpMethod.Post, $"{there}/evaluation/codes", new { count = 3 });
+        using var made = await Send(HttpMethod.Post, $"{path}/evaluation/codes", new { count = 3 });
         foreach (
             var code in Regex
                 .Matches(await made.Content.ReadAsStringAsync(), "[0-9A-Z]{4}(-[0-9A-Z]{4}){3}")
@@ -96,18 +96,18 @@ internal sealed partial class GoldenStory
         )
         {
             object[] answers = [new { key = "overall", value = 4 }, new { key = "best", text = "Kari Nordmann" }];
-            await Send(HttpMethod.Post, $"{there}/evaluation/answers", new { code, answers });
+            await Send(HttpMethod.Post, $"{path}/evaluation/answers", new { code, answers });
         }
 
-        await Send(HttpMethod.Post, $"{there}/evaluation/close");
-        await Send(HttpMethod.Post, $"{there}/evaluation/redactions", new { reason = "Et navn" });
+        await Send(HttpMethod.Post, $"{path}/evaluation/close");
+        await Send(HttpMethod.Post, $"{path}/evaluation/redactions", new { reason = "Et navn" });
     }
 
-    private async Task NewsFromElsewhere()
+    private async Task RecordNewsFromElsewhere()
     {
         await using var elsewhere = ScriptedServer.Start();
         void Serve(string path, params string[] items) =>
-            elsewhere.Answers(
+            elsewhere.SetAnswer(
                 path,
                 "200 OK\nContent-Type: application/rss+xml",
                 System.Text.Encoding.UTF8.GetBytes(
@@ -133,7 +133,7 @@ internal sealed partial class GoldenStory
             }
         );
         await Send(HttpMethod.Post, $"{site}/poll");
-        await Until("/v1/updates?centre=havang&limit=20", it => it.GetProperty("items").GetArrayLength() >= 2);
+        await WaitUntil("/v1/updates?centre=havang&limit=20", it => it.GetProperty("items").GetArrayLength() >= 2);
         var copy = await Send(
             "/v1/centres/havang/sources",
             new
@@ -177,7 +177,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Put, "/v1/external-updates/havang/a1", mirrored);
     }
 
-    private async Task Webhooks()
+    private async Task RecordWebhooks()
     {
         var stays = await Send(
             "/v1/webhooks",
@@ -189,7 +189,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Patch, stays, new { disabled = false });
         await Send(HttpMethod.Patch, stays, new { disabled = true });
         await Send(HttpMethod.Delete, await Send("/v1/webhooks", new { url = "https://example.org/gone" }));
-        var key = await Id(
+        var key = await SendAndReadId(
             HttpMethod.Post,
             "/v1/keys",
             new
@@ -202,9 +202,9 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"/v1/keys/{key}/rotate", new { overlapHours = 1 });
     }
 
-    private async Task<(string Id, string Key)> PersonWithKey(string name, string centre)
+    private async Task<(string Id, string Key)> CreatePersonWithKey(string name, string centre)
     {
-        var person = await Id(HttpMethod.Post, "/v1/persons", new { name });
+        var person = await SendAndReadId(HttpMethod.Post, "/v1/persons", new { name });
         await Send(HttpMethod.Put, $"/v1/centres/{centre}/staff/{person}", new { role = "editor" });
         using var issued = await Send(
             HttpMethod.Post,
@@ -235,9 +235,9 @@ internal sealed partial class GoldenStory
     ) =>
         keyOrCondition.StartsWith("If-", StringComparison.Ordinal)
             ? await Send(method, address, body, keyOrCondition, "*")
-            : await As(keyOrCondition, method, address, body);
+            : await SendAs(keyOrCondition, method, address, body);
 
-    private async Task<HttpResponseMessage> As(string key, HttpMethod method, string address, object? body = null)
+    private async Task<HttpResponseMessage> SendAs(string key, HttpMethod method, string address, object? body = null)
     {
         using HttpRequestMessage request = new(method, address)
         {

@@ -3,7 +3,7 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>A post of another website, which is deleted there and returns.</summary>
 internal sealed partial class GoldenStory
 {
-    private async Task MirroredPost()
+    private async Task RecordMirroredPost()
     {
         const string address = "/v1/external-updates/kbt/post-17";
         var post = new

@@ -2,7 +2,7 @@ namespace NetworkBackend.Tests.Releases;
 
 internal sealed partial class GoldenStory
 {
-    private async Task MembersInANetwork()
+    private async Task RecordMembersInANetwork()
     {
         const string Path = "/v1/networks/medlemmenes";
         await Send(
@@ -53,7 +53,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{Path}/members/laget/record-yes", new { takesPart = true });
         await Send(HttpMethod.Post, $"{Path}/members/laget/leave");
 
-        var update = await Id(
+        var update = await SendAndReadId(
             HttpMethod.Post,
             "/v1/updates",
             new
@@ -67,7 +67,7 @@ internal sealed partial class GoldenStory
         );
         await Send(HttpMethod.Post, $"/v1/networks/knutepunkt/updates/{update}/remove", new { reason = "Lokalt" });
 
-        var activity = await Id(
+        var activity = await SendAndReadId(
             HttpMethod.Post,
             "/v1/activities",
             new
@@ -85,11 +85,11 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"/v1/activities/{activity}/organisers/laget/accept");
         await Send(HttpMethod.Post, $"/v1/activities/{activity}/confirm");
         await Send(HttpMethod.Post, $"{Path}/activities/{activity}/remove", new { reason = "Feil nettverk" });
-        using var staff = await AtTheDesk("Liv Nordmann", "editor");
+        using var staff = await SignInAtDesk("Liv Nordmann", "editor");
         await staff.Open("/desk/kbt");
         await staff.Press("Greit, slett begrunnelsen");
 
-        var offering = await Id(
+        var offering = await SendAndReadId(
             HttpMethod.Post,
             "/v1/offerings",
             new
@@ -102,7 +102,7 @@ internal sealed partial class GoldenStory
                 publish = true,
             }
         );
-        var consultation = await Id(
+        var consultation = await SendAndReadId(
             HttpMethod.Post,
             "/v1/consultations",
             new

@@ -3,7 +3,7 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>When people can visit a centre, and the words that lead to help.</summary>
 internal sealed partial class GoldenStory
 {
-    private async Task OpenDoors()
+    private async Task RecordOpenDoors()
     {
         await Send(
             HttpMethod.Put,

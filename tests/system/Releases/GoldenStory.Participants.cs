@@ -3,7 +3,7 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>How participants hear of a change.</summary>
 internal sealed partial class GoldenStory
 {
-    private async Task ChangedPlace()
+    private async Task RecordChangedPlace()
     {
         var walk = await Send(
             "/v1/activities",
@@ -48,16 +48,16 @@ internal sealed partial class GoldenStory
             }
         );
 
-        using var organiser = await AtTheDesk("Unni Nordmann", "editor");
+        using var organiser = await SignInAtDesk("Unni Nordmann", "editor");
         await organiser.Open($"/desk/kbt/aktiviteter/{walk.Split('/')[^1]}/folk");
         await organiser.Press("Har fått beskjed");
     }
 
     /// <summary>It took place yesterday, because nobody can be added after the retention period.</summary>
-    private async Task LateParticipantAndNewsFromMinutes()
+    private async Task RecordLateParticipantAndNewsFromMinutes()
     {
         var starts = TestClock.Now.AddDays(-1);
-        var activity = await Id(
+        var activity = await SendAndReadId(
             HttpMethod.Post,
             "/v1/activities",
             new
@@ -71,11 +71,11 @@ internal sealed partial class GoldenStory
                 pools = new { physical = new { } },
             }
         );
-        var there = $"/v1/activities/{activity}";
-        await Send(HttpMethod.Post, $"{there}/confirm");
-        await Send(HttpMethod.Post, $"{there}/hold");
-        await Send($"{there}/registrations", new { mode = "physical", name = "Leif Nordmann" });
-        await Send(HttpMethod.Put, $"{there}/minutes", new { title = "Referat", text = "Vi kom." }, "If-None-Match");
+        var path = $"/v1/activities/{activity}";
+        await Send(HttpMethod.Post, $"{path}/confirm");
+        await Send(HttpMethod.Post, $"{path}/hold");
+        await Send($"{path}/registrations", new { mode = "physical", name = "Leif Nordmann" });
+        await Send(HttpMethod.Put, $"{path}/minutes", new { title = "Referat", text = "Vi kom." }, "If-None-Match");
         await Send("/v1/updates", new { owner = "kbt", source = new { activity, part = "minutes" } });
     }
 }

@@ -3,9 +3,9 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>An oral hearing whose parties change.</summary>
 internal sealed partial class GoldenStory
 {
-    private async Task ChangedParties()
+    private async Task RecordChangedParties()
     {
-        var there = await Send(
+        var path = await Send(
             "/v1/consultations",
             new
             {
@@ -19,10 +19,10 @@ internal sealed partial class GoldenStory
             }
         );
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        await Send(HttpMethod.Post, $"{there}/open");
+        await Send(HttpMethod.Post, $"{path}/open");
         await Send(
             HttpMethod.Post,
-            $"{there}/response",
+            $"{path}/response",
             new
             {
                 lead = "kbt",
@@ -30,17 +30,17 @@ internal sealed partial class GoldenStory
                 quorum,
             }
         );
-        await Send(HttpMethod.Put, $"{there}/response/centres/sagatun");
-        await Send(HttpMethod.Delete, $"{there}/response/centres/sagatun");
-        await Send(HttpMethod.Put, $"{there}/response/centres/sagatun");
-        await Send(HttpMethod.Put, $"{there}/response/speakers", new { speakers = new[] { "varres" } });
-        await Send(HttpMethod.Put, $"{there}/response/lead", new { lead = "sagatun" });
-        using var leader = await AtTheDesk("Tone Nordmann", "leader");
-        await leader.Open($"/desk/kbt/svar/{there.Split('/')[^1]}");
+        await Send(HttpMethod.Put, $"{path}/response/centres/sagatun");
+        await Send(HttpMethod.Delete, $"{path}/response/centres/sagatun");
+        await Send(HttpMethod.Put, $"{path}/response/centres/sagatun");
+        await Send(HttpMethod.Put, $"{path}/response/speakers", new { speakers = new[] { "varres" } });
+        await Send(HttpMethod.Put, $"{path}/response/lead", new { lead = "sagatun" });
+        using var leader = await SignInAtDesk("Tone Nordmann", "leader");
+        await leader.Open($"/desk/kbt/svar/{path.Split('/')[^1]}");
         await leader.Press("Det er greit");
         await leader.Press("Vi trekker oss");
-        await ChangedHeadline();
-        await ResumedSignOff();
+        await RecordChangedHeadline();
+        await RecordResumedSignOff();
 
         await leader.Open("/desk/kbt/svar/ny");
         await leader.Press("Lagre", ("tittel", "Ettervern"), ("fra", "Departementet"), ("frist", "2099-03-01"));
@@ -52,10 +52,10 @@ internal sealed partial class GoldenStory
         await leader.Press("Lag det ferdige svaret");
     }
 
-    private async Task ResumedSignOff()
+    private async Task RecordResumedSignOff()
     {
         var deadline = TestClock.Now.AddDays(60);
-        var there = await Send(
+        var path = await Send(
             "/v1/consultations",
             new
             {
@@ -66,10 +66,10 @@ internal sealed partial class GoldenStory
             }
         );
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        await Send(HttpMethod.Post, $"{there}/open");
+        await Send(HttpMethod.Post, $"{path}/open");
         await Send(
             HttpMethod.Post,
-            $"{there}/response",
+            $"{path}/response",
             new
             {
                 lead = "kbt",
@@ -77,9 +77,9 @@ internal sealed partial class GoldenStory
                 quorum,
             }
         );
-        await Send(HttpMethod.Patch, there, StoppingBefore(days: 900));
-        await Until($"{there}/response", it => it.GetProperty("state").GetString() == "abandoned");
-        await Send(HttpMethod.Patch, there, StoppingBefore(days: 0));
+        await Send(HttpMethod.Patch, path, StoppingBefore(days: 900));
+        await WaitUntil($"{path}/response", it => it.GetProperty("state").GetString() == "abandoned");
+        await Send(HttpMethod.Patch, path, StoppingBefore(days: 0));
 
         static object StoppingBefore(int days) =>
             new
@@ -94,7 +94,7 @@ internal sealed partial class GoldenStory
             };
     }
 
-    private async Task ChangedHeadline()
+    private async Task RecordChangedHeadline()
     {
         var opEd = new
         {
@@ -104,13 +104,13 @@ internal sealed partial class GoldenStory
             issuer = "Avisa",
             deadline = Later,
         };
-        var there = await Send("/v1/consultations", opEd);
+        var path = await Send("/v1/consultations", opEd);
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         var sections = new[] { new { title = "Kronikken", text = "Vi trenger flere." } };
-        await Send(HttpMethod.Post, $"{there}/open");
+        await Send(HttpMethod.Post, $"{path}/open");
         await Send(
             HttpMethod.Post,
-            $"{there}/response",
+            $"{path}/response",
             new
             {
                 lead = "kbt",
@@ -119,10 +119,10 @@ internal sealed partial class GoldenStory
                 sections,
             }
         );
-        await Send(HttpMethod.Post, $"{there}/response/freeze");
-        await Send(HttpMethod.Post, $"{there}/response/signing");
-        await Send(HttpMethod.Put, $"{there}/response/verdicts/varres", new { verdict = "abstain" });
-        await Send(HttpMethod.Post, $"{there}/response/reopen", new { reason = "Ny overskrift" });
-        await Send(HttpMethod.Patch, there, new { title = "Et senter i hver by" });
+        await Send(HttpMethod.Post, $"{path}/response/freeze");
+        await Send(HttpMethod.Post, $"{path}/response/signing");
+        await Send(HttpMethod.Put, $"{path}/response/verdicts/varres", new { verdict = "abstain" });
+        await Send(HttpMethod.Post, $"{path}/response/reopen", new { reason = "Ny overskrift" });
+        await Send(HttpMethod.Patch, path, new { title = "Et senter i hver by" });
     }
 }

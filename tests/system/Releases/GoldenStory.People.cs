@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Releases;
 /// </summary>
 internal sealed partial class GoldenStory
 {
-    private async Task PeopleByName()
+    private async Task RecordPeopleByName()
     {
         var evening = await Send(
             "/v1/activities",
@@ -67,7 +67,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{second}/cancel");
     }
 
-    private async Task CorrectedMinutes()
+    private async Task RecordCorrectedMinutes()
     {
         var past = await Send(
             "/v1/activities",
@@ -118,12 +118,12 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{past}/report");
     }
 
-    private async Task PicturesAndPages()
+    private async Task RecordPicturesAndPages()
     {
         var (shown, draft, removed) = (
-            await Picture("Folk rundt et bord"),
-            await Picture("Kari Nordmann på møtet"),
-            await Picture("Et tomt rom")
+            await UploadPicture("Folk rundt et bord"),
+            await UploadPicture("Kari Nordmann på møtet"),
+            await UploadPicture("Et tomt rom")
         );
         var update = await Send(
             "/v1/updates",
@@ -170,9 +170,9 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Delete, "/v1/pages/presse");
     }
 
-    private async Task Files()
+    private async Task RecordFiles()
     {
-        var (report, unused) = (await File("rapport.pdf", ""), await File("ubrukt.pdf", ""));
+        var (report, unused) = (await UploadFile("rapport.pdf", ""), await UploadFile("ubrukt.pdf", ""));
         var update = await Send(
             "/v1/updates",
             new
@@ -187,14 +187,14 @@ internal sealed partial class GoldenStory
         await Send(
             HttpMethod.Patch,
             update,
-            new { files = new[] { await File("rapport-2.pdf", $"&replaces={report}") } }
+            new { files = new[] { await UploadFile("rapport-2.pdf", $"&replaces={report}") } }
         );
         await Send(HttpMethod.Delete, $"/v1/files/{unused}");
     }
 
-    private async Task CorrectedPerson()
+    private async Task RecordCorrectedPerson()
     {
-        var person = await Id(
+        var person = await SendAndReadId(
             HttpMethod.Post,
             "/v1/persons",
             new { name = "Kari Normann", email = "kari@example.org" }
@@ -206,7 +206,7 @@ internal sealed partial class GoldenStory
         );
     }
 
-    private async Task<string> File(string name, string more)
+    private async Task<string> UploadFile(string name, string more)
     {
         using ByteArrayContent file = new(Papers.Pdf(name));
         file.Headers.ContentType = new MediaTypeHeaderValue("application/pdf");
@@ -215,7 +215,7 @@ internal sealed partial class GoldenStory
         return (await stored.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!;
     }
 
-    private async Task<string> Picture(string alt)
+    private async Task<string> UploadPicture(string alt)
     {
         using ByteArrayContent file = new(
             await System.IO.File.ReadAllBytesAsync(

@@ -33,40 +33,40 @@ internal sealed partial class GoldenStory(HttpClient by)
     public async Task Tell()
     {
         await new Load(by, new Size(8, 6, 12), _ => { }).Run(CancellationToken.None);
-        await Profiles();
-        await Memberships();
-        await MembersInANetwork();
-        await PeopleAndKeys();
-        await Consents();
-        await RevisedOften();
-        await Pins();
-        await Schedules();
-        await Consultations();
-        await Submission();
-        await Meetings();
-        await NewsFromElsewhere();
-        await Webhooks();
-        await CorrectedPerson();
-        await PeopleByName();
-        await CorrectedMinutes();
-        await PicturesAndPages();
-        await Files();
-        await OpenDoors();
-        await DeletedDraft();
-        await MirroredPost();
-        await ErasedTexts();
-        await EndedCredentials();
-        await Offerings();
-        await BorrowedHouse();
-        await Recommendations();
-        await TakenConsultation();
-        await ChangedParties();
-        await ChangesByACentre();
-        await LateParticipantAndNewsFromMinutes();
-        await RequestedData();
+        await RecordProfiles();
+        await RecordMemberships();
+        await RecordMembersInANetwork();
+        await RecordPeopleAndKeys();
+        await RecordConsents();
+        await RecordManyRevisions();
+        await RecordPins();
+        await RecordSchedules();
+        await RecordConsultations();
+        await RecordSubmission();
+        await RecordMeetings();
+        await RecordNewsFromElsewhere();
+        await RecordWebhooks();
+        await RecordCorrectedPerson();
+        await RecordPeopleByName();
+        await RecordCorrectedMinutes();
+        await RecordPicturesAndPages();
+        await RecordFiles();
+        await RecordOpenDoors();
+        await RecordDeletedDraft();
+        await RecordMirroredPost();
+        await RecordErasedTexts();
+        await RecordEndedCredentials();
+        await RecordOfferings();
+        await RecordBorrowedHouse();
+        await RecordRecommendations();
+        await RecordTakenConsultation();
+        await RecordChangedParties();
+        await RecordChangesByACentre();
+        await RecordLateParticipantAndNewsFromMinutes();
+        await RecordRequestedData();
     }
 
-    private async Task Profiles()
+    private async Task RecordProfiles()
     {
         await Send(
             HttpMethod.Put,
@@ -112,7 +112,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         );
     }
 
-    private async Task Memberships()
+    private async Task RecordMemberships()
     {
         await Send(HttpMethod.Post, "/v1/networks/knutepunkt/invitations", new { member = "havang", role = "member" });
         await Send(HttpMethod.Post, "/v1/networks/knutepunkt/members/havang/accept");
@@ -141,14 +141,18 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Post, "/v1/networks/knutepunkt/members/ks/leave");
     }
 
-    private async Task PeopleAndKeys()
+    private async Task RecordPeopleAndKeys()
     {
-        var stays = await Id(
+        var stays = await SendAndReadId(
             HttpMethod.Post,
             "/v1/persons",
             new { name = "Kari Nordmann", email = "kari@example.org" }
         );
-        var goes = await Id(HttpMethod.Post, "/v1/persons", new { name = "Ola Nordmann", email = "ola@example.org" });
+        var goes = await SendAndReadId(
+            HttpMethod.Post,
+            "/v1/persons",
+            new { name = "Ola Nordmann", email = "ola@example.org" }
+        );
         await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{stays}", new { role = "leader" });
         await Send(HttpMethod.Put, $"/v1/centres/varres/staff/{stays}", new { role = "reader" });
         await Send(HttpMethod.Delete, $"/v1/centres/varres/staff/{stays}");
@@ -167,7 +171,7 @@ internal sealed partial class GoldenStory(HttpClient by)
                 expires = Later,
             }
         );
-        var lost = await Id(
+        var lost = await SendAndReadId(
             HttpMethod.Post,
             "/v1/keys",
             new
@@ -180,7 +184,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Delete, $"/v1/keys/{lost}");
     }
 
-    private async Task Consents()
+    private async Task RecordConsents()
     {
         var update = await Draft("Alle svar", "sagatun", "varres", "bikuben");
         await Send(HttpMethod.Patch, update, new { texts = Texts("Alle svar, rettet"), tags = new[] { "rettet" } });
@@ -214,7 +218,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Post, $"{back}/withdraw", new { reason = "Sendt for tidlig" });
     }
 
-    private async Task RevisedOften()
+    private async Task RecordManyRevisions()
     {
         var update = await Send("/v1/updates", new { owner = "sagatun", texts = Texts("Skrives om og om igjen")[..1] });
         await Send(HttpMethod.Post, $"{update}/publish");
@@ -228,7 +232,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         }
     }
 
-    private async Task Pins()
+    private async Task RecordPins()
     {
         var (stays, goes) = (await Draft("Festet"), await Draft("Ikke festet lenger"));
         foreach (var update in new[] { stays, goes })
@@ -244,7 +248,7 @@ internal sealed partial class GoldenStory(HttpClient by)
     /// <summary>
     /// One that comes out by itself, one that a rule keeps from it, one that waits and one that waits no more.
     /// </summary>
-    private async Task Schedules()
+    private async Task RecordSchedules()
     {
         await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttes", "2099-12-31"), "If-None-Match");
         await Send(
@@ -257,10 +261,10 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Schedule(free, Later);
         await Send(HttpMethod.Delete, $"{free}/schedule");
 
-        await Soon.Run(3, Publications);
+        await Soon.Run(3, RecordPublications);
     }
 
-    private async Task Publications(Soon soon)
+    private async Task RecordPublications(Soon soon)
     {
         // An earlier attempt may have closed the network.
         await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttes", "2099-12-31"));
@@ -279,9 +283,11 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Schedule(comes, In(soon.At));
         await Schedule(missed, In(soon.At));
         await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttet", "2020-12-31"));
-        soon.Prepared();
-        await Until(comes, it => it.GetProperty("state").GetString() == "published");
-        await Until(missed, it => !it.TryGetProperty("publishAt", out var at) || at.ValueKind == JsonValueKind.Null);
+        soon.MarkPrepared();
+        await WaitUntil(comes, it => it.GetProperty("state").GetString() == "published");
+        await WaitUntil(missed, it =>
+            !it.TryGetProperty("publishAt", out var at) || at.ValueKind == JsonValueKind.Null
+        );
     }
 
     private static object Network(string name, string to) =>
@@ -294,9 +300,9 @@ internal sealed partial class GoldenStory(HttpClient by)
         };
 
     /// <summary>One that is answered and given up, one that reminds, and one whose time runs out.</summary>
-    private async Task Consultations()
+    private async Task RecordConsultations()
     {
-        var there = await Found(
+        var path = await RegisterConsultation(
             "Besvares",
             Later,
             new
@@ -307,37 +313,33 @@ internal sealed partial class GoldenStory(HttpClient by)
                 reminderDays = new[] { 7, 2 },
             }
         );
-        await Send(
-            HttpMethod.Patch,
-            there,
-            new { reference = "26/1", questions = new[] { "Støtter dere forslaget?" } }
-        );
+        await Send(HttpMethod.Patch, path, new { reference = "26/1", questions = new[] { "Støtter dere forslaget?" } });
         await Send(
             HttpMethod.Put,
-            $"{there}/response/sections/1",
+            $"{path}/response/sections/1",
             new { title = "Innledning", text = "Vi støtter forslaget, **med forbehold**." },
             "If-Match",
             "\"1\""
         );
-        await Discussion(there);
-        var hash = await Signing(there);
+        await RecordDiscussion(path);
+        var hash = await StartSigning(path);
         foreach (var centre in new[] { "kbt", "sagatun" })
         {
-            await Judge(there, centre, new { verdict = "sign", read = new[] { new { section = 1, hash } } });
+            await Judge(path, centre, new { verdict = "sign", read = new[] { new { section = 1, hash } } });
         }
 
-        await Judge(there, "sagatun", new { verdict = "dissent", text = "Vi er uenige." });
-        await Send(HttpMethod.Post, $"{there}/response/reopen", new { reason = "Nytt notat" });
-        await Send(HttpMethod.Post, $"{there}/response/abandon", new { reason = "Trukket" });
-        await Send(HttpMethod.Post, $"{there}/close");
+        await Judge(path, "sagatun", new { verdict = "dissent", text = "Vi er uenige." });
+        await Send(HttpMethod.Post, $"{path}/response/reopen", new { reason = "Nytt notat" });
+        await Send(HttpMethod.Post, $"{path}/response/abandon", new { reason = "Trukket" });
+        await Send(HttpMethod.Post, $"{path}/close");
 
-        await Soon.Run(4, Reminders);
-        await Soon.Run(2, PassedDeadline);
+        await Soon.Run(4, RecordReminders);
+        await Soon.Run(2, RecordPassedDeadline);
     }
 
-    private async Task PassedDeadline(Soon soon)
+    private async Task RecordPassedDeadline(Soon soon)
     {
-        var passes = await Found(
+        var passes = await RegisterConsultation(
             "Går ut",
             In(soon.At),
             new
@@ -347,17 +349,17 @@ internal sealed partial class GoldenStory(HttpClient by)
                 signOffStopDays = 0,
             }
         );
-        soon.Prepared();
-        await Until(passes, it =>
+        soon.MarkPrepared();
+        await WaitUntil(passes, it =>
             it.GetProperty("state").GetString() == "closed" && it.GetProperty("response").GetString() == "abandoned"
         );
     }
 
-    private async Task Reminders(Soon soon)
+    private async Task RecordReminders(Soon soon)
     {
         // A day in Oslo, which has 23 or 25 hours twice a year.
         var deadline = Oslo.SameLocalTimeDaysBefore(soon.At, -1);
-        var reminds = await Found(
+        var reminds = await RegisterConsultation(
             "Minner om",
             In(deadline),
             new
@@ -368,9 +370,9 @@ internal sealed partial class GoldenStory(HttpClient by)
                 reminderDays = new[] { 1 },
             }
         );
-        await Signing(reminds);
-        soon.Prepared();
-        await Until($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100", json =>
+        await StartSigning(reminds);
+        soon.MarkPrepared();
+        await WaitUntil($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100", json =>
             json.GetProperty("items")
                 .EnumerateArray()
                 .Any(one => one.GetProperty("type").GetString() == "consultation.centres_reminded")
@@ -382,9 +384,9 @@ internal sealed partial class GoldenStory(HttpClient by)
     }
 
     /// <summary>With a telephone number, which a person confirms.</summary>
-    private async Task Submission()
+    private async Task RecordSubmission()
     {
-        var person = await Id(HttpMethod.Post, "/v1/persons", new { name = "Kari Nordmann" });
+        var person = await SendAndReadId(HttpMethod.Post, "/v1/persons", new { name = "Kari Nordmann" });
         await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{person}", new { role = "editor" });
         using var issued = await Send(
             HttpMethod.Post,
@@ -399,7 +401,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         );
         var key = (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString();
 
-        var there = await Found(
+        var path = await RegisterConsultation(
             "Sendes",
             Later,
             new
@@ -411,16 +413,16 @@ internal sealed partial class GoldenStory(HttpClient by)
         );
         await Send(
             HttpMethod.Put,
-            $"{there}/response/sections/1",
+            $"{path}/response/sections/1",
             new { title = "Innledning", text = "Ring oss på 22 33 44 55." },
             "If-Match",
             "\"1\""
         );
-        await Replacement(there, key!);
-        var hash = await Signing(there);
-        await Judge(there, "kbt", new { verdict = "sign", read = new[] { new { section = 1, hash } } });
+        await RecordReplacement(path, key!);
+        var hash = await StartSigning(path);
+        await Judge(path, "kbt", new { verdict = "sign", read = new[] { new { section = 1, hash } } });
         await Judge(
-            there,
+            path,
             "sagatun",
             new
             {
@@ -429,28 +431,24 @@ internal sealed partial class GoldenStory(HttpClient by)
                 read = new[] { new { section = 1, hash } },
             }
         );
-        var finding = (await by.GetFromJsonAsync<JsonElement>($"{there}/response/findings"))
+        var finding = (await by.GetFromJsonAsync<JsonElement>($"{path}/response/findings"))
             .GetProperty("items")[0]
             .GetProperty("id")
             .GetString();
-        using HttpRequestMessage confirm = new(HttpMethod.Post, $"{there}/response/findings/{finding}/confirm")
+        using HttpRequestMessage confirm = new(HttpMethod.Post, $"{path}/response/findings/{finding}/confirm")
         {
             Headers = { { "Authorization", $"Bearer {key}" } },
         };
         Assert.True((await by.SendAsync(confirm)).IsSuccessStatusCode);
-        await Send(
-            HttpMethod.Post,
-            $"{there}/response/submit",
-            new { format = "markdown", channel = "regjeringen.no" }
-        );
+        await Send(HttpMethod.Post, $"{path}/response/submit", new { format = "markdown", channel = "regjeringen.no" });
         await Send(
             HttpMethod.Patch,
-            $"{there}/submission",
+            $"{path}/submission",
             new { receipt = "Mottatt", publishedUrl = "https://example.org/17" }
         );
         await Send(
             HttpMethod.Put,
-            $"{there}/submission/outcome",
+            $"{path}/submission/outcome",
             new
             {
                 points = new[]
@@ -467,12 +465,12 @@ internal sealed partial class GoldenStory(HttpClient by)
     }
 
     /// <summary>The operator chooses another text than the centre's, which writes its own again.</summary>
-    private async Task Replacement(string there, string key)
+    private async Task RecordReplacement(string path, string key)
     {
         await Write("Skriv til oss.", "\"2\"");
         await Send(
             HttpMethod.Put,
-            $"{there}/response/sections/1",
+            $"{path}/response/sections/1",
             new
             {
                 title = "Innledning",
@@ -486,7 +484,7 @@ internal sealed partial class GoldenStory(HttpClient by)
 
         async Task Write(string text, string version)
         {
-            using HttpRequestMessage write = new(HttpMethod.Put, $"{there}/response/sections/1")
+            using HttpRequestMessage write = new(HttpMethod.Put, $"{path}/response/sections/1")
             {
                 Headers = { { "Authorization", $"Bearer {key}" }, { "If-Match", version } },
                 Content = JsonContent.Create(new { title = "Innledning", text }),
@@ -495,13 +493,13 @@ internal sealed partial class GoldenStory(HttpClient by)
         }
     }
 
-    private async Task Discussion(string there)
+    private async Task RecordDiscussion(string path)
     {
         foreach (var instead in new[] { "liker", "avviser" })
         {
             await Send(
                 HttpMethod.Post,
-                $"{there}/response/sections/1/amendments",
+                $"{path}/response/sections/1/amendments",
                 new
                 {
                     basedOn = 2,
@@ -512,24 +510,24 @@ internal sealed partial class GoldenStory(HttpClient by)
             );
         }
 
-        await Send(HttpMethod.Post, $"{there}/response/amendments/1/accept");
+        await Send(HttpMethod.Post, $"{path}/response/amendments/1/accept");
         await Send(
             HttpMethod.Post,
-            $"{there}/response/amendments/2/reject",
+            $"{path}/response/amendments/2/reject",
             new { reason = "Det er ikke det vi mener" }
         );
-        await Send(HttpMethod.Post, $"{there}/response/sections/1/comments", new { text = "Er vi enige?" });
-        await Send(HttpMethod.Post, $"{there}/response/sections/1/comments", new { text = "Ja.", thread = 1 });
-        await Send(HttpMethod.Post, $"{there}/response/comments/1/resolve");
+        await Send(HttpMethod.Post, $"{path}/response/sections/1/comments", new { text = "Er vi enige?" });
+        await Send(HttpMethod.Post, $"{path}/response/sections/1/comments", new { text = "Ja.", thread = 1 });
+        await Send(HttpMethod.Post, $"{path}/response/comments/1/resolve");
     }
 
     private static string In(DateTimeOffset at) =>
         at.ToUniversalTime().ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
     /// <summary>An open one with the response of two centres begun.</summary>
-    private async Task<string> Found(string title, string deadline, object plan)
+    private async Task<string> RegisterConsultation(string title, string deadline, object plan)
     {
-        var there = await Send(
+        var path = await Send(
             "/v1/consultations",
             new
             {
@@ -541,10 +539,10 @@ internal sealed partial class GoldenStory(HttpClient by)
                 documents = new[] { new { title = "Notat", url = "https://example.org/notat" } },
             }
         );
-        await Send(HttpMethod.Post, $"{there}/open");
+        await Send(HttpMethod.Post, $"{path}/open");
         await Send(
             HttpMethod.Post,
-            $"{there}/response",
+            $"{path}/response",
             new
             {
                 lead = "kbt",
@@ -558,21 +556,19 @@ internal sealed partial class GoldenStory(HttpClient by)
                 sections = new[] { new { title = "Innledning", text = "Vi støtter forslaget." } },
             }
         );
-        return there;
+        return path;
     }
 
     /// <summary>Has it signed; gives the hash of its section.</summary>
-    private async Task<string> Signing(string there)
+    private async Task<string> StartSigning(string path)
     {
-        await Send(HttpMethod.Post, $"{there}/response/freeze");
-        await Send(HttpMethod.Post, $"{there}/response/signing");
-        return (await by.GetFromJsonAsync<JsonElement>($"{there}/response/sections/1"))
-            .GetProperty("hash")
-            .GetString()!;
+        await Send(HttpMethod.Post, $"{path}/response/freeze");
+        await Send(HttpMethod.Post, $"{path}/response/signing");
+        return (await by.GetFromJsonAsync<JsonElement>($"{path}/response/sections/1")).GetProperty("hash").GetString()!;
     }
 
-    private async Task Judge(string there, string centre, object verdict) =>
-        await Send(HttpMethod.Put, $"{there}/response/verdicts/{centre}", verdict);
+    private async Task Judge(string path, string centre, object verdict) =>
+        await Send(HttpMethod.Put, $"{path}/response/verdicts/{centre}", verdict);
 
     private async Task Schedule(string update, string at) =>
         await Send(HttpMethod.Put, $"{update}/schedule", new { publishAt = at });
@@ -610,7 +606,7 @@ internal sealed partial class GoldenStory(HttpClient by)
             },
         ];
 
-    private async Task Until(string address, Func<JsonElement, bool> holds)
+    private async Task WaitUntil(string address, Func<JsonElement, bool> holds)
     {
         while (!holds(await by.GetFromJsonAsync<JsonElement>(address)))
         {
@@ -618,7 +614,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         }
     }
 
-    private async Task<string> Id(HttpMethod method, string address, object body)
+    private async Task<string> SendAndReadId(HttpMethod method, string address, object body)
     {
         using var answer = await Send(method, address, body);
         return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!;

@@ -14,7 +14,7 @@ public class KillingARebuild
     [PostgresTheory, InlineData(""), InlineData("postgres")]
     public async Task the_next_start_finishes_the_rebuild_with_the_same_search_results(string variant)
     {
-        await using var data = await GoldenData.Of(release, variant);
+        await using var data = await GoldenData.Load(release, variant);
         var now = GoldenAnswers.TimeOf(release, variant);
         List<string> before;
         await using (var upgraded = await data.Home.StartAt(now))
@@ -29,14 +29,14 @@ public class KillingARebuild
             DataFolder = data.Home.Folder,
             PostgresConnectionString = data.Home.Connection,
         };
-        await using (var database = OpenStorage.Reach(options))
+        await using (var database = OpenStorage.Connect(options))
         {
             await database.RunScript("DELETE FROM search_document WHERE kind = 'centre'");
             await database.RunScript($"INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
         }
 
-        Assert.Equal(137, (await data.Home.Dies("rebuild-replayed", "--port", "0")).Code);
-        Assert.Equal(137, (await data.Home.Dies("rebuild-indexed", "--prepare")).Code);
+        Assert.Equal(137, (await data.Home.RunUntilKilled("rebuild-replayed", "--port", "0")).Code);
+        Assert.Equal(137, (await data.Home.RunUntilKilled("rebuild-indexed", "--prepare")).Code);
 
         await using var server = await data.Home.StartAt(now.AddMinutes(1));
         Assert.Matches(@"(?s)^Rebuilding the read model.* (\d+) of \1 events\nAnswers on", server.Output);

@@ -16,19 +16,19 @@ public class MailingAfterAnUpgrade
     [Theory, OnDatabases]
     public async Task the_upgrade_sends_each_address_at_most_one_email(DatabaseKind kind)
     {
-        await using var data = await GoldenData.Of(release, kind == DatabaseKind.Postgres ? "postgres" : "");
+        await using var data = await GoldenData.Load(release, kind == DatabaseKind.Postgres ? "postgres" : "");
         FreshDatabase database = new(kind, data.Home.Folder, data.Home.Connection, server: null)
         {
             Options = new() { DataFolder = data.Home.Folder, PostgresConnectionString = data.Home.Connection },
         };
         await GiveEverybodyAnAddress(database);
-        RecordingPost post = new();
+        RecordingPost mailRecorder = new();
         SetClock clock = new(GoldenAnswers.TimeOf(release, kind == DatabaseKind.Postgres ? "postgres" : ""));
 
         await using var silo = await SiloHost.Start(database, with: services =>
         {
             clock.Set(services);
-            services.Replace(ServiceDescriptor.Singleton<IMailSender>(post));
+            services.Replace(ServiceDescriptor.Singleton<IMailSender>(mailRecorder));
         });
         for (var round = 0; round < 5; round++)
         {
@@ -36,7 +36,7 @@ public class MailingAfterAnUpgrade
             clock.Now += TimeSpan.FromMinutes(1);
         }
 
-        var addresses = post.Sent.Select(it => it.RecipientAddress).ToArray();
+        var addresses = mailRecorder.Sent.Select(it => it.RecipientAddress).ToArray();
         Assert.Contains(addresses, it => it.EndsWith("@staff.example", StringComparison.Ordinal));
         Assert.Contains(addresses, it => it.EndsWith("@centre.example", StringComparison.Ordinal));
         Assert.Equal(addresses.Distinct(), addresses);
@@ -45,7 +45,7 @@ public class MailingAfterAnUpgrade
     /// <summary>The tasks that staff have seen at the desk stand in for those that they were e-mailed.</summary>
     private static async Task GiveEverybodyAnAddress(FreshDatabase database)
     {
-        await using var storage = OpenStorage.Reach(database.Options);
+        await using var storage = OpenStorage.Connect(database.Options);
         await storage.RunScript(
             $$"""
             UPDATE attention SET pace = '{{MailFrequencyNames.NameOf(MailPace.AtOnce)}}',

@@ -98,7 +98,7 @@ public class RaisingTheLevel
 
     private static async Task<int> NumberIn(Release release, string query)
     {
-        await using var data = GoldenData.Of(release);
+        await using var data = GoldenData.Load(release);
         return Convert.ToInt32(data.Rows(query).Single()[0], CultureInfo.InvariantCulture);
     }
 

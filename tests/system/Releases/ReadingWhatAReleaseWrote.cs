@@ -26,13 +26,13 @@ public class ReadingWhatAReleaseWrote
     [Theory, MemberData(nameof(VersionsOnSqlite))]
     public async Task a_releases_golden_data_verifies_and_gives_the_recorded_responses(string version)
     {
-        await using var data = GoldenData.Of(new(version));
+        await using var data = GoldenData.Load(new(version));
         Assert.NotEmpty(data.Rows("SELECT name FROM grain_state WHERE payload IS NOT NULL"));
 
-        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
+        Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
         await AnswersAsThen(version, data, data.Home);
-        HasTheSourcesOfAnnouncements(data);
-        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
+        AssertSourcesOfAnnouncements(data);
+        Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
     }
 
     /// <summary>Tasks and e-mail about activities come from these rows. Older releases lack some tables.</summary>
@@ -47,7 +47,7 @@ public class ReadingWhatAReleaseWrote
             UNION ALL SELECT centre, seq, type FROM activity_notice
             UNION ALL SELECT registration, seq, type FROM registration_notice
             """;
-        await using var data = GoldenData.Of(new(Version));
+        await using var data = GoldenData.Load(new(Version));
         var before = Notifications();
 
         await AnswersAsThen(Version, data, data.Home);
@@ -66,9 +66,9 @@ public class ReadingWhatAReleaseWrote
     )
     {
         Release release = new(version);
-        await using var data = await GoldenData.Of(release, variant);
+        await using var data = await GoldenData.Load(release, variant);
 
-        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
+        Assert.Equal(0, (await data.Home.RunCommand("--verify")).Code);
         await using var server = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant));
         Same(await GoldenAnswers.Compare(release, server, data.OperatorKey, variant));
     }
@@ -76,7 +76,7 @@ public class ReadingWhatAReleaseWrote
     [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
     public async Task golden_data_gives_the_recorded_responses_without_snapshots(string version)
     {
-        await using var data = GoldenData.Of(new(version));
+        await using var data = GoldenData.Load(new(version));
         data.Run("DELETE FROM grain_state");
 
         await AnswersAsThen(version, data, data.Home);
@@ -85,7 +85,7 @@ public class ReadingWhatAReleaseWrote
     [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
     public async Task golden_data_gives_the_recorded_responses_after_a_read_model_rebuild(string version)
     {
-        await using var data = GoldenData.Of(new(version));
+        await using var data = GoldenData.Load(new(version));
         data.Run(
             "DELETE FROM update_row; DELETE FROM feed_entry; DELETE FROM centre_row; INSERT INTO installation (name, value) VALUES ('rebuild-due', 'now')"
         );
@@ -99,12 +99,12 @@ public class ReadingWhatAReleaseWrote
     {
         Skipping.Unless(Databases.HasPostgres, PostgresServer.Missing);
 
-        await using var data = GoldenData.Of(new(version));
-        await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
-        var (code, said) = await data.Home.Ask([.. there.Places[2..], "--move-to", there.Folder]);
+        await using var data = GoldenData.Load(new(version));
+        await using var target = await Installation.Nonexistent(DatabaseKind.Postgres);
+        var (code, said) = await data.Home.RunCommand([.. target.Places[2..], "--move-to", target.Folder]);
         Assert.True(code == 0, said);
 
-        await AnswersAsThen(version, data, there);
+        await AnswersAsThen(version, data, target);
     }
 
     /// <summary>
@@ -135,7 +135,7 @@ public class ReadingWhatAReleaseWrote
     }
 
     /// <summary>The id of an announcement follows from its source, which checks what the upgrade has stored.</summary>
-    private static void HasTheSourcesOfAnnouncements(GoldenData data)
+    private static void AssertSourcesOfAnnouncements(GoldenData data)
     {
         var activities = data.Rows("SELECT id FROM activity_row").Select(it => (string)it[0]);
         var texts = data.Rows("SELECT id FROM consultation_row").Select(it => (string)it[0]);

@@ -102,7 +102,7 @@ public class RememberingEveryEvent
     /// <summary>Those in the journal of its data, and one of each type.</summary>
     private static async Task<List<(string Type, string Payload)>> Events(Release release)
     {
-        await using var data = GoldenData.Of(release);
+        await using var data = GoldenData.Load(release);
         var samples = File.Exists(release.Events)
             ? JsonNode
                 .Parse(await File.ReadAllTextAsync(release.Events))!

@@ -10,7 +10,7 @@ internal static class BrokenWords
     /// <summary>
     /// Longer compounds do not fit on a phone at 200 %, whatever the layout is. Nor do e-mail and web addresses.
     /// </summary>
-    private const int LongestOrdinaryWord = 16;
+    private const int MaxOrdinaryWordLength = 16;
 
     private const string Script = """
         longest => {
@@ -38,5 +38,5 @@ internal static class BrokenWords
     /// <summary>
     /// The times and ordinary words that stand on several lines, and all words that leave the screen. Opens every fold.
     /// </summary>
-    public static Task<string[]> On(IPage page) => page.EvaluateAsync<string[]>(Script, LongestOrdinaryWord);
+    public static Task<string[]> On(IPage page) => page.EvaluateAsync<string[]>(Script, MaxOrdinaryWordLength);
 }

@@ -13,19 +13,19 @@ internal sealed class Firefox : IAsyncDisposable
 {
     public const string Program = "/usr/bin/firefox-esr";
 
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(1);
 
-    private readonly string folder = Directory.CreateTempSubdirectory("firefox-").FullName;
-    private readonly ClientWebSocket socket = new();
-    private readonly Process process;
-    private string page = "";
-    private int sent;
+    private readonly string _folder = Directory.CreateTempSubdirectory("firefox-").FullName;
+    private readonly ClientWebSocket _socket = new();
+    private readonly Process _process;
+    private string _page = "";
+    private int _sent;
 
     private Firefox()
     {
         // Nothing but the tests' own pages, which take keys although no window has the focus.
         File.WriteAllText(
-            Path.Combine(folder, "user.js"),
+            Path.Combine(_folder, "user.js"),
             """
             user_pref("app.normandy.api_url", "");
             user_pref("app.update.disabledForTesting", true);
@@ -43,10 +43,10 @@ internal sealed class Firefox : IAsyncDisposable
             user_pref("startup.homepage_welcome_url", "about:blank");
             """
         );
-        process = Process.Start(
+        _process = Process.Start(
             new ProcessStartInfo(
                 Program,
-                ["--headless", "--no-remote", "--profile", folder, "--remote-debugging-port", "0", "about:blank"]
+                ["--headless", "--no-remote", "--profile", _folder, "--remote-debugging-port", "0", "about:blank"]
             )
             {
                 RedirectStandardError = true,
@@ -74,7 +74,7 @@ internal sealed class Firefox : IAsyncDisposable
             "browsingContext.navigate",
             new
             {
-                context = page,
+                context = _page,
                 url = address,
                 wait = "complete",
             }
@@ -88,7 +88,7 @@ internal sealed class Firefox : IAsyncDisposable
             new
             {
                 expression = script,
-                target = new { context = page },
+                target = new { context = _page },
                 awaitPromise = true,
                 userActivation = true,
             }
@@ -103,7 +103,7 @@ internal sealed class Firefox : IAsyncDisposable
     }
 
     /// <summary>Waits until a condition of a page holds, also while it is replaced by another.</summary>
-    public Task Until(string condition) =>
+    public Task WaitUntil(string condition) =>
         Waiting.Until(async () =>
         {
             try
@@ -141,7 +141,7 @@ internal sealed class Firefox : IAsyncDisposable
             "input.performActions",
             new
             {
-                context = page,
+                context = _page,
                 actions = new[]
                 {
                     new
@@ -157,11 +157,11 @@ internal sealed class Firefox : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        process.Kill(entireProcessTree: true);
-        await process.WaitForExitAsync();
-        process.Dispose();
-        socket.Dispose();
-        Directory.Delete(folder, recursive: true);
+        _process.Kill(entireProcessTree: true);
+        await _process.WaitForExitAsync();
+        _process.Dispose();
+        _socket.Dispose();
+        Directory.Delete(_folder, recursive: true);
     }
 
     /// <summary>The keys of WebDriver.</summary>
@@ -180,22 +180,22 @@ internal sealed class Firefox : IAsyncDisposable
         string? line;
         do
         {
-            line = await process.StandardError.ReadLineAsync().WaitAsync(patience)
+            line = await _process.StandardError.ReadLineAsync().WaitAsync(timeout)
                 ?? throw new InvalidOperationException("Firefox has stopped.");
         } while (!line.StartsWith(sign, StringComparison.Ordinal));
-        _ = process.StandardError.ReadToEndAsync(); // or it would wait for a reader
-        await socket.ConnectAsync(new($"{line[sign.Length..]}/session"), CancellationToken.None);
+        _ = _process.StandardError.ReadToEndAsync(); // or it would wait for a reader
+        await _socket.ConnectAsync(new($"{line[sign.Length..]}/session"), CancellationToken.None);
         await Send("session.new", new { capabilities = new { } });
 
         // The tab that is there from the start never gets the focus.
-        page = (await Send("browsingContext.create", new { type = "tab" })).GetProperty("context").GetString()!;
+        _page = (await Send("browsingContext.create", new { type = "tab" })).GetProperty("context").GetString()!;
     }
 
     private async Task<JsonElement> Send(string method, object parameters)
     {
-        using CancellationTokenSource late = new(patience);
-        var id = ++sent;
-        await socket.SendAsync(
+        using CancellationTokenSource timeLimit = new(timeout);
+        var id = ++_sent;
+        await _socket.SendAsync(
             JsonSerializer.SerializeToUtf8Bytes(
                 new
                 {
@@ -206,7 +206,7 @@ internal sealed class Firefox : IAsyncDisposable
             ),
             WebSocketMessageType.Text,
             true,
-            late.Token
+            timeLimit.Token
         );
         while (true)
         {
@@ -215,7 +215,7 @@ internal sealed class Firefox : IAsyncDisposable
             ValueWebSocketReceiveResult part;
             do
             {
-                part = await socket.ReceiveAsync(buffer.AsMemory(), late.Token);
+                part = await _socket.ReceiveAsync(buffer.AsMemory(), timeLimit.Token);
                 message.Write(buffer, 0, part.Count);
             } while (!part.EndOfMessage);
             var answer = JsonDocument.Parse(message.ToArray()).RootElement;

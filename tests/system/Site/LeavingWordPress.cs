@@ -13,8 +13,8 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
     [BrowserFact, Trait("Size", "long")]
     public async Task a_network_gets_its_front_page_and_a_member_publishes_a_report_with_photographs()
     {
-        var centre = await site.Centre("regional");
-        var member = await site.Member();
+        var centre = await site.CreateCentre("regional");
+        var member = await site.CreateMember();
         await site
             .Operator.Put("/v1/networks/felles", new { kind = "national", name = "Felles" }, ("If-None-Match", "*"))
             .IsStatus(201);
@@ -34,10 +34,10 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
             }
         );
         var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, centre, "leader"));
+        await site.SignIn(page, await Visitor.IssueLink(site, centre, "leader"));
         await SetFrontPage(page, centre);
         await PresentCentre(page, centre);
-        await site.SignIn(page, await Visitor.Link(site, member, "leader"));
+        await site.SignIn(page, await Visitor.IssueLink(site, member, "leader"));
         var report = await Report(page, member);
         await AddUpToThirty(page);
 
@@ -50,7 +50,7 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
         await ReadLazily(await visitor.NewPageAsync(), report);
         foreach (var width in new[] { 320, 1280 })
         {
-            Assert.Equal("", await site.Barriers(["/", $"/sentre/{centre}", report], width, ColorScheme.Light));
+            Assert.Equal("", await site.FindBarriers(["/", $"/sentre/{centre}", report], width, ColorScheme.Light));
         }
     }
 

@@ -19,21 +19,21 @@ public sealed class ReadingEnglishInABrowser(SiteInAnOrdinaryWeek site) : IClass
             .Pages(reader, ofEachKind: 1, "/en", "/en/sok?q=crisis", "/en/missing")
             .ToListAsync();
 
-        var barriers = await site.Barriers([.. pages.DistinctBy(it => it.Split('?')[0])], Width, ColorScheme.Light);
+        var barriers = await site.FindBarriers([.. pages.DistinctBy(it => it.Split('?')[0])], Width, ColorScheme.Light);
         Assert.True(barriers.Length == 0, barriers);
     }
 
     [BrowserFact, Trait("Size", "long")]
     public async Task the_english_desk_has_no_accessibility_violation()
     {
-        using var leader = await Visitor.For(site, Centre, "leader");
+        using var leader = await Visitor.SignInAt(site, Centre, "leader");
         var pages = await EnglishCrawl.Pages(leader, ofEachKind: 1, $"/desk/{Centre}").ToListAsync();
 
-        var barriers = await site.Barriers(
+        var barriers = await site.FindBarriers(
             [$"/desk/{Centre}?sprak=en", .. pages[1..]],
             Width,
             ColorScheme.Light,
-            await Visitor.Link(site, Centre, "leader")
+            await Visitor.IssueLink(site, Centre, "leader")
         );
         Assert.True(barriers.Length == 0, barriers);
     }

@@ -9,7 +9,7 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
 {
     public const string Chromium = "/usr/bin/chromium";
 
-    private IPlaywright? playwright;
+    private IPlaywright? _playwright;
 
     internal override string DemoFile => SiloHost.DemoFile;
 
@@ -22,9 +22,9 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
         await InitializeAsync();
         if (File.Exists(Chromium))
         {
-            playwright = await Playwright.CreateAsync();
+            _playwright = await Playwright.CreateAsync();
             Assertions.SetDefaultExpectTimeout(60_000); // the default of five seconds is short for a busy machine
-            Browser = await playwright.Chromium.LaunchAsync(
+            Browser = await _playwright.Chromium.LaunchAsync(
                 new() { ExecutablePath = Chromium, Args = ["--no-sandbox"] }
             );
         }
@@ -32,7 +32,7 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
 
     /// <summary>Starts another browser, which keeps its history and form data in a folder.</summary>
     internal Task<IBrowserContext> OpenProfile(string folder) =>
-        playwright!.Chromium.LaunchPersistentContextAsync(
+        _playwright!.Chromium.LaunchPersistentContextAsync(
             folder,
             new()
             {
@@ -47,13 +47,13 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
     internal static async Task Follow(ILocator link)
     {
         await link.ClickAsync();
-        await UntilLoaded(link.Page);
+        await WaitUntilLoaded(link.Page);
     }
 
     /// <summary>
     /// Asks the page, because waiting for its load event can miss it. No navigation may begin meanwhile.
     /// </summary>
-    internal static Task UntilLoaded(IPage page) =>
+    internal static Task WaitUntilLoaded(IPage page) =>
         Tests.Waiting.Until(async () => await page.EvaluateAsync<string>("document.readyState") == "complete");
 
     /// <summary>Opens a sign-in link and presses the button.</summary>
@@ -74,7 +74,7 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
     /// <param name="width">How wide the screen is.</param>
     /// <param name="scheme">Day or night.</param>
     /// <param name="link">The code of a link that signs in first; null for a visitor.</param>
-    internal async Task<string> Barriers(
+    internal async Task<string> FindBarriers(
         IReadOnlyList<string> addresses,
         int width,
         ColorScheme scheme,
@@ -111,10 +111,10 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
 
     async Task IAsyncLifetime.DisposeAsync()
     {
-        if (playwright is not null)
+        if (_playwright is not null)
         {
             await Browser.CloseAsync();
-            playwright.Dispose();
+            _playwright.Dispose();
         }
 
         await DisposeAsync();

@@ -12,17 +12,17 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
     public async Task no_public_page_has_an_accessibility_violation_in_light_or_dark_mode()
     {
         var all = await Addresses();
-        Assert.Equal("", await site.Barriers(all, 320, ColorScheme.Dark));
-        Assert.Equal("", await site.Barriers(all, 320, ColorScheme.Light));
-        Assert.Equal("", await site.Barriers(all, 1280, ColorScheme.Dark));
-        Assert.Equal("", await site.Barriers(all, 1280, ColorScheme.Light));
+        Assert.Equal("", await site.FindBarriers(all, 320, ColorScheme.Dark));
+        Assert.Equal("", await site.FindBarriers(all, 320, ColorScheme.Light));
+        Assert.Equal("", await site.FindBarriers(all, 1280, ColorScheme.Dark));
+        Assert.Equal("", await site.FindBarriers(all, 1280, ColorScheme.Light));
     }
 
     [BrowserFact]
     public async Task the_most_visited_pages_have_no_accessibility_violation() =>
         Assert.Equal(
             "",
-            await site.Barriers(
+            await site.FindBarriers(
                 ["/", "/nyheter", "/tilbud", "/aktiviteter", "/sentre/eksempel-mjosa", "/del"],
                 320,
                 ColorScheme.Light

@@ -13,12 +13,12 @@ internal sealed class WebKit : IAsyncDisposable
     public const string Driver = "/usr/bin/WebKitWebDriver";
     public const string Screen = "/usr/bin/Xvfb";
 
-    private readonly List<Process> processes = [];
-    private readonly HttpClient http = new(new SocketsHttpHandler(), disposeHandler: true)
+    private readonly List<Process> _processes = [];
+    private readonly HttpClient _http = new(new SocketsHttpHandler(), disposeHandler: true)
     {
         BaseAddress = new($"http://127.0.0.1:{Ports.Take()}"),
     };
-    private string session = "/session";
+    private string _session = "/session";
 
     /// <summary>The browser's home, which is deleted with it.</summary>
     public string Folder { get; } = Directory.CreateTempSubdirectory("webkit-").FullName;
@@ -28,19 +28,19 @@ internal sealed class WebKit : IAsyncDisposable
         // The screen chooses a free number, and prints it when it is ready.
         string[] arguments = ["-displayfd", "1", "-screen", "0", "1400x1400x24", "-nolisten", "tcp"];
         var screen = Process.Start(new ProcessStartInfo(Screen, arguments) { RedirectStandardOutput = true })!;
-        processes.Add(screen);
+        _processes.Add(screen);
 
-        ProcessStartInfo driver = new(Driver, ["--host=127.0.0.1", $"--port={http.BaseAddress!.Port}"]);
+        ProcessStartInfo driver = new(Driver, ["--host=127.0.0.1", $"--port={_http.BaseAddress!.Port}"]);
         driver.Environment["DISPLAY"] = $":{await screen.StandardOutput.ReadLineAsync()}";
         driver.Environment["HOME"] = Folder;
         driver.Environment["WEBKIT_DISABLE_COMPOSITING_MODE"] = "1";
-        processes.Insert(0, Process.Start(driver)!);
+        _processes.Insert(0, Process.Start(driver)!);
         await Tests.Waiting.Until(async () =>
-            await Record.ExceptionAsync(() => http.GetStringAsync("/status")) is null
+            await Record.ExceptionAsync(() => _http.GetStringAsync("/status")) is null
         );
 
         var created = await Send("", new { capabilities = new { } });
-        session += $"/{created.GetProperty("sessionId")}";
+        _session += $"/{created.GetProperty("sessionId")}";
         await Send("/window/rect", new { width = 450, height = 900 });
     }
 
@@ -83,14 +83,14 @@ internal sealed class WebKit : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var process in processes)
+        foreach (var process in _processes)
         {
             process.Kill(entireProcessTree: true);
             await process.WaitForExitAsync();
             process.Dispose();
         }
 
-        http.Dispose();
+        _http.Dispose();
         Directory.Delete(Folder, recursive: true);
     }
 
@@ -102,7 +102,7 @@ internal sealed class WebKit : IAsyncDisposable
     {
         var json = JsonSerializer.Serialize(parameters);
         using StringContent content = new(json, Encoding.UTF8, "application/json");
-        using var response = await http.PostAsync(session + command, content);
+        using var response = await _http.PostAsync(_session + command, content);
         var value = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("value");
         Assert.True(response.IsSuccessStatusCode, $"{command} {json}: {value}");
         return value;

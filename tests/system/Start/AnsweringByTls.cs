@@ -12,35 +12,35 @@ namespace NetworkBackend.Tests.Start;
 /// </summary>
 public sealed class AnsweringByTls : IDisposable
 {
-    private readonly ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-    private readonly X509Certificate2 root;
-    private readonly X509Certificate2 issuer;
-    private readonly string folder = Databases.Folder();
+    private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+    private readonly X509Certificate2 _root;
+    private readonly X509Certificate2 _issuer;
+    private readonly string _folder = Databases.CreateFolder();
 
     public AnsweringByTls()
     {
-        root = Authority("Root", null);
-        issuer = Authority("Issuer", root);
+        _root = Authority("Root", null);
+        _issuer = Authority("Issuer", _root);
     }
 
-    private string Certificate => Path.Combine(folder, "tls.crt");
+    private string Certificate => Path.Combine(_folder, "tls.crt");
 
-    private string Key => Path.Combine(folder, "tls.key");
+    private string Key => Path.Combine(_folder, "tls.key");
 
     public void Dispose()
     {
-        key.Dispose();
-        root.Dispose();
-        issuer.Dispose();
-        Directory.Delete(folder, recursive: true);
+        _key.Dispose();
+        _root.Dispose();
+        _issuer.Dispose();
+        Directory.Delete(_folder, recursive: true);
     }
 
     [Fact]
     public async Task the_tls_port_serves_http_1_and_2_and_refuses_plain_http()
     {
         Renew();
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(
             database,
             Server.OnRealClock,
             "--tls-certificate",
@@ -75,8 +75,8 @@ public sealed class AnsweringByTls : IDisposable
     public async Task a_renewed_certificate_is_served_without_a_restart()
     {
         Renew();
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(
             database,
             Server.OnRealClock,
             "--tls-certificate",
@@ -110,8 +110,8 @@ public sealed class AnsweringByTls : IDisposable
     public async Task a_draining_server_makes_clients_open_new_connections()
     {
         Renew();
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(
             database,
             Server.OnRealClock,
             "--tls-certificate",
@@ -138,7 +138,7 @@ public sealed class AnsweringByTls : IDisposable
             (await client.GetAsync("/v1/centres")).StatusCode == HttpStatusCode.OK && connections.Count > 2
         );
         server.Signal("TERM");
-        Assert.Equal(0, await server.Ended());
+        Assert.Equal(0, await server.WaitForExit());
     }
 
     [Theory]
@@ -146,10 +146,10 @@ public sealed class AnsweringByTls : IDisposable
     [InlineData(-1, "The certificate has expired at ")]
     public async Task an_expiring_or_expired_certificate_logs_a_warning(int hours, string sentence)
     {
-        File.WriteAllText(Certificate, Issued(key, TestClock.Real.GetUtcNow().AddHours(hours)));
-        File.WriteAllText(Key, key.ExportPkcs8PrivateKeyPem());
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(
+        File.WriteAllText(Certificate, Issued(_key, TestClock.Real.GetUtcNow().AddHours(hours)));
+        File.WriteAllText(Key, _key.ExportPkcs8PrivateKeyPem());
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(
             database,
             Server.OnRealClock,
             "--tls-certificate",
@@ -179,7 +179,7 @@ public sealed class AnsweringByTls : IDisposable
 
         using var other = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         await File.WriteAllTextAsync(Key, with == "other" ? other.ExportPkcs8PrivateKeyPem() : "");
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var server = Server.Begin([
             .. Server.Places(database),
             "--port",
@@ -190,7 +190,7 @@ public sealed class AnsweringByTls : IDisposable
             "--tls-key",
             Key,
         ]);
-        Assert.Equal(1, await server.Ended());
+        Assert.Equal(1, await server.WaitForExit());
         Assert.Contains(sentence, Assert.Single(server.Errors.Split('\n')), StringComparison.Ordinal);
     }
 
@@ -214,7 +214,7 @@ public sealed class AnsweringByTls : IDisposable
                                 RevocationMode = X509RevocationMode.NoCheck,
                             },
                         };
-                        chain.ChainPolicy.CustomTrustStore.Add(root);
+                        chain.ChainPolicy.CustomTrustStore.Add(_root);
                         chain.ChainPolicy.ExtraStore.AddRange(sent!.ChainPolicy.ExtraStore);
                         shown.Enqueue(certificate!.GetCertHashString());
                         return (errors & SslPolicyErrors.RemoteCertificateNameMismatch) == 0
@@ -229,8 +229,8 @@ public sealed class AnsweringByTls : IDisposable
 
     private void Renew()
     {
-        File.WriteAllText(Certificate, Issued(key));
-        File.WriteAllText(Key, key.ExportPkcs8PrivateKeyPem());
+        File.WriteAllText(Certificate, Issued(_key));
+        File.WriteAllText(Key, _key.ExportPkcs8PrivateKeyPem());
     }
 
     /// <summary>A certificate for this machine and the one that vouches for it.</summary>
@@ -241,12 +241,12 @@ public sealed class AnsweringByTls : IDisposable
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
         using var made = request.Create(
-            issuer,
-            issuer.NotBefore,
-            until ?? issuer.NotAfter,
+            _issuer,
+            _issuer.NotBefore,
+            until ?? _issuer.NotAfter,
             RandomNumberGenerator.GetBytes(8)
         );
-        return $"{made.ExportCertificatePem()}\n{issuer.ExportCertificatePem()}\n";
+        return $"{made.ExportCertificatePem()}\n{_issuer.ExportCertificatePem()}\n";
     }
 
     private static X509Certificate2 Authority(string name, X509Certificate2? by)

@@ -15,8 +15,8 @@ public class Listening
     {
         Skipping.Unless(OperatingSystem.IsLinux(), "only Linux lists a process's ports in /proc");
 
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database);
         Assert.Equal([server.Address.Port], Ports(server.Id));
     }
 

@@ -12,7 +12,7 @@ public class PreparingADatabase
     [Theory, OnDatabases]
     public async Task prepare_migrates_an_empty_database_and_a_second_run_has_nothing_to_do(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
 
         Assert.StartsWith(
             "Applied the schema migration 0001-journal.\n",
@@ -20,15 +20,15 @@ public class PreparingADatabase
             StringComparison.Ordinal
         );
         Assert.Equal(Nothing, await Prepares(database));
-        await using var server = await Server.On(database);
+        await using var server = await Server.StartOn(database);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
     }
 
     [Theory, OnDatabases]
     public async Task prepare_runs_a_due_read_model_rebuild_and_prints_its_progress(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
-        await using (var server = await Server.On(database))
+        await using var database = await Databases.CreateEmpty(kind);
+        await using (var server = await Server.StartOn(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
             Assert.Equal(0, await server.Stop());
@@ -50,18 +50,18 @@ public class PreparingADatabase
             (await Prepares(database)).Split('\n')
         );
         Assert.Equal(Nothing, await Prepares(database));
-        await using var again = await Server.On(database);
+        await using var again = await Server.StartOn(database);
         Assert.Contains("kbt", await again.Client.GetStringAsync("/v1/centres"), StringComparison.Ordinal);
     }
 
     [Theory, OnDatabases]
     public async Task prepare_is_refused_while_a_standalone_server_runs(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
-        await using var server = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(kind);
+        await using var server = await Server.StartOn(database);
         await using var preparing = Server.Begin([.. Server.Places(database), "--prepare"]);
 
-        Assert.Equal((1, ""), (await preparing.Ended(), preparing.Output));
+        Assert.Equal((1, ""), (await preparing.WaitForExit(), preparing.Output));
         Assert.StartsWith(
             "Another server uses ",
             Assert.Single(preparing.Errors.Split('\n')),
@@ -74,21 +74,21 @@ public class PreparingADatabase
     [Theory, OnDatabases]
     public async Task prepare_with_the_restored_option_leaves_the_new_epoch_to_the_next_start(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
-        await (await Server.On(database)).DisposeAsync();
+        await using var database = await Databases.CreateEmpty(kind);
+        await (await Server.StartOn(database)).DisposeAsync();
         var before = await Epoch(database);
 
         Assert.Equal(Nothing, await Prepares(database, "--restored"));
         Assert.Equal(before, await Epoch(database));
-        await (await Server.On(database, "--restored")).DisposeAsync();
+        await (await Server.StartOn(database, "--restored")).DisposeAsync();
         Assert.NotEqual(before, await Epoch(database));
     }
 
     [Theory, OnDatabases]
     public async Task prepare_is_refused_on_an_older_copy_without_the_restored_option(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
-        await using (var server = await Server.On(database))
+        await using var database = await Databases.CreateEmpty(kind);
+        await using (var server = await Server.StartOn(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
             Assert.Equal(0, await server.Stop());
@@ -100,7 +100,7 @@ public class PreparingADatabase
         );
         await using var preparing = Server.Begin([.. Server.Places(database), "--prepare"]);
 
-        Assert.Equal((1, ""), (await preparing.Ended(), preparing.Output));
+        Assert.Equal((1, ""), (await preparing.WaitForExit(), preparing.Output));
         Assert.Contains(
             "start once with --restored",
             Assert.Single(preparing.Errors.Split('\n')),
@@ -111,14 +111,14 @@ public class PreparingADatabase
     private static async Task<string> Prepares(FreshDatabase database, params string[] switches)
     {
         await using var preparing = Server.Begin([.. Server.Places(database), "--prepare", .. switches]);
-        Assert.Equal((0, ""), (await preparing.Ended(), preparing.Errors));
+        Assert.Equal((0, ""), (await preparing.WaitForExit(), preparing.Errors));
         return preparing.Output;
     }
 
     private static async Task<string> Epoch(FreshDatabase database)
     {
-        await using var reached = OpenStorage.Reach(database.Options);
-        return await reached.RunInTransaction(async session =>
+        await using var connected = OpenStorage.Connect(database.Options);
+        return await connected.RunInTransaction(async session =>
             (
                 await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"))
             ).Single()
@@ -127,7 +127,7 @@ public class PreparingADatabase
 
     private static async Task Change(FreshDatabase database, string sql)
     {
-        await using var reached = OpenStorage.Reach(database.Options);
-        await reached.RunScript(sql);
+        await using var connected = OpenStorage.Connect(database.Options);
+        await connected.RunScript(sql);
     }
 }

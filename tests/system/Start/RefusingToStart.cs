@@ -47,7 +47,7 @@ public class RefusingToStart
     public Task invalid_command_line_options_refuse_the_start_with_a_reason(
         string sentence,
         params string[] switches
-    ) => Refuses(sentence, switches);
+    ) => AssertRefused(sentence, switches);
 
     [Theory]
     [InlineData("--role silo needs --advertise", "--role", "silo")]
@@ -61,7 +61,7 @@ public class RefusingToStart
     public Task inconsistent_role_and_cluster_options_refuse_the_start_with_a_reason(
         string sentence,
         params string[] switches
-    ) => Refuses(sentence, switches);
+    ) => AssertRefused(sentence, switches);
 
     [Theory]
     [InlineData("NETWORK_PROT", "1", "Unknown environment variable 'NETWORK_PROT'")]
@@ -76,8 +76,8 @@ public class RefusingToStart
         string sentence
     )
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await Refuses(sentence, ["--data", database.Folder, "--port", "0"], new() { [name] = value });
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await AssertRefused(sentence, ["--data", database.Folder, "--port", "0"], new() { [name] = value });
     }
 
     [Theory]
@@ -86,10 +86,10 @@ public class RefusingToStart
     [InlineData("""{ "Network": """, "is unreadable or invalid")]
     public async Task an_invalid_settings_file_refuses_the_start_with_a_reason(string settings, string sentence)
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
         var file = Path.Combine(database.Folder, "settings.json");
         await File.WriteAllTextAsync(file, settings);
-        await Refuses(sentence, ["--settings", file]);
+        await AssertRefused(sentence, ["--settings", file]);
     }
 
     [Fact]
@@ -98,21 +98,21 @@ public class RefusingToStart
         using TcpListener other = new(IPAddress.Loopback, 0);
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
-        await Refuses($"Port {port} on 127.0.0.1 is in use by another process", ["--port", $"{port}"]);
+        await AssertRefused($"Port {port} on 127.0.0.1 is in use by another process", ["--port", $"{port}"]);
     }
 
     [Fact]
     public async Task a_start_is_refused_while_another_server_uses_the_data_folder()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var first = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var first = await Server.StartOn(database);
 
-        await Refuses(
+        await AssertRefused(
             $"Another server uses the data folder '{database.Folder}'",
             [.. Server.Places(database), "--port", "0"]
         );
         await first.Kill();
-        await using var next = await Server.On(database);
+        await using var next = await Server.StartOn(database);
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync("/health/ready")).StatusCode);
     }
 
@@ -120,31 +120,31 @@ public class RefusingToStart
     [PostgresFact]
     public async Task a_start_is_refused_on_another_servers_data_folder_even_with_a_different_database()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Postgres);
-        await using var other = await Databases.Empty(DatabaseKind.Postgres);
-        await using var first = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Postgres);
+        await using var other = await Databases.CreateEmpty(DatabaseKind.Postgres);
+        await using var first = await Server.StartOn(database);
 
-        await Refuses(
+        await AssertRefused(
             $"Another server uses the data folder '{database.Folder}'",
             ["--data", database.Folder, "--database", other.Options.PostgresConnectionString!, "--port", "0"]
         );
         await first.Kill();
-        await using var next = await Server.On(database);
+        await using var next = await Server.StartOn(database);
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync("/health/ready")).StatusCode);
     }
 
     [Fact]
     public async Task a_start_is_refused_when_the_sqlite_file_is_not_a_database()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
         await File.WriteAllTextAsync(Path.Combine(database.Folder, "network.db"), new string('x', 8192));
-        await Refuses("cannot be opened", [.. Server.Places(database), "--port", "0"]);
+        await AssertRefused("cannot be opened", [.. Server.Places(database), "--port", "0"]);
     }
 
     [Theory, OnDatabases]
     public async Task a_start_is_refused_on_the_schema_of_a_newer_version(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var storage = await OpenStorage.Open(database))
         {
             await storage.Run(
@@ -152,16 +152,16 @@ public class RefusingToStart
             );
         }
 
-        await Refuses("of a newer version", [.. Server.Places(database), "--port", "0"]);
+        await AssertRefused("of a newer version", [.. Server.Places(database), "--port", "0"]);
     }
 
     [Fact]
     public async Task a_start_is_refused_with_the_wrong_journal_key()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using (await OpenStorage.Open(database)) { }
 
-        await Refuses(
+        await AssertRefused(
             "The journal key is not the one",
             ["--data", database.Folder, "--port", "0", "--journal-key", new string('7', 64)]
         );
@@ -170,41 +170,41 @@ public class RefusingToStart
     [Theory, OnDatabases]
     public async Task a_start_is_refused_when_the_api_key_secret_is_missing_or_wrong(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         var file = Path.Combine(database.Folder, "keys.secret");
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             Assert.Equal(0, await first.Stop());
         }
 
         var secret = await File.ReadAllTextAsync(file);
         File.Delete(file);
-        await Refuses(
+        await AssertRefused(
             $"the secret that they are derived from is missing: put it into '{file}'",
             [.. Server.Places(database), "--port", "0"]
         );
         Assert.False(File.Exists(file));
         await File.WriteAllTextAsync(file, new string('7', 64));
-        await Refuses(
+        await AssertRefused(
             "The API keys in this database were not derived from the secret",
             [.. Server.Places(database), "--port", "0"]
         );
         await File.WriteAllTextAsync(file, secret);
-        await using var again = await Server.On(database);
+        await using var again = await Server.StartOn(database);
         Assert.Equal(HttpStatusCode.OK, (await again.Operator.GetAsync("/v1/keys")).StatusCode);
     }
 
     [Fact]
     public async Task a_start_is_refused_when_the_demo_network_file_is_missing()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await Refuses(
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await AssertRefused(
             "The demo network '/nowhere.json' cannot be read",
             [.. Server.Places(database), "--port", "0", "--demo", "/nowhere.json"]
         );
     }
 
-    private static async Task Refuses(
+    private static async Task AssertRefused(
         string sentence,
         IEnumerable<string> switches,
         Dictionary<string, string>? environment = null
@@ -212,7 +212,7 @@ public class RefusingToStart
     {
         await using var server = Server.Begin(switches, environment);
 
-        Assert.Equal(1, await server.Ended());
+        Assert.Equal(1, await server.WaitForExit());
         Assert.Empty(server.Output);
         var line = Assert.Single(server.Errors.Split('\n'));
         Assert.Contains(sentence, line, StringComparison.Ordinal);

@@ -10,25 +10,25 @@ public class SharingADatabase
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task a_second_server_on_the_same_database_is_refused_until_the_first_is_gone(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
-        await using var first = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(kind);
+        await using var first = await Server.StartOn(database);
         await using (var second = Server.Begin(Elsewhere(database)))
         {
-            Assert.Equal(1, await second.Ended());
+            Assert.Equal(1, await second.WaitForExit());
             Assert.StartsWith("Another server uses this PostgreSQL database", second.Errors, StringComparison.Ordinal);
         }
 
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(first.Operator, "kbt")).StatusCode);
         await first.Kill();
-        await using var next = await Server.On(database);
+        await using var next = await Server.StartOn(database);
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync("/v1/centres/kbt")).StatusCode);
     }
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task a_server_exits_when_another_takes_over_its_database(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
-        await using var server = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(kind);
+        await using var server = await Server.StartOn(database);
         await using var other = NpgsqlDataSource.Create(
             new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString) { Pooling = false }
         );
@@ -48,7 +48,7 @@ public class SharingADatabase
             await Task.WhenAny(taken, Task.Delay(200));
         }
 
-        Assert.Equal(1, await server.Ended());
+        Assert.Equal(1, await server.WaitForExit());
         Assert.Contains("This server stops, and writes nothing more", server.Errors, StringComparison.Ordinal);
         Assert.Contains(
             "Another server has taken over the database, so this one has stopped.",
@@ -61,7 +61,7 @@ public class SharingADatabase
     private static string[] Elsewhere(FreshDatabase database) =>
         [
             "--data",
-            Databases.Folder(),
+            Databases.CreateFolder(),
             "--journal-key",
             database.Options.JournalKey!,
             "--database",

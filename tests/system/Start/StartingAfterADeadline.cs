@@ -10,11 +10,11 @@ public class StartingAfterADeadline
     [Theory, OnDatabases]
     public async Task consultation_deadlines_moved_just_before_a_kill_apply_after_the_restart(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         var due = TestClock.Now.AddHours(1);
         Uri later,
             sooner;
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(first.Operator, "kbt")).StatusCode);
             sooner = await Opened(first.Operator, TestClock.Now.AddDays(1));
@@ -26,7 +26,7 @@ public class StartingAfterADeadline
 
         for (var start = 0; start < 2; start++)
         {
-            await using var next = await Server.On(database, Server.StartingAt(due.AddMinutes(start)));
+            await using var next = await Server.StartOn(database, Server.StartingAt(due.AddMinutes(start)));
             Assert.Equal(("open", "closed"), (await State(next.Client, later), await State(next.Client, sooner)));
             using var changes = JsonDocument.Parse(
                 await next.Client.GetStringAsync("/v1/changes?types=consultation.closed")

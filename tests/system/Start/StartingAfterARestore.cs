@@ -9,8 +9,8 @@ public class StartingAfterARestore
     [Theory, OnDatabases, Trait("Size", "long")]
     public async Task change_cursors_from_before_a_restore_get_410_and_newer_ones_work(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
-        await using (var server = await Server.On(database))
+        await using var database = await Databases.CreateEmpty(kind);
+        await using (var server = await Server.StartOn(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
             Assert.Equal(0, await server.Stop());
@@ -18,7 +18,7 @@ public class StartingAfterARestore
 
         await using var copy = await Copy.Of(database);
         string seen;
-        await using (var server = await Server.On(database))
+        await using (var server = await Server.StartOn(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "sagatun")).StatusCode);
             seen = await Next(server);
@@ -28,7 +28,7 @@ public class StartingAfterARestore
         await copy.Restore();
         await using (var unaware = Server.Begin([.. Server.Places(database), "--port", "0", "--empty"]))
         {
-            Assert.Equal(1, await unaware.Ended());
+            Assert.Equal(1, await unaware.WaitForExit());
             Assert.Contains(
                 "start once with --restored",
                 Assert.Single(unaware.Errors.Split('\n')),
@@ -37,7 +37,7 @@ public class StartingAfterARestore
         }
 
         string since;
-        await using (var restored = await Server.On(database, "--restored"))
+        await using (var restored = await Server.StartOn(database, "--restored"))
         {
             Assert.Equal(HttpStatusCode.Gone, (await restored.Client.GetAsync(seen)).StatusCode);
             Assert.Equal(HttpStatusCode.NotFound, (await restored.Client.GetAsync("/v1/centres/sagatun")).StatusCode);
@@ -45,7 +45,7 @@ public class StartingAfterARestore
             Assert.Equal(0, await restored.Stop());
         }
 
-        await using var next = await Server.On(database);
+        await using var next = await Server.StartOn(database);
         Assert.Equal(HttpStatusCode.Gone, (await next.Client.GetAsync(seen)).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync(since)).StatusCode);
     }
@@ -73,7 +73,7 @@ public class StartingAfterARestore
             else
             {
                 await Databases.Administer(
-                    await Databases.Server(),
+                    await Databases.SuperuserConnection(),
                     $"CREATE DATABASE {copy.Name}_copy TEMPLATE {copy.Name}"
                 );
             }
@@ -89,9 +89,9 @@ public class StartingAfterARestore
                 return;
             }
 
-            await Databases.Administer(await Databases.Server(), $"DROP DATABASE {Name} WITH (FORCE)");
+            await Databases.Administer(await Databases.SuperuserConnection(), $"DROP DATABASE {Name} WITH (FORCE)");
             await Databases.Administer(
-                await Databases.Server(),
+                await Databases.SuperuserConnection(),
                 $"CREATE DATABASE {Name} OWNER {Databases.RoleOf(database.Options.PostgresConnectionString!)} TEMPLATE {Name}_copy"
             );
         }
@@ -100,7 +100,7 @@ public class StartingAfterARestore
         {
             if (database.Kind == DatabaseKind.Postgres)
             {
-                await Databases.Administer(await Databases.Server(), $"DROP DATABASE {Name}_copy");
+                await Databases.Administer(await Databases.SuperuserConnection(), $"DROP DATABASE {Name}_copy");
             }
         }
     }

@@ -9,9 +9,9 @@ public class StartingAndStopping
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_start_prints_the_url_the_database_and_the_path_of_the_operator_key(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         Dictionary<string, string> ofBaseImage = new() { ["ASPNETCORE_HTTP_PORTS"] = "8080" };
-        await using var server = await Server.On(database, ofBaseImage);
+        await using var server = await Server.StartOn(database, ofBaseImage);
 
         Assert.Matches("^http://127\\.0\\.0\\.1:[0-9]+$", server.Line("Answers on"));
         Assert.StartsWith(
@@ -22,14 +22,14 @@ public class StartingAndStopping
         Assert.Equal(Path.Combine(database.Folder, "operator.key"), server.Line("Operator's key"));
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/health/ready")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.GetAsync("/v1/keys")).StatusCode);
-        server.HasNotComplained();
+        server.AssertNoComplaints();
     }
 
     [Fact, UnsupportedOSPlatform("windows")]
     public async Task the_operator_key_is_in_an_owner_only_file_and_never_printed()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database);
 
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(server.KeyFile));
         Assert.DoesNotContain(server.OperatorKey, server.Output + server.Errors, StringComparison.Ordinal);
@@ -38,8 +38,8 @@ public class StartingAndStopping
     [Fact]
     public async Task the_demo_network_is_loaded_only_at_the_first_start()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using (var first = await Server.On(database, "--demo-network"))
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using (var first = await Server.StartOn(database, "--demo-network"))
         {
             await Tests.Waiting.Until(() => first.Output.Contains("API reference", StringComparison.Ordinal));
             Assert.Equal("loaded", first.Line("Demo network"));
@@ -53,7 +53,7 @@ public class StartingAndStopping
             Assert.DoesNotContain("logg-inn", first.Output, StringComparison.Ordinal);
         }
 
-        await using var second = await Server.On(database, "--demo-network", "--sign-in-link");
+        await using var second = await Server.StartOn(database, "--demo-network", "--sign-in-link");
 
         await Tests.Waiting.Until(() => second.Output.Contains("This link works once", StringComparison.Ordinal));
         Assert.Matches("(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Sign in .*sprak=en", second.Output);
@@ -79,8 +79,8 @@ public class StartingAndStopping
     [Fact]
     public async Task a_start_without_the_demo_network_has_no_centres()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database);
 
         using var centres = JsonDocument.Parse(await server.Client.GetStringAsync("/v1/centres"));
         Assert.Equal(0, centres.RootElement.GetProperty("items").GetArrayLength());
@@ -89,16 +89,16 @@ public class StartingAndStopping
     [Theory, OnDatabases]
     public async Task a_restart_keeps_the_data_and_the_operator_key(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         string key;
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             key = first.OperatorKey;
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(first.Operator, "kbt")).StatusCode);
             Assert.Equal(0, await first.Stop());
         }
 
-        await using var second = await Server.On(database);
+        await using var second = await Server.StartOn(database);
 
         Assert.Equal(key, second.OperatorKey);
         Assert.Equal(HttpStatusCode.OK, (await second.Client.GetAsync("/v1/centres/kbt")).StatusCode);
@@ -107,15 +107,15 @@ public class StartingAndStopping
     [Fact]
     public async Task a_removed_operator_key_file_is_not_written_again()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using (var first = await Server.On(database))
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using (var first = await Server.StartOn(database))
         {
             await first.Kill();
         }
 
         var file = Path.Combine(database.Folder, "operator.key");
         File.Delete(file);
-        await using var second = await Server.On(database);
+        await using var second = await Server.StartOn(database);
 
         Assert.False(File.Exists(file));
     }
@@ -125,25 +125,25 @@ public class StartingAndStopping
     [InlineData("INT")]
     public async Task a_stop_signal_ends_the_server_with_exit_code_0(string signal)
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--drain-seconds", "300");
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database, "--drain-seconds", "300");
 
         server.Signal(signal);
 
-        Assert.Equal(0, await server.Ended());
-        server.HasNotComplained();
+        Assert.Equal(0, await server.WaitForExit());
+        server.AssertNoComplaints();
     }
 
     [Fact]
     public async Task a_request_in_flight_completes_before_the_server_stops()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using (var first = await Server.On(database))
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using (var first = await Server.StartOn(database))
         {
             Assert.Equal(0, await first.Stop());
         }
 
-        await using var slow = await Server.On(
+        await using var slow = await Server.StartOn(
             database,
             new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-commit:wait:400" },
             "--drain-seconds",
@@ -160,8 +160,14 @@ public class StartingAndStopping
     [Fact]
     public async Task during_the_drain_delay_the_server_reports_not_ready_but_still_serves_requests()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--drain-delay-seconds", "300", "--drain-seconds", "300");
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(
+            database,
+            "--drain-delay-seconds",
+            "300",
+            "--drain-seconds",
+            "300"
+        );
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/health/ready")).StatusCode);
         server.Signal("TERM");
         while ((await server.Client.GetAsync("/health/ready")).StatusCode != HttpStatusCode.ServiceUnavailable)
@@ -175,7 +181,7 @@ public class StartingAndStopping
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "sagatun")).StatusCode);
 
         server.Signal("TERM");
-        Assert.Equal(0, await server.Ended());
-        server.HasNotComplained();
+        Assert.Equal(0, await server.WaitForExit());
+        server.AssertNoComplaints();
     }
 }

@@ -9,9 +9,9 @@ public class TakingSecretsFromFiles
     [Theory, OnDatabases]
     public async Task a_server_with_secrets_from_files_starts_and_generates_no_secrets(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         await using var server = Server.Begin(Switches(database));
-        await server.Started();
+        await server.WaitUntilStarted();
 
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.GetAsync("/v1/keys")).StatusCode);
         Assert.StartsWith(
@@ -29,12 +29,12 @@ public class TakingSecretsFromFiles
     [InlineData("secrets", "The secret of the API keys must be 64 hex digits")]
     public async Task a_malformed_secret_refuses_the_start_without_printing_its_value(string file, string sentence)
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
         var switches = Switches(database);
         await File.WriteAllTextAsync(Path.Combine(database.Folder, file), "hush");
         await using var server = Server.Begin(switches);
 
-        Assert.Equal(1, await server.Ended());
+        Assert.Equal(1, await server.WaitForExit());
         Assert.Contains(sentence, server.Errors, StringComparison.Ordinal);
         Assert.DoesNotContain("hush", server.Errors, StringComparison.Ordinal);
     }

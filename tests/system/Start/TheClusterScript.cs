@@ -11,9 +11,9 @@ public sealed class TheClusterScript : IDisposable
     /// <summary>Never used, because each start is refused before.</summary>
     private const string Database = "Host=/nowhere";
 
-    private readonly string folder = Directory.CreateTempSubdirectory("a cluster ").FullName;
+    private readonly string _folder = Directory.CreateTempSubdirectory("a cluster ").FullName;
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Theory]
     [InlineData(0, "bash deploy/cluster.sh [--port", "--help")]
@@ -29,9 +29,9 @@ public sealed class TheClusterScript : IDisposable
         params string[] switches
     )
     {
-        await using var script = Server.Script("cluster.sh", switches);
+        await using var script = Server.StartScript("cluster.sh", switches);
 
-        Assert.Equal(code, await script.Ended());
+        Assert.Equal(code, await script.WaitForExit());
         Assert.Contains(sentence, script.Output + script.Errors, StringComparison.Ordinal);
     }
 
@@ -50,7 +50,7 @@ public sealed class TheClusterScript : IDisposable
         await Write(file, "99");
 
         Assert.Contains(sentence, await Refusal("cluster.sh", switches), StringComparison.Ordinal);
-        Assert.Equal([Path.Combine(folder, file)], Directory.GetFiles(folder, "*", SearchOption.AllDirectories));
+        Assert.Equal([Path.Combine(_folder, file)], Directory.GetFiles(_folder, "*", SearchOption.AllDirectories));
     }
 
     [Fact]
@@ -70,10 +70,10 @@ public sealed class TheClusterScript : IDisposable
     {
         Assert.Contains(
             "apt install postgresql",
-            await Refusal("cluster.sh", [], new() { ["POSTGRES_BIN"] = folder }),
+            await Refusal("cluster.sh", [], new() { ["POSTGRES_BIN"] = _folder }),
             StringComparison.Ordinal
         );
-        Assert.Empty(Directory.GetFileSystemEntries(folder));
+        Assert.Empty(Directory.GetFileSystemEntries(_folder));
     }
 
     [Fact]
@@ -89,14 +89,14 @@ public sealed class TheClusterScript : IDisposable
 
     private async Task Write(string file, string text)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(folder, file))!);
-        await File.WriteAllTextAsync(Path.Combine(folder, file), text);
+        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(_folder, file))!);
+        await File.WriteAllTextAsync(Path.Combine(_folder, file), text);
     }
 
     private async Task<string> Refusal(string name, string[] switches, Dictionary<string, string>? environment = null)
     {
-        await using var script = Server.Script(name, ["--data", folder, .. switches], environment);
-        Assert.Equal(1, await script.Ended());
+        await using var script = Server.StartScript(name, ["--data", _folder, .. switches], environment);
+        Assert.Equal(1, await script.WaitForExit());
         return script.Errors;
     }
 }

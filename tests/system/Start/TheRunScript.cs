@@ -10,25 +10,25 @@ public class TheRunScript
     [Fact, Trait("Size", "long")]
     public async Task the_run_script_builds_the_server_only_on_the_first_run()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
         string[] switches = ["--port", "0", "--empty", "--data", database.Folder];
-        await using (var first = Server.ScriptThatBuilds("run.sh", switches))
+        await using (var first = Server.StartScriptThatBuilds("run.sh", switches))
         {
-            await first.Started(building);
+            await first.WaitUntilStarted(building);
             Assert.Equal(HttpStatusCode.OK, (await first.Client.GetAsync("/health/ready")).StatusCode);
             Assert.Equal(0, await first.Stop());
         }
 
-        await using var second = Server.ScriptThatBuilds("run.sh", switches);
-        await second.Started(building);
+        await using var second = Server.StartScriptThatBuilds("run.sh", switches);
+        await second.WaitUntilStarted(building);
         Assert.DoesNotContain("Building", second.Output, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task the_run_script_forwards_signals_and_reports_a_port_in_use()
     {
-        await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var first = Server.ByScript(
+        await using var database = await Databases.CreateEmpty(DatabaseKind.Sqlite);
+        await using var first = Server.StartByRunScript(
             "--sandbox",
             "--sign-in-link",
             "--port",
@@ -37,7 +37,7 @@ public class TheRunScript
             "--data",
             database.Folder
         );
-        await first.Started(building);
+        await first.WaitUntilStarted(building);
         Assert.Equal(HttpStatusCode.OK, (await first.Operator.GetAsync("/v1/keys")).StatusCode);
 
         // Nobody takes a sandbox for the real site.
@@ -47,11 +47,11 @@ public class TheRunScript
 
         // A second one has no port, and what starts nothing needs none.
         var port = first.Address.Port.ToString(CultureInfo.InvariantCulture);
-        await using var second = Server.ByScript("--port", port, "--data", database.Folder);
-        Assert.Equal(1, await second.Ended(building));
+        await using var second = Server.StartByRunScript("--port", port, "--data", database.Folder);
+        Assert.Equal(1, await second.WaitForExit(building));
         Assert.Contains($"Port {port} on 127.0.0.1 is in use", second.Errors, StringComparison.Ordinal);
-        await using var verifying = Server.ByScript("--verify", "--port", port, "--data", database.Folder);
-        Assert.Equal(0, await verifying.Ended(building));
+        await using var verifying = Server.StartByRunScript("--verify", "--port", port, "--data", database.Folder);
+        Assert.Equal(0, await verifying.WaitForExit(building));
         Assert.Equal(0, await first.Stop());
     }
 
@@ -60,9 +60,9 @@ public class TheRunScript
     [InlineData("", "--help")]
     public async Task the_run_script_passes_on_the_servers_exit_code(string sentence, string given)
     {
-        await using var server = Server.ByScript(given);
+        await using var server = Server.StartByRunScript(given);
 
-        Assert.Equal(sentence.Length == 0 ? 0 : 1, await server.Ended(building));
+        Assert.Equal(sentence.Length == 0 ? 0 : 1, await server.WaitForExit(building));
         Assert.Contains(
             sentence.Length == 0 ? "bash deploy/run.sh" : sentence,
             server.Output + server.Errors,

@@ -9,7 +9,7 @@ public class VerifyingTheJournal
     [Theory, OnDatabases]
     public async Task verify_reports_an_intact_event_log_while_the_server_runs(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         await using var server = await Begun(database);
 
         await Verifies(database, 0, "The event log is intact: ");
@@ -21,7 +21,7 @@ public class VerifyingTheJournal
     [Theory, OnDatabases]
     public async Task verify_names_the_stream_and_version_of_a_changed_event(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         await (await Begun(database)).DisposeAsync();
         await Tamper(database, "UPDATE journal SET payload = '{}' WHERE stream = 'centre/o:kbt'");
 
@@ -35,7 +35,7 @@ public class VerifyingTheJournal
     [Theory, OnDatabases]
     public async Task verify_reports_a_changed_text_and_a_text_removed_without_redaction(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         await (await Begun(database)).DisposeAsync();
         await Tamper(database, "UPDATE content SET body = 'Noe annet'");
         await Verifies(database, 1, "was changed after it was written.");
@@ -47,7 +47,7 @@ public class VerifyingTheJournal
     [Theory, OnDatabases]
     public async Task verify_detects_events_cut_off_the_end_of_the_log(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         await using (var server = await Begun(database))
         {
             Assert.Equal(0, await server.Stop());
@@ -64,17 +64,17 @@ public class VerifyingTheJournal
     [Theory, OnDatabases]
     public async Task verify_fails_without_a_database_and_creates_no_files(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         await using var verifying = Server.Begin([.. Server.Places(database), "--verify"]);
 
-        Assert.Equal(1, await verifying.Ended());
+        Assert.Equal(1, await verifying.WaitForExit());
         Assert.NotEmpty(Assert.Single(verifying.Errors.Split('\n')));
         Assert.Empty(Directory.GetFiles(database.Folder));
     }
 
     private static async Task<Server> Begun(FreshDatabase database)
     {
-        var server = await Server.On(database);
+        var server = await Server.StartOn(database);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         var update = ExampleItems.Update("kbt", body: "Noe");
         Assert.Equal(HttpStatusCode.Created, (await server.Operator.PostAsJsonAsync("/v1/updates", update)).StatusCode);
@@ -85,14 +85,14 @@ public class VerifyingTheJournal
     {
         await using var verifying = Server.Begin([.. Server.Places(database), "--verify"]);
 
-        Assert.Equal((code, ""), (await verifying.Ended(), verifying.Errors));
+        Assert.Equal((code, ""), (await verifying.WaitForExit(), verifying.Errors));
         Assert.Contains(sentence, verifying.Output.Split('\n')[^1], StringComparison.Ordinal);
     }
 
     private static async Task Tamper(FreshDatabase database, string sql)
     {
-        await using var reached = OpenStorage.Reach(database.Options);
-        await reached.RunInTransaction(async session =>
+        await using var connected = OpenStorage.Connect(database.Options);
+        await connected.RunInTransaction(async session =>
         {
             await session.RunScript(sql);
             await session.Commit();

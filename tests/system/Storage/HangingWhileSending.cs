@@ -19,10 +19,10 @@ public class HangingWhileSending
     [PostgresFact]
     public async Task a_writer_stalled_while_sending_blocks_other_writers_only_until_its_timeout()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var other = await Open(database);
         await using StallingRelay relay = new(database.Options.PostgresConnectionString!, "never sent"u8.ToArray());
-        await using var hanging = Reach(
+        await using var hanging = Connect(
             database.Options with
             {
                 PostgresConnectionString = relay.Connection,
@@ -30,7 +30,7 @@ public class HangingWhileSending
             }
         );
         var sending = hanging.RunInTransaction(session => session.Execute(batch));
-        await HasTheLock(other, relay);
+        await WaitUntilLocked(other, relay);
 
         await WaitInVain(database);
 
@@ -41,12 +41,12 @@ public class HangingWhileSending
     [PostgresFact]
     public async Task a_stalled_maintenance_write_without_a_time_limit_is_not_terminated()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var other = await Open(database);
         await using StallingRelay relay = new(database.Options.PostgresConnectionString!, "never sent"u8.ToArray());
-        await using var slow = Reach(database.Options with { PostgresConnectionString = relay.Connection });
+        await using var slow = Connect(database.Options with { PostgresConnectionString = relay.Connection });
         var sending = slow.RunInTransaction(session => session.Execute(batch), hasNoTimeLimit: true);
-        await HasTheLock(other, relay);
+        await WaitUntilLocked(other, relay);
 
         await WaitInVain(database);
 
@@ -57,7 +57,7 @@ public class HangingWhileSending
     /// <summary>A third server wants to write, and gives up.</summary>
     private static async Task WaitInVain(FreshDatabase database)
     {
-        await using var waiting = Reach(
+        await using var waiting = Connect(
             database.Options with
             {
                 IdleTransactionTimeout = TimeSpan.FromSeconds(1),
@@ -69,12 +69,12 @@ public class HangingWhileSending
         );
     }
 
-    private static async Task HasTheLock(OpenStorage storage, StallingRelay relay)
+    private static async Task WaitUntilLocked(OpenStorage storage, StallingRelay relay)
     {
         await relay.Stalled;
         await Waiting.Until(async () =>
             (
-                await storage.Numbers(
+                await storage.ReadNumbers(
                     "SELECT count(*) AS number FROM pg_stat_activity WHERE datname = current_database() AND backend_xid IS NOT NULL AND wait_event = 'ClientRead'"
                 )
             ).Single() == 1

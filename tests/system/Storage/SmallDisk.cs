@@ -8,11 +8,11 @@ namespace NetworkBackend.Tests.Storage;
 internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDisposable
 {
     private const int Megabyte = 1 << 20;
-    private readonly string space = $"small_{Path.GetFileName(folder).Replace('-', '_')}";
+    private readonly string _space = $"small_{Path.GetFileName(folder).Replace('-', '_')}";
 
     // A server's checkpoints write to all of its disks: where one is full, they fail for whoever makes or drops a
     // database just then.
-    private readonly PostgresOfItsOwn? postgres = kind == DatabaseKind.Postgres ? new() : null;
+    private readonly PostgresOfItsOwn? _postgres = kind == DatabaseKind.Postgres ? new() : null;
 
     /// <summary>Mounts one, or skips the test where that cannot be done.</summary>
     public static async Task<SmallDisk> Mount(DatabaseKind kind)
@@ -22,7 +22,7 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
             throw new SkippedException("a full disk needs a PostgreSQL server on this machine");
         }
 
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         if (await Run("mount", "-t", "tmpfs", "-o", $"size={(kind == DatabaseKind.Sqlite ? 6 : 24)}m", "tmpfs", folder))
         {
             await File.WriteAllBytesAsync(Path.Combine(folder, "ballast"), new byte[2 * Megabyte]);
@@ -33,7 +33,7 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
         throw new SkippedException("a full disk needs the right to mount one");
     }
 
-    public async Task<FreshDatabase> Database()
+    public async Task<FreshDatabase> CreateDatabase()
     {
         if (kind == DatabaseKind.Sqlite)
         {
@@ -43,20 +43,20 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
 
         var files = Directory.CreateDirectory(Path.Combine(folder, "files")).FullName;
         await Run("chown", "postgres", files);
-        await postgres!.Start();
-        await Databases.Administer(postgres.Connection, $"CREATE TABLESPACE {space} LOCATION '{files}'");
-        return await Databases.In(space, postgres.Connection);
+        await _postgres!.Start();
+        await Databases.Administer(_postgres.Connection, $"CREATE TABLESPACE {_space} LOCATION '{files}'");
+        return await Databases.CreateIn(_space, _postgres.Connection);
     }
 
     public void MakeRoom() => File.Delete(Path.Combine(folder, "ballast"));
 
     public async ValueTask DisposeAsync()
     {
-        if (postgres is not null)
+        if (_postgres is not null)
         {
-            await Databases.Administer(postgres.Connection, $"DROP TABLESPACE {space}");
-            await postgres.Stop();
-            postgres.Dispose();
+            await Databases.Administer(_postgres.Connection, $"DROP TABLESPACE {_space}");
+            await _postgres.Stop();
+            _postgres.Dispose();
         }
 
         await Run("umount", "-l", folder);

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Storage;
 internal sealed class StallingRelay : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
-    private readonly CancellationTokenSource _over = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource _stalled = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly NpgsqlConnectionStringBuilder _server;
@@ -42,45 +42,45 @@ internal sealed class StallingRelay : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _over.CancelAsync();
+        await _stopping.CancelAsync();
         await _accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _listener.Dispose();
-        _over.Dispose();
+        _stopping.Dispose();
     }
 
     private async Task Accept()
     {
         while (true)
         {
-            _ = Relay(await _listener.AcceptTcpClientAsync(_over.Token), _over.Token);
+            _ = Relay(await _listener.AcceptTcpClientAsync(_stopping.Token), _stopping.Token);
         }
     }
 
-    private async Task Relay(TcpClient accepted, CancellationToken over)
+    private async Task Relay(TcpClient accepted, CancellationToken stopping)
     {
         using var client = accepted;
         using TcpClient server = new();
-        await server.ConnectAsync(_server.Host!, _server.Port, over);
+        await server.ConnectAsync(_server.Host!, _server.Port, stopping);
         await Task.WhenAny(
-            Send(client.GetStream(), server.GetStream(), over),
-            server.GetStream().CopyToAsync(client.GetStream(), over)
+            Send(client.GetStream(), server.GetStream(), stopping),
+            server.GetStream().CopyToAsync(client.GetStream(), stopping)
         );
     }
 
-    private async Task Send(Stream from, Stream to, CancellationToken over)
+    private async Task Send(Stream from, Stream to, CancellationToken stopping)
     {
         var buffer = new byte[64 * 1024];
-        while (await from.ReadAsync(buffer, over) is > 0 and var read)
+        while (await from.ReadAsync(buffer, stopping) is > 0 and var read)
         {
             var before = buffer.AsSpan(0, read).IndexOf(_marker);
             if (before >= 0)
             {
-                await to.WriteAsync(buffer.AsMemory(0, before), over);
+                await to.WriteAsync(buffer.AsMemory(0, before), stopping);
                 _stalled.TrySetResult();
-                await _resumed.Task.WaitAsync(over);
+                await _resumed.Task.WaitAsync(stopping);
             }
 
-            await to.WriteAsync(buffer.AsMemory(Math.Max(before, 0)..read), over);
+            await to.WriteAsync(buffer.AsMemory(Math.Max(before, 0)..read), stopping);
         }
     }
 }

@@ -15,7 +15,7 @@ public class WhenTheDatabaseFails
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_error_in_a_transaction_leaves_nothing_behind(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         var wrong = new Statement("INSERT INTO no_such_table VALUES (1)", []);
         for (var i = 0; i < 10; i++)
@@ -29,20 +29,20 @@ public class WhenTheDatabaseFails
             Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", i, "b")));
         }
 
-        Assert.Equal([10], await storage.Numbers("SELECT position AS number FROM journal_head"));
+        Assert.Equal([10], await storage.ReadNumbers("SELECT position AS number FROM journal_head"));
         Assert.Null((await storage.Verify()).Break);
     }
 
     [PostgresFact]
     public async Task reads_and_appends_reconnect_after_a_lost_connection()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a"));
         for (var i = 0; i < 5; i++)
         {
             await Databases.Administer(
-                await Databases.Server(),
+                await Databases.SuperuserConnection(),
                 $"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{Name(database)}'"
             );
 
@@ -54,20 +54,23 @@ public class WhenTheDatabaseFails
     [PostgresFact]
     public async Task an_unreachable_database_gives_storage_unavailable_until_connections_are_allowed_again()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await Open(database);
         await Databases.Administer(
-            await Databases.Server(),
+            await Databases.SuperuserConnection(),
             $"ALTER DATABASE {Name(database)} ALLOW_CONNECTIONS false"
         );
         await Databases.Administer(
-            await Databases.Server(),
+            await Databases.SuperuserConnection(),
             $"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{Name(database)}'"
         );
 
         Assert.Equal("storage.unavailable", await Refusal(() => storage.Append(Request("update/u:1", 0, "a"))));
         Assert.Equal("storage.unavailable", await Refusal(() => storage.Read("update/u:1")));
-        await Databases.Administer(await Databases.Server(), $"ALTER DATABASE {Name(database)} ALLOW_CONNECTIONS true");
+        await Databases.Administer(
+            await Databases.SuperuserConnection(),
+            $"ALTER DATABASE {Name(database)} ALLOW_CONNECTIONS true"
+        );
         Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", 0, "a")));
         Assert.Single(await storage.Read("update/u:1"));
     }
@@ -75,15 +78,15 @@ public class WhenTheDatabaseFails
     [PostgresFact]
     public async Task an_append_to_a_read_only_database_gives_storage_unavailable()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await (await Open(database)).DisposeAsync();
         await using var storage = await Open(database.Options);
         await Databases.Administer(
-            await Databases.Server(),
+            await Databases.SuperuserConnection(),
             $"ALTER DATABASE {Name(database)} SET default_transaction_read_only = on"
         );
         await Databases.Administer(
-            await Databases.Server(),
+            await Databases.SuperuserConnection(),
             $"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{Name(database)}'"
         );
         await Try(() => storage.Append(Request("update/u:1", 0, "a")));
@@ -94,7 +97,7 @@ public class WhenTheDatabaseFails
     [PostgresFact]
     public async Task a_transaction_left_idle_by_a_paused_process_times_out_and_unblocks_appends()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         var options = database.Options with { IdleTransactionTimeout = brief };
         await using var storage = await Open(database.Options);
         await using var paused = PostgresPool.ForWrites(options);
@@ -116,7 +119,7 @@ public class WhenTheDatabaseFails
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_lock_timeout_gives_storage_unavailable_and_appends_resume_after_the_release(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(
             database.Options with
             {
@@ -136,7 +139,7 @@ public class WhenTheDatabaseFails
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task cancelling_a_queued_append_drops_only_the_cancelled_append(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Open(database);
         using var leaving = new CancellationTokenSource();
         Task<AppendResult> taken,
@@ -163,7 +166,7 @@ public class WhenTheDatabaseFails
         var disk = await SmallDisk.Mount(kind);
         await using (disk)
         {
-            await using var database = await disk.Database();
+            await using var database = await disk.CreateDatabase();
             await using var storage = await Open(database);
             var noise = new byte[30_000];
             new Random(4711).NextBytes(noise);

@@ -11,10 +11,15 @@ public class FollowingARequest
     [Theory, OnDatabases]
     public async Task a_request_is_one_trace_from_http_through_the_grain_call_to_the_sql(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var collector = await Collector.Start();
         Dictionary<string, string> onlyCallersTraces = new() { ["OTEL_TRACES_SAMPLER"] = "parentbased_always_off" };
-        await using var server = await Server.On(database, onlyCallersTraces, "--otlp-endpoint", collector.Address);
+        await using var server = await Server.StartOn(
+            database,
+            onlyCallersTraces,
+            "--otlp-endpoint",
+            collector.Address
+        );
         server.Operator.DefaultRequestHeaders.TryAddWithoutValidation("traceparent", $"00-{Trace}-{Caller}-01");
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         Assert.Equal(0, await server.Stop());
@@ -40,12 +45,12 @@ public class FollowingARequest
     [InlineData("OTEL_EXPORTER_OTLP_ENDPOINT")]
     public async Task traces_metrics_and_logs_go_to_the_same_otlp_collector(string name)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var collector = await Collector.Start();
         await using (
             var server = name.StartsWith("--", StringComparison.Ordinal)
-                ? await Server.On(database, "--log-level", "debug", name, collector.Address)
-                : await Server.On(
+                ? await Server.StartOn(database, "--log-level", "debug", name, collector.Address)
+                : await Server.StartOn(
                     database,
                     new Dictionary<string, string>
                     {
@@ -72,8 +77,8 @@ public class FollowingARequest
     [Fact]
     public async Task the_server_stops_cleanly_when_the_collector_is_unreachable()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(
             database,
             "--otlp-endpoint",
             "http://127.0.0.1:9",
@@ -83,7 +88,7 @@ public class FollowingARequest
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
 
         Assert.Equal(0, await server.Stop());
-        server.HasNotComplained();
+        server.AssertNoComplaints();
     }
 
     private static IEnumerable<Span> Above(Span span, IReadOnlyList<Span> spans) =>

@@ -24,17 +24,17 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
     private static readonly string keysSecret = string.Concat(Enumerable.Repeat("5eC7e7", 11))[..64];
 
     /// <summary>What must not be found, by what it is.</summary>
-    private readonly ConcurrentDictionary<string, string> secrets = new(StringComparer.Ordinal);
-    private readonly ConcurrentQueue<string> refusals = [];
-    private TestIssuer issuer = null!;
-    private ScriptedServer elsewhere = null!;
-    private Collector collector = null!;
-    private Receiver receiver = null!;
-    private Subscriber subscriber = null!;
-    private Server server = null!;
+    private readonly ConcurrentDictionary<string, string> _secrets = new(StringComparer.Ordinal);
+    private readonly ConcurrentQueue<string> _refusals = [];
+    private TestIssuer _issuer = null!;
+    private ScriptedServer _elsewhere = null!;
+    private Collector _collector = null!;
+    private Receiver _receiver = null!;
+    private Subscriber _subscriber = null!;
+    private Server _server = null!;
 
     public async Task InitializeAsync() =>
-        (issuer, elsewhere, collector, receiver, subscriber) = (
+        (_issuer, _elsewhere, _collector, _receiver, _subscriber) = (
             new("openid-configuration", "one"),
             new(),
             await Collector.Start(),
@@ -44,48 +44,51 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await subscriber.DisposeAsync();
-        await receiver.DisposeAsync();
-        await collector.DisposeAsync();
-        await elsewhere.DisposeAsync();
-        await issuer.DisposeAsync();
+        await _subscriber.DisposeAsync();
+        await _receiver.DisposeAsync();
+        await _collector.DisposeAsync();
+        await _elsewhere.DisposeAsync();
+        await _issuer.DisposeAsync();
     }
 
     [Theory, OnDatabases]
     public async Task no_secret_appears_in_logs_telemetry_error_responses_or_the_database(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using (server = await Started(database))
+        await using var database = await Databases.CreateWithSchema(kind);
+        await using (_server = await Started(database))
         {
-            secrets["operator's key"] = Secret(server.OperatorKey);
+            _secrets["operator's key"] = Secret(_server.OperatorKey);
             await Tell();
-            await server.Stop();
+            await _server.Stop();
         }
 
-        var told = server.Errors + server.Output + collector.Text;
-        Assert.Contains("idempotency.mismatch", string.Join('\n', refusals), StringComparison.Ordinal);
+        var told = _server.Errors + _server.Output + _collector.Text;
+        Assert.Contains("idempotency.mismatch", string.Join('\n', _refusals), StringComparison.Ordinal);
         Assert.Contains("network.decisions", told, StringComparison.Ordinal);
         var places = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            ["the log"] = server.Errors,
-            ["the output"] = server.Output,
-            ["telemetry"] = collector.Text,
-            ["a refusal"] = string.Join('\n', refusals),
+            ["the log"] = _server.Errors,
+            ["the output"] = _server.Output,
+            ["telemetry"] = _collector.Text,
+            ["a refusal"] = string.Join('\n', _refusals),
         };
         Assert.Empty(
             from place in places
-            from secret in secrets
+            from secret in _secrets
             from form in Forms(secret.Value)
             let at = place.Value.IndexOf(form, StringComparison.OrdinalIgnoreCase)
             where at >= 0
             select $"{secret.Key} in {place.Key}: {place.Value[Math.Max(0, at - 300)..at]}"
         );
 
-        await using var tables = OpenStorage.Reach(database.Options);
-        Assert.NotEmpty(await EveryTable.With(tables, "Not secret"));
-        foreach (var (name, secret) in secrets)
+        await using var tables = OpenStorage.Connect(database.Options);
+        Assert.NotEmpty(await EveryTable.FindContaining(tables, "Not secret"));
+        foreach (var (name, secret) in _secrets)
         {
-            Assert.Equal((name, ""), (name, string.Join(", ", await EveryTable.With(tables, [.. Forms(secret)]))));
+            Assert.Equal(
+                (name, ""),
+                (name, string.Join(", ", await EveryTable.FindContaining(tables, [.. Forms(secret)])))
+            );
         }
     }
 
@@ -112,11 +115,11 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         var issuers = Path.Combine(database.Folder, "issuers.json");
         await File.WriteAllTextAsync(
             issuers,
-            $$"""[{ "name": "staff", "issuer": "{{issuer.Address}}", "about": "persons", "audience": "https://network.example" }]"""
+            $$"""[{ "name": "staff", "issuer": "{{_issuer.Address}}", "about": "persons", "audience": "https://network.example" }]"""
         );
-        secrets["journal's key"] = database.Options.JournalKey!;
-        secrets["secret of keys"] = keysSecret;
-        secrets["database's password"] = Password;
+        _secrets["journal's key"] = database.Options.JournalKey!;
+        _secrets["secret of keys"] = keysSecret;
+        _secrets["database's password"] = Password;
         var port = Ports.Take();
         Dictionary<string, string> environment = new()
         {
@@ -143,17 +146,17 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
                 "--log-level",
                 "trace",
                 "--otlp-endpoint",
-                collector.Address,
+                _collector.Address,
             ],
             environment
         );
-        await started.Started();
+        await started.WaitUntilStarted();
         return started;
     }
 
     private async Task Tell()
     {
-        var centre = await Story.PutCentre(server.Operator, "kbt");
+        var centre = await Story.PutCentre(_server.Operator, "kbt");
         Assert.True(centre.IsSuccessStatusCode);
         await Keys();
         await Webhooks();
@@ -163,10 +166,10 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
 
     private async Task Keys()
     {
-        var person = (await Done(server.Operator, "POST", "/v1/persons", new { name = "Kari" }))
+        var person = (await Done(_server.Operator, "POST", "/v1/persons", new { name = "Kari" }))
             .GetProperty("id")
             .GetString();
-        await Done(server.Operator, "PUT", $"/v1/centres/kbt/staff/{person}", new { role = "leader" });
+        await Done(_server.Operator, "PUT", $"/v1/centres/kbt/staff/{person}", new { role = "leader" });
         var invitation = new
         {
             label = "Not secret",
@@ -174,9 +177,9 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
             role = "leader",
             person,
         };
-        secrets["idempotency key"] = "xyzidempotencykey";
+        _secrets["idempotency key"] = "xyzidempotencykey";
         var issued = await Done(
-            server.Operator,
+            _server.Operator,
             "POST",
             "/v1/keys",
             invitation,
@@ -184,12 +187,12 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         );
         Assert.Equal(
             issued.GetProperty("key").GetString(),
-            (await Done(server.Operator, "POST", "/v1/keys", invitation, ("Idempotency-Key", "xyzidempotencykey")))
+            (await Done(_server.Operator, "POST", "/v1/keys", invitation, ("Idempotency-Key", "xyzidempotencykey")))
                 .GetProperty("key")
                 .GetString()
         );
         await Refused(
-            server.Operator,
+            _server.Operator,
             "POST",
             "/v1/keys",
             invitation with
@@ -199,9 +202,9 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
             ("Idempotency-Key", "xyzidempotencykey")
         );
         var key = issued.GetProperty("key").GetString()!;
-        secrets["key"] = Secret(key);
-        using var kari = server.With(key);
-        secrets["exchanged key"] = Secret(
+        _secrets["key"] = Secret(key);
+        using var kari = _server.CreateClient(key);
+        _secrets["exchanged key"] = Secret(
             (
                 await Done(
                     kari,
@@ -214,10 +217,10 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
                 .GetString()!
         );
 
-        var token = issuer.Token(new { sub = "kari", aud = "https://network.example" });
-        secrets["token"] = token.Split('.')[2];
-        secrets["what a token says"] = token.Split('.')[1];
-        using var signedIn = server.With(token);
+        var token = _issuer.IssueToken(new { sub = "kari", aud = "https://network.example" });
+        _secrets["token"] = token.Split('.')[2];
+        _secrets["what a token says"] = token.Split('.')[1];
+        using var signedIn = _server.CreateClient(token);
         await Refused(signedIn, "GET", "/v1/keys");
         await Done(kari, "POST", $"/v1/persons/{person}/identities", new { token });
         await Done(signedIn, "GET", "/v1/keys");
@@ -230,7 +233,7 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
                 ("forged token", $"{token[..^6]}xyzxyz"),
                 (
                     "expired token",
-                    issuer.Token(
+                    _issuer.IssueToken(
                         new
                         {
                             sub = "kari",
@@ -242,25 +245,25 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
             }
         )
         {
-            secrets[name] = wrong.Split('.') is [_, _, var signature] ? signature : Secret(wrong);
-            using var stranger = server.With(wrong);
+            _secrets[name] = wrong.Split('.') is [_, _, var signature] ? signature : Secret(wrong);
+            using var stranger = _server.CreateClient(wrong);
             await Refused(stranger, "GET", "/v1/keys");
             await Refused(stranger, "POST", "/v1/keys", invitation);
         }
 
-        secrets["word of a person"] = "eHl6dXNlcjp4eXpwYXNzd29yZA==";
-        using (var basic = server.With(null))
+        _secrets["word of a person"] = "eHl6dXNlcjp4eXpwYXNzd29yZA==";
+        using (var basic = _server.CreateClient(null))
         {
             basic.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
                 "Basic",
-                secrets["word of a person"]
+                _secrets["word of a person"]
             );
             await Refused(basic, "GET", "/v1/keys");
         }
 
-        await Refused(server.Client, "GET", $"/v1/centres?access_token={key}");
+        await Refused(_server.Client, "GET", $"/v1/centres?access_token={key}");
         await Refused(
-            server.Operator,
+            _server.Operator,
             "POST",
             "/v1/keys",
             new
@@ -273,7 +276,7 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
             }
         );
         await Refused(
-            server.Operator,
+            _server.Operator,
             "POST",
             $"/v1/persons/{person}/identities",
             new { token = $"{token[..^6]}xyzxyz" }
@@ -283,68 +286,68 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
     private async Task Webhooks()
     {
         var webhook = await Done(
-            server.Operator,
+            _server.Operator,
             "POST",
             "/v1/webhooks",
-            new { url = receiver.Address(), organisation = "kbt" }
+            new { url = _receiver.Address(), organisation = "kbt" }
         );
-        secrets["webhook's secret"] = webhook.GetProperty("secret").GetString()!;
-        var there = $"/v1/webhooks/{webhook.GetProperty("id").GetString()}";
-        await Done(server.Operator, "POST", $"{there}/test", new { });
-        secrets["webhook's next secret"] = (await Done(server.Operator, "POST", $"{there}/rotate", new { }))
+        _secrets["webhook's secret"] = webhook.GetProperty("secret").GetString()!;
+        var path = $"/v1/webhooks/{webhook.GetProperty("id").GetString()}";
+        await Done(_server.Operator, "POST", $"{path}/test", new { });
+        _secrets["webhook's next secret"] = (await Done(_server.Operator, "POST", $"{path}/rotate", new { }))
             .GetProperty("secret")
             .GetString()!;
-        await Done(server.Operator, "POST", $"{there}/test", new { });
-        Assert.Equal(1, receiver.Told.Last().SignedWith(secrets["webhook's next secret"]));
+        await Done(_server.Operator, "POST", $"{path}/test", new { });
+        Assert.Equal(1, _receiver.Told.Last().SignedWith(_secrets["webhook's next secret"]));
     }
 
     /// <summary>Of others with us, and ours with others.</summary>
     private async Task Subscriptions()
     {
-        secrets["subscriber's secret"] = "xyzsubscriberssecret";
+        _secrets["subscriber's secret"] = "xyzsubscriberssecret";
         using FormUrlEncodedContent form = new(
             new Dictionary<string, string>
             {
                 ["hub.mode"] = "subscribe",
-                ["hub.topic"] = $"{server.Address}feeds/joint.atom",
-                ["hub.callback"] = subscriber.NewCallback(),
-                ["hub.secret"] = secrets["subscriber's secret"],
+                ["hub.topic"] = $"{_server.Address}feeds/joint.atom",
+                ["hub.callback"] = _subscriber.NewCallback(),
+                ["hub.secret"] = _secrets["subscriber's secret"],
             }
         );
-        Assert.True((await server.Client.PostAsync("/websub", form)).IsSuccessStatusCode);
-        await Waiting.Until(() => !subscriber.Has.IsEmpty);
-        Assert.True(subscriber.Has.First().IsSignedWith(secrets["subscriber's secret"]));
+        Assert.True((await _server.Client.PostAsync("/websub", form)).IsSuccessStatusCode);
+        await Waiting.Until(() => !_subscriber.Has.IsEmpty);
+        Assert.True(_subscriber.Has.First().IsSignedWith(_secrets["subscriber's secret"]));
 
-        elsewhere.Answers("/hub", "202 Accepted");
-        elsewhere.Answers(
+        _elsewhere.SetAnswer("/hub", "202 Accepted");
+        _elsewhere.SetAnswer(
             "/feed",
-            $"200 OK\nContent-Type: application/rss+xml\nLink: <{elsewhere.At("/hub")}>; rel=\"hub\", <{elsewhere.At("/feed")}>; rel=\"self\"",
+            $"200 OK\nContent-Type: application/rss+xml\nLink: <{_elsewhere.At("/hub")}>; rel=\"hub\", <{_elsewhere.At("/feed")}>; rel=\"self\"",
             Encoding.UTF8.GetBytes(GivenFeeds.Rss(""))
         );
         var source = await Done(
-            server.Operator,
+            _server.Operator,
             "POST",
             "/v1/centres/kbt/sources",
-            new { address = elsewhere.At("/feed").AbsoluteUri, label = "Not secret" }
+            new { address = _elsewhere.At("/feed").AbsoluteUri, label = "Not secret" }
         );
-        await Done(server.Operator, "POST", $"/v1/sources/{source.GetProperty("id").GetString()}/poll", new { });
-        await Waiting.Until(() => elsewhere.Requests.Any(it => it.StartsWith("POST /hub", StringComparison.Ordinal)));
-        var asked = elsewhere.Requests.First(it => it.StartsWith("POST /hub", StringComparison.Ordinal));
+        await Done(_server.Operator, "POST", $"/v1/sources/{source.GetProperty("id").GetString()}/poll", new { });
+        await Waiting.Until(() => _elsewhere.Requests.Any(it => it.StartsWith("POST /hub", StringComparison.Ordinal)));
+        var asked = _elsewhere.Requests.First(it => it.StartsWith("POST /hub", StringComparison.Ordinal));
         var fields = QueryHelpers.ParseQuery(asked[(asked.LastIndexOf("\r\n", StringComparison.Ordinal) + 2)..]);
-        secrets["our secret with a hub"] = fields["hub.secret"].ToString();
+        _secrets["our secret with a hub"] = fields["hub.secret"].ToString();
         var callback = new Uri(fields["hub.callback"].ToString());
-        secrets["where a hub tells us"] = callback.Segments[^1];
-        await server.Client.GetAsync(
-            $"{callback.AbsolutePath}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(elsewhere.At("/feed").AbsoluteUri)}&hub.challenge=c&hub.lease_seconds=86400"
+        _secrets["where a hub tells us"] = callback.Segments[^1];
+        await _server.Client.GetAsync(
+            $"{callback.AbsolutePath}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(_elsewhere.At("/feed").AbsoluteUri)}&hub.challenge=c&hub.lease_seconds=86400"
         );
-        await server.Client.PostAsync(callback.AbsolutePath, new StringContent("x"));
+        await _server.Client.PostAsync(callback.AbsolutePath, new StringContent("x"));
     }
 
     private async Task Evaluation()
     {
         var activity = (
             await Done(
-                server.Operator,
+                _server.Operator,
                 "POST",
                 "/v1/activities",
                 ExampleItems.Activity("kbt", title: "Fagdag", kind: "gathering", period: "2025-09")
@@ -352,36 +355,36 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         )
             .GetProperty("id")
             .GetString();
-        var there = $"/v1/activities/{activity}";
+        var path = $"/v1/activities/{activity}";
         foreach (var step in new[] { "confirm", "hold" })
         {
-            await Done(server.Operator, "POST", $"{there}/{step}", new { }, IfMatch.Any);
+            await Done(_server.Operator, "POST", $"{path}/{step}", new { }, IfMatch.Any);
         }
 
         await Done(
-            server.Operator,
+            _server.Operator,
             "PUT",
-            $"{there}/evaluation",
+            $"{path}/evaluation",
             new { questions = new[] { new { key = "overall" } }, until = "2099-12-31T23:59" },
             ("If-None-Match", "*")
         );
-        var codes = (await Done(server.Operator, "POST", $"{there}/evaluation/codes", new { count = 2 }))
+        var codes = (await Done(_server.Operator, "POST", $"{path}/evaluation/codes", new { count = 2 }))
             .GetProperty("codes")
             .EnumerateArray()
             .Select(it => it.GetString()!)
             .ToArray();
-        (secrets["used code"], secrets["unused code"]) = (codes[0], codes[1]);
-        (secrets["used code, run together"], secrets["unused code, run together"]) = (
+        (_secrets["used code"], _secrets["unused code"]) = (codes[0], codes[1]);
+        (_secrets["used code, run together"], _secrets["unused code, run together"]) = (
             codes[0].Replace("-", "", StringComparison.Ordinal),
             codes[1].Replace("-", "", StringComparison.Ordinal)
         );
         var answer = new { code = codes[0], answers = new[] { new { key = "overall", value = 4 } } };
-        await Done(server.Client, "POST", $"{there}/evaluation/answers", answer);
-        await Refused(server.Client, "POST", $"{there}/evaluation/answers", answer);
+        await Done(_server.Client, "POST", $"{path}/evaluation/answers", answer);
+        await Refused(_server.Client, "POST", $"{path}/evaluation/answers", answer);
         await Refused(
-            server.Client,
+            _server.Client,
             "POST",
-            $"{there}/evaluation/answers",
+            $"{path}/evaluation/answers",
             new { code = codes[1], answers = new[] { new { key = "Not secret", value = 4 } } }
         );
     }
@@ -411,7 +414,7 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         using var response = await Sent(client, method, path, body, fields);
         var text = await response.Content.ReadAsStringAsync();
         Assert.False(response.IsSuccessStatusCode, $"{method} {path}: {text}");
-        refusals.Enqueue($"{method} {path.Split('?')[0]}: {response.Headers} {text}");
+        _refusals.Enqueue($"{method} {path.Split('?')[0]}: {response.Headers} {text}");
     }
 
     private static async Task<HttpResponseMessage> Sent(

@@ -14,9 +14,9 @@ public class KeepingWhoTakesPartOut
     [Theory, OnDatabases]
     public async Task no_participant_identifier_appears_in_logs_or_telemetry(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var collector = await Collector.Start();
-        await using var server = await Server.On(
+        await using var server = await Server.StartOn(
             database,
             "--log-level",
             "information",
@@ -63,7 +63,7 @@ public class KeepingWhoTakesPartOut
         await server.Operator.GetAsync("/v1/centres"); // something that is told after all that names her
         var before = (server.Errors + server.Output).Length;
 
-        using var kari = server.With(key.GetProperty("key").GetString()!);
+        using var kari = server.CreateClient(key.GetProperty("key").GetString()!);
         var registration = (await Sent(kari, $"/v1/activities/{activity}/registrations", new { mode = "physical" }))
             .GetProperty("id")
             .GetString()!;

@@ -14,9 +14,9 @@ public class KeepingWordsOut
     [Theory, OnDatabases]
     public async Task no_user_written_text_appears_in_logs_or_telemetry_at_trace_level(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var collector = await Collector.Start();
-        await using var server = await Server.On(
+        await using var server = await Server.StartOn(
             database,
             "--log-level",
             "trace",
@@ -62,7 +62,7 @@ public class KeepingWordsOut
                 )
             )
         ).GetProperty("key").GetString()!;
-        using var kbt = server.With(kbtKey);
+        using var kbt = server.CreateClient(kbtKey);
         kbt.DefaultRequestHeaders.Add("Idempotency-Key", "canaryrepeat");
         var draft = await kbt.PostAsJsonAsync(
             "/v1/updates",
@@ -115,7 +115,7 @@ public class KeepingWordsOut
             new StringContent("{ \"owner\": \"Canarymalformed", Encoding.UTF8, "application/json")
         );
         await kbt.PostAsJsonAsync("/v1/updates", new { owner = "kbt", canarymember = "Canaryvalue" });
-        using var stranger = server.With("rbs_somebody1_canarysecret");
+        using var stranger = server.CreateClient("rbs_somebody1_canarysecret");
         Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.GetAsync("/v1/keys")).StatusCode);
         return (
             update,

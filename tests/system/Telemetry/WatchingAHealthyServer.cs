@@ -27,7 +27,7 @@ public class WatchingAHealthyServer
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using (var storage = await OpenStorage.Open(database))
         {
             // As after a quiet day: all changes are old, anchored and queued, and there was a backup.
@@ -42,7 +42,7 @@ public class WatchingAHealthyServer
 
         await using var collector = await Collector.Start();
         Dictionary<string, string> often = new() { ["OTEL_METRIC_EXPORT_INTERVAL"] = "500" };
-        await using var server = await Server.On(database, often, "--otlp-endpoint", collector.Address);
+        await using var server = await Server.StartOn(database, often, "--otlp-endpoint", collector.Address);
         await Waiting.Until(() => gauges.All(it => collector.Gauge(it) is not null));
         Assert.Equal(0, await server.Stop());
 

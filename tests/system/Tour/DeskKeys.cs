@@ -16,14 +16,14 @@ internal sealed class DeskKeys(Server server, string page)
 {
     private const string OperatorBearer = "Bearer $(cat sandbox/operator.key)";
 
-    private readonly string text = File.ReadAllText(Path.Combine(Repository.Root, page));
+    private readonly string _text = File.ReadAllText(Path.Combine(Repository.Root, page));
 
     private Client Operator => new(server.Client, server.OperatorKey);
 
     private ProgramPurpose[] NamedPurposes =>
         [
             .. ProgramPurpose.All.Where(it =>
-                text.Contains($"*{it.Label(DeskWords.ForLanguage("en"))}*", StringComparison.Ordinal)
+                _text.Contains($"*{it.Label(DeskWords.ForLanguage("en"))}*", StringComparison.Ordinal)
             ),
         ];
 
@@ -34,7 +34,7 @@ internal sealed class DeskKeys(Server server, string page)
     public async Task<IReadOnlyList<Line>> Statements()
     {
         var lines = Lines.In(page).ToArray();
-        if (NamedPurposes.Length == 0 && text.Contains("a key from the operator", StringComparison.Ordinal))
+        if (NamedPurposes.Length == 0 && _text.Contains("a key from the operator", StringComparison.Ordinal))
         {
             return lines;
         }
@@ -57,7 +57,7 @@ internal sealed class DeskKeys(Server server, string page)
                 if (request.GetProperty("role").ValueEquals("editor"))
                 {
                     var variable = lines[i + 1].Statement.Split('=')[0];
-                    lines[i + 1] = new($"{variable}={await Like(request, "scopes")}", Prints: null);
+                    lines[i + 1] = new($"{variable}={await IssueLike(request, "scopes")}", Prints: null);
                 }
             }
         }
@@ -66,10 +66,10 @@ internal sealed class DeskKeys(Server server, string page)
     }
 
     /// <summary>A key from the desk with exactly the permissions of another key.</summary>
-    public async Task<string> Like(string key)
+    public async Task<string> IssueLike(string key)
     {
         var current = await Operator.With(key).Get("/v1/keys/current");
-        return await Like(current.IsStatus(200).Json, "permissions");
+        return await IssueLike(current.IsStatus(200).Json, "permissions");
     }
 
     /// <summary>Gives a centre a new leader, who signs in.</summary>
@@ -94,7 +94,7 @@ internal sealed class DeskKeys(Server server, string page)
         return leader;
     }
 
-    private Task<string> Like(JsonElement key, string scopesField)
+    private Task<string> IssueLike(JsonElement key, string scopesField)
     {
         var centre = key.GetProperty("organisation").GetString()!;
         var scopes = key.GetProperty(scopesField).Deserialize<ImmutableArray<string>>();

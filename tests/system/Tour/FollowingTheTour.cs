@@ -10,8 +10,8 @@ public class FollowingTheTour
     [Theory, OnDatabases]
     public async Task every_command_of_the_tour_prints_the_documented_output(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var server = await Server.On(database, "--demo-network", "--offline");
+        await using var database = await Databases.CreateWithSchema(kind);
+        await using var server = await Server.StartOn(database, "--demo-network", "--offline");
 
         Assert.True(Lines.In("tests/system/Tour/tour.md").Count(it => it.Prints is not null) > 30);
         Assert.Equal("", await Differences(server, "tests/system/Tour/tour.md"));
@@ -20,8 +20,8 @@ public class FollowingTheTour
     [Fact]
     public async Task the_readme_commands_publish_a_joint_update_to_the_joint_feed()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--demo-network", "--offline");
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database, "--demo-network", "--offline");
 
         Assert.Equal("", await Differences(server, "README.md"));
         Assert.Contains("Open day", await server.Client.GetStringAsync("/v1/feeds/joint"), StringComparison.Ordinal);
@@ -31,8 +31,8 @@ public class FollowingTheTour
     [Fact]
     public async Task the_commands_in_the_other_docs_print_the_documented_output()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--demo-network", "--offline");
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database, "--demo-network", "--offline");
         var pages = Directory
             .GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
             .Where(it => Lines.In(it).Count > 0)
@@ -114,7 +114,7 @@ public class FollowingTheTour
     /// <summary>Runs the statements in one shell and gives what each of them printed.</summary>
     private static async Task<IReadOnlyList<string>> Run(Server server, IReadOnlyList<Line> lines)
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         StringBuilder script = new();
         for (var i = 0; i < lines.Count; i++)
         {

@@ -32,7 +32,7 @@ public class GrainCalls
         select pair
     ).ToLookup(it => (MethodBase)it.First, it => (MethodBase)it.Second);
 
-    private readonly Dictionary<MethodBase, MethodBase[]> callees = [];
+    private readonly Dictionary<MethodBase, MethodBase[]> _callees = [];
 
     [Fact, Trait("Size", "rest")]
     public void grain_calls_form_no_cycle_except_the_listed_harmless_ones()
@@ -94,12 +94,12 @@ public class GrainCalls
             return [];
         }
 
-        if (!callees.TryGetValue(method, out var found))
+        if (!_callees.TryGetValue(method, out var found))
         {
             var stateMachine = method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType;
             var body = stateMachine?.GetTypeInfo().GetDeclaredMethod(nameof(IAsyncStateMachine.MoveNext)) ?? method;
             found = [.. Code.Of(body).OfType<MethodBase>()];
-            callees[method] = found;
+            _callees[method] = found;
         }
 
         return found;

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Architecture;
 /// <summary>Code is as wide as .editorconfig allows. Only a long text in quotes may go beyond that.</summary>
 public partial class LineLengths
 {
-    private static readonly int limit = int.Parse(
+    private static readonly int maxLength = int.Parse(
         MaxLineLength().Match(File.ReadAllText(Path.Combine(Repository.Root, ".editorconfig"))).Groups[1].Value,
         CultureInfo.InvariantCulture
     );
@@ -40,7 +40,7 @@ public partial class LineLengths
     [Fact]
     public void the_check_reports_long_code_lines_and_ignores_long_strings()
     {
-        var (code, text) = (new string('x', limit), $"\"{new string('y', limit)}\"");
+        var (code, text) = (new string('x', maxLength), $"\"{new string('y', maxLength)}\"");
         Assert.Equal(
             [2, 7],
             TooLong([code, $"{code}x", text, "\"\"\"", $"{code} within a raw string", "\"\"\";", $"{code}; // {code}"])
@@ -54,7 +54,7 @@ public partial class LineLengths
         {
             var wasInRawString = isInRawString;
             isInRawString ^= RawStringQuotes().Count(line) % 2 == 1;
-            if (line.Length > limit && !wasInRawString && !isInRawString && !LongText().IsMatch(line))
+            if (line.Length > maxLength && !wasInRawString && !isInRawString && !LongText().IsMatch(line))
             {
                 yield return index + 1;
             }

@@ -261,7 +261,7 @@ public partial class DeployingProcesses
         var mebibytes = long.Parse(limit[..^"Mi".Length], CultureInfo.InvariantCulture);
 
         // Each of the two processes also needs memory beside its heap.
-        Assert.True((mebibytes << 20) - heap >= 2 * FileTextReader.MostMemory);
+        Assert.True((mebibytes << 20) - heap >= 2 * FileTextReader.MaxMemoryBytes);
         Assert.Contains("OOMPolicy=continue", new DeploymentFile("systemd/network-backend.service").Text.Split('\n'));
     }
 

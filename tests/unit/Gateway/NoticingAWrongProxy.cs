@@ -13,8 +13,8 @@ public class NoticingAWrongProxy
 {
     private const string Site = "nettverk.example.org";
 
-    private readonly ProxyFaults faults = new(TestClock.Provider);
-    private string[] trustedProxies = ["127.0.0.1/32"];
+    private readonly ProxyFaults _faults = new(TestClock.Provider);
+    private string[] _trustedProxies = ["127.0.0.1/32"];
 
     [Theory]
     [InlineData("127.0.0.1:8080", null, "Host Scheme")]
@@ -31,7 +31,7 @@ public class NoticingAWrongProxy
 
         await Handle(http);
 
-        Assert.Equal(expected, string.Join(' ', faults.RecentFaults));
+        Assert.Equal(expected, string.Join(' ', _faults.RecentFaults));
     }
 
     [Theory, InlineData("192.0.2.7, 127.0.0.1", ""), InlineData("192.0.2.7, 10.0.0.7", "Scheme")]
@@ -43,7 +43,7 @@ public class NoticingAWrongProxy
 
         await Handle(http);
 
-        Assert.Equal(expected, string.Join(' ', faults.RecentFaults));
+        Assert.Equal(expected, string.Join(' ', _faults.RecentFaults));
     }
 
     [Theory]
@@ -55,12 +55,12 @@ public class NoticingAWrongProxy
         string expected
     )
     {
-        trustedProxies = [];
+        _trustedProxies = [];
         var http = Forwarded(peer);
 
         await Handle(http);
 
-        Assert.Equal(expected, string.Join(' ', faults.RecentFaults));
+        Assert.Equal(expected, string.Join(' ', _faults.RecentFaults));
         Assert.Equal(IPAddress.Parse(peer), http.Connection.RemoteIpAddress);
     }
 
@@ -75,7 +75,7 @@ public class NoticingAWrongProxy
 
         await Handle(http);
 
-        Assert.Empty(faults.RecentFaults);
+        Assert.Empty(_faults.RecentFaults);
     }
 
     [
@@ -91,7 +91,7 @@ public class NoticingAWrongProxy
 
         await Handle(http, $"http://{publicHost}");
 
-        Assert.Empty(faults.RecentFaults);
+        Assert.Empty(_faults.RecentFaults);
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public class NoticingAWrongProxy
     {
         await Handle(Forwarded("127.0.0.1"), $"http://{Site}");
 
-        Assert.Equal(ProxyFault.Scheme, Assert.Single(faults.RecentFaults));
+        Assert.Equal(ProxyFault.Scheme, Assert.Single(_faults.RecentFaults));
     }
 
     [Fact]
@@ -130,12 +130,12 @@ public class NoticingAWrongProxy
     private Task Handle(HttpContext http, string publicAddress = $"https://{Site}")
     {
         ForwardedHeadersOptions options = new();
-        Api.Gateway.TrustProxies(options, trustedProxies);
+        Api.Gateway.TrustProxies(options, _trustedProxies);
         ProxyHeadersMiddleware middleware = new(
             _ => Task.CompletedTask,
             new(publicAddress),
             Options.Create(options),
-            faults,
+            _faults,
             NullLoggerFactory.Instance
         );
         return middleware.InvokeAsync(http);

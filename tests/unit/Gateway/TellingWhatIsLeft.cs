@@ -18,13 +18,13 @@ public class TellingWhatIsLeft
     [Fact]
     public void the_ratelimit_header_gives_the_seconds_until_enough_quota_returns()
     {
-        var fields = new RateLimitHeaders("read", 6);
+        var limitHeaders = new RateLimitHeaders("read", 6);
         var headers = new HeaderDictionary();
-        fields.Write(headers, 2, fields.SecondsUntilAvailable(3));
+        limitHeaders.Write(headers, 2, limitHeaders.SecondsUntilAvailable(3));
         Assert.Equal("\"read\";r=2;t=30", headers["RateLimit"]);
         Assert.Equal(
             (10, 1),
-            (fields.SecondsUntilAvailable(1), new RateLimitHeaders("read", 60_000).SecondsUntilAvailable(1))
+            (limitHeaders.SecondsUntilAvailable(1), new RateLimitHeaders("read", 60_000).SecondsUntilAvailable(1))
         );
     }
 

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Running;
 
 public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
 {
-    private readonly ServerWarnings warnings = new();
+    private readonly ServerWarnings _warnings = new();
 
     /// <summary>xunit's messages need a real test, and only its output helper knows one.</summary>
     private ITest Test =>
@@ -18,7 +18,7 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
     [Fact]
     public void a_failure_message_includes_the_warnings_of_the_tests_servers()
     {
-        warnings.Add("the disk is slow");
+        _warnings.Add("the disk is slow");
 
         Assert.Equal("wrong\nWarnings of its servers:\nthe disk is slow", MessageAfter());
     }
@@ -26,7 +26,7 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
     [Fact]
     public void a_failure_message_omits_warnings_from_an_earlier_test()
     {
-        warnings.Add("the disk is slow");
+        _warnings.Add("the disk is slow");
 
         Assert.Equal("wrong", MessageAfter(new TestFinished(Test, 0, "")));
     }
@@ -35,7 +35,7 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
     public void a_test_that_cannot_run_is_reported_as_skipped()
     {
         using RecordingBus recorded = new();
-        using WarningsInFailures bus = new(recorded, warnings);
+        using WarningsInFailures bus = new(recorded, _warnings);
         var thrown = Record.Exception(() => Skipping.Unless(false, "there is no disk"));
 
         bus.QueueMessage(new TestFailed(Test, 0, "", thrown));
@@ -43,12 +43,12 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
         Assert.Equal("there is no disk", Assert.IsAssignableFrom<ITestSkipped>(recorded.Last).Reason);
     }
 
-    public void Dispose() => warnings.Dispose();
+    public void Dispose() => _warnings.Dispose();
 
     private string MessageAfter(params IMessageSinkMessage[] earlier)
     {
         using RecordingBus recorded = new();
-        using WarningsInFailures bus = new(recorded, warnings);
+        using WarningsInFailures bus = new(recorded, _warnings);
         foreach (var message in earlier.Append(new TestFailed(Test, 0, "", new InvalidOperationException("wrong"))))
         {
             bus.QueueMessage(message);

@@ -37,7 +37,7 @@ internal sealed class Checker(World world)
     /// <summary>The newest version that somebody was told of.</summary>
     public long Acknowledged(UpdateId id) => _acknowledged.GetValueOrDefault(id);
 
-    public void Sends(Command command, Op op) => _ops.TryAdd((command.Id, command.Fingerprint), op);
+    public void RecordSent(Command command, Op op) => _ops.TryAdd((command.Id, command.Fingerprint), op);
 
     public void Commit(AppendRequest request, ImmutableArray<RecordedEvent> events)
     {
@@ -69,7 +69,7 @@ internal sealed class Checker(World world)
     }
 
     /// <summary>What was acknowledged is recorded as it was said, and every repeat says the same.</summary>
-    public void Answered(UpdateId id, Command command, Answer answer, long versionBefore, bool isTheOnlyAttempt)
+    public void CheckAnswer(UpdateId id, Command command, Answer answer, long versionBefore, bool isTheOnlyAttempt)
     {
         if (answer.Refusal is { } refusal)
         {
@@ -107,7 +107,7 @@ internal sealed class Checker(World world)
     }
 
     /// <summary>Once everything has come to rest.</summary>
-    public void AtRest(IEnumerable<UpdateId> updates)
+    public void CheckAtRest(IEnumerable<UpdateId> updates)
     {
         var expected = updates
             .SelectMany(id =>

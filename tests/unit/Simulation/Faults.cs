@@ -19,7 +19,7 @@ internal sealed record Faults(
 
     public static Faults Of(Random random)
     {
-        double Some(double most) => random.Next(2) == 0 ? 0 : random.NextDouble() * most;
+        double Some(double maximum) => random.Next(2) == 0 ? 0 : random.NextDouble() * maximum;
         return new(
             Some(0.15),
             Some(0.15),

@@ -17,8 +17,8 @@ internal sealed class FeedModel
     /// The feeds that show an update otherwise than it is: in which it does not stand and should, or stands and should
     /// not.
     /// </summary>
-    public IEnumerable<FeedId> Behind(string update, Update now) =>
-        now.Feeds.SymmetricExcept(
+    public IEnumerable<FeedId> Behind(string update, Update current) =>
+        current.Feeds.SymmetricExcept(
             _entries.Where(it => it.Key.Update == update && it.Value.Present).Select(it => new FeedId(it.Key.Feed))
         );
 

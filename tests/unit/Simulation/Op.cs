@@ -12,24 +12,24 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
         Caller by,
         OrganisationId owner,
         ImmutableArray<OrganisationId> invite,
-        ContentHashes said
+        ContentHashes hashes
     ) =>
         new($"draft inviting {string.Join(',', invite)}", by, (it, now) =>
-            it.Draft(by, new(owner, content, invite), said, nothingMissing, now)
+            it.Draft(by, new(owner, content, invite), hashes, nothingMissing, now)
         );
 
-    public static Op Revise(Caller by, ContentHashes said, ImmutableArray<OrganisationId>? invite) =>
+    public static Op Revise(Caller by, ContentHashes hashes, ImmutableArray<OrganisationId>? invite) =>
         new(
-            $"revise {string.Join(',', said.Topics)} {string.Join(',', said.Tags)} inviting {string.Join(',', invite ?? [])}",
+            $"revise {string.Join(',', hashes.Topics)} {string.Join(',', hashes.Tags)} inviting {string.Join(',', invite ?? [])}",
             by,
             (update, now) =>
                 update.Revise(
                     by,
-                    new(null, said.Topics, said.Tags, null, invite),
+                    new(null, hashes.Topics, hashes.Tags, null, invite),
                     update.Hashes with
                     {
-                        Topics = said.Topics,
-                        Tags = said.Tags,
+                        Topics = hashes.Topics,
+                        Tags = hashes.Tags,
                     },
                     content,
                     nothingMissing,

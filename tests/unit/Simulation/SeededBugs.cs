@@ -10,8 +10,8 @@ namespace NetworkBackend.Tests.Simulation;
 /// </summary>
 public class SeededBugs(ITestOutputHelper output)
 {
-    private const int Most = 5000;
-    private static readonly int atLeast = Trials.Size(1, 40, 40);
+    private const int MaxTrials = 5000;
+    private static readonly int minTrials = Trials.Size(1, 40, 40);
 
     /// <summary>The seed to begin with, for a mistake that shows late; the others show within the first few.</summary>
     private static readonly Dictionary<Bug, int> begins = new()
@@ -29,7 +29,7 @@ public class SeededBugs(ITestOutputHelper output)
         var bug = Enum.Parse<Bug>(name);
         var (tried, found) = (0, new List<Trial>());
         var before = Trials.AreLong ? 0 : begins.GetValueOrDefault(bug);
-        while (tried < Most && (tried < atLeast || found.Count == 0))
+        while (tried < MaxTrials && (tried < minTrials || found.Count == 0))
         {
             if (Trial.Run(before + ++tried, bug) is { Violation: not null } trial)
             {

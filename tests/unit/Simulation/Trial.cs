@@ -7,7 +7,7 @@ internal sealed record Trial(int Seed, Bug Bug, int Commands, string? Violation,
 {
     /// <summary>How long it may take until everything is told once nothing goes wrong any more.</summary>
     private static readonly TimeSpan rest = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan longest = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan maxDuration = TimeSpan.FromMinutes(30);
 
     public static Trial Run(int seed, Bug bug = Bug.None, int? commands = null, Action<string>? log = null)
     {
@@ -39,10 +39,10 @@ internal sealed record Trial(int Seed, Bug Bug, int Commands, string? Violation,
 
         world.Turns.Run(
             () => Goes(world, checker) && !visitors.All(it => it.IsDone),
-            longest.Ticks,
+            maxDuration.Ticks,
             world.Faults.Stall
         );
-        world.Calm();
+        world.StopFaults();
         log?.Invoke("calm");
         world.Turns.Run(() => checker.Violation is null, world.Turns.Now + rest.Ticks, 0);
         if (!visitors.All(it => it.IsDone))
@@ -52,7 +52,7 @@ internal sealed record Trial(int Seed, Bug Bug, int Commands, string? Violation,
 
         if (checker.Violation is null)
         {
-            checker.AtRest(story.Updates);
+            checker.CheckAtRest(story.Updates);
         }
 
         var violation = world.Turns.Escaped ? "something ran outside of the simulation" : checker.Violation;

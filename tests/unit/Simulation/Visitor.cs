@@ -52,7 +52,7 @@ internal sealed class Visitor(World world, Checker checker, Story story, string 
     /// <summary>Sends a command until it is answered with yes or no; true for yes.</summary>
     private async Task<bool> Send(UpdateId update, Command command, Op op, bool isRepeat = false)
     {
-        checker.Sends(command, op);
+        checker.RecordSent(command, op);
         for (var attempt = 1; ; attempt++)
         {
             try
@@ -67,7 +67,7 @@ internal sealed class Visitor(World world, Checker checker, Story story, string 
                 world.Log?.Invoke($"{command.Id} is answered {answer}");
                 if (answer.Refusal?.Kind != RefusalKind.InProgress)
                 {
-                    checker.Answered(update, command, answer, before, attempt == 1 && !isRepeat);
+                    checker.CheckAnswer(update, command, answer, before, attempt == 1 && !isRepeat);
                     _seen = answer.Of?.Version ?? _seen;
                     return answer.Refusal is null;
                 }
@@ -103,12 +103,12 @@ internal sealed class Story(int commands, int updates, double pace)
 
     public bool Next() => _left-- > 0;
 
-    public static Op Choose(Update now, Random random)
+    public static Op Choose(Update current, Random random)
     {
         var owner = Editor(centres[0]);
         var other = centres[random.Next(1, centres.Length)];
         var dice = random.Next(100);
-        return (now.State, dice) switch
+        return (current.State, dice) switch
         {
             (_, < 4) => Op.Publish(Editor(other)),
             (_, < 8) => Op.Answer(
@@ -137,7 +137,7 @@ internal sealed class Story(int commands, int updates, double pace)
         };
     }
 
-    private static Caller Editor(OrganisationId of) => new(null, of, Role.Editor, [], null);
+    private static Caller Editor(OrganisationId organisation) => new(null, organisation, Role.Editor, [], null);
 
     private static ContentHashes Said(Random random) =>
         new([new("nb", "hash")], random.Next(2) == 0 ? ["hope"] : ["hope", "meaning"], [$"t{random.Next(3)}"], []);

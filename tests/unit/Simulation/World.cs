@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Simulation;
 /// <summary>Two processes on one database, the network between them, and what goes wrong there.</summary>
 internal sealed class World
 {
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan maxWait = TimeSpan.FromSeconds(30);
     private readonly Silo[] _silos = new Silo[2];
     private readonly Dictionary<string, int> _directory = [];
     private int _names;
@@ -42,7 +42,7 @@ internal sealed class World
     /// <summary>A grain may be awake twice, so that one of the two does not know what the other did.</summary>
     public bool MayLag { get; }
 
-    public void Calm() => Faults = Faults.None;
+    public void StopFaults() => Faults = Faults.None;
 
     /// <summary>
     /// Calls a grain wherever it is awake. Never comes back later than a time-out, which says nothing about what
@@ -51,7 +51,7 @@ internal sealed class World
     public Task<T> Call<T>(Place from, string grain, Func<Silo, Task<T>> method)
     {
         TaskCompletionSource<T> reply = new();
-        var timeout = Turns.After(patience, from, () =>
+        var timeout = Turns.After(maxWait, from, () =>
             reply.TrySetException(new TimeoutException($"no answer from {grain}"))
         );
         if (!Turns.Chance(Faults.LostCall))
@@ -97,8 +97,8 @@ internal sealed class World
         if (Turns.Chance(Faults.ClockJump))
         {
             var silo = _silos[Turns.Random.Next(_silos.Length)];
-            silo.Clock.Error = TimeSpan.FromMinutes(Turns.Random.Next(-120, 121));
-            Log?.Invoke($"{silo.Place.Name}: the clock is {silo.Clock.Error} off");
+            silo.Clock.Skew = TimeSpan.FromMinutes(Turns.Random.Next(-120, 121));
+            Log?.Invoke($"{silo.Place.Name}: the clock is {silo.Clock.Skew} off");
         }
 
         if (Faults.WokenTwice > 0 && Turns.Chance(0.001))
@@ -112,11 +112,11 @@ internal sealed class World
     private void Crash(int i)
     {
         Log?.Invoke($"{_silos[i].Place.Name} dies");
-        var error = _silos[i].Clock.Error;
+        var error = _silos[i].Clock.Skew;
         _silos[i].Place.Die();
         _silos[i].Store.Cut();
         _silos[i] = new(this, $"silo {++_names}");
-        _silos[i].Clock.Error = error;
+        _silos[i].Clock.Skew = error;
     }
 
     private int Where(string grain)

@@ -84,15 +84,15 @@ public class FindingSomewhereToGoNow
         DoorState state
     )
     {
-        var house = host with { Hours = host.Hours! with { Visits = visits } };
-        var street = new AgendaSources([house, Centre], [Offering("Kafé", 18, 21)], []).Directory.OpenCentresAt(
+        var centre = host with { Hours = host.Hours! with { Visits = visits } };
+        var openCentres = new AgendaSources([centre, Centre], [Offering("Kafé", 18, 21)], []).Directory.OpenCentresAt(
             At(Tuesday, 19)
         );
 
-        var page = await List(street, "Oslo", At(Tuesday, 19));
+        var page = await List(openCentres, "Oslo", At(Tuesday, 19));
 
-        Assert.Equal(state, Assert.Single(street.CentresToVisit([Centre.Id])).State);
-        Assert.Null(street.TelephoneOfNearestOpenCentre(Centre));
+        Assert.Equal(state, Assert.Single(openCentres.CentresToVisit([Centre.Id])).State);
+        Assert.Null(openCentres.TelephoneOfNearestOpenCentre(Centre));
         Assert.Equal("open for-item", page.QuerySelector(".doors li")!.ClassName);
         Assert.NotNull(page.QuerySelector("a[href='tel:116123']"));
     }
@@ -112,9 +112,9 @@ public class FindingSomewhereToGoNow
     )
     {
         var now = At(Tuesday, 0).AddHours(hour);
-        var street = new AgendaSources([host], [Offering("Kafé", starts, ends)], []).Directory.OpenCentresAt(now);
+        var openCentres = new AgendaSources([host], [Offering("Kafé", starts, ends)], []).Directory.OpenCentresAt(now);
 
-        var row = (await List(street, "Oslo", now)).RowOf("vert")!;
+        var row = (await List(openCentres, "Oslo", now)).RowOf("vert")!;
 
         Assert.Equal(lines, row.Paragraphs()[1..]);
     }
@@ -135,9 +135,9 @@ public class FindingSomewhereToGoNow
     [Fact]
     public async Task a_row_has_the_street_only_where_a_town_has_several_centres()
     {
-        OpenCentres street = new([host, HouseIn("OSLO", "nabo"), HouseIn("Hamar", "alene")], Now);
+        OpenCentres openCentres = new([host, HouseIn("OSLO", "nabo"), HouseIn("Hamar", "alene")], Now);
 
-        var page = await List(street, "Oslo", Now);
+        var page = await List(openCentres, "Oslo", Now);
 
         Assert.Equal(
             ["Storgata 1", "Storgata 1"],
@@ -175,7 +175,7 @@ public class FindingSomewhereToGoNow
             {
                 Hours = host.Hours! with { Week = new([new([DayOfWeek.Tuesday], new(9, 0), new(23, 0))], []) },
             };
-            CentreWithHours[] houses =
+            CentreWithHours[] centres =
             [
                 HouseIn(home, "en"),
                 HouseIn(home, "to"),
@@ -185,16 +185,16 @@ public class FindingSomewhereToGoNow
             ];
 
             // One directory for the evening, because it remembers the doors until they change.
-            var directory = new AgendaSources(houses, offerings, activities).Directory;
+            var directory = new AgendaSources(centres, offerings, activities).Directory;
             foreach (var (hour, isLit, lines) in moments)
             {
                 var now = At(Tuesday, hour);
-                var street = directory.OpenCentresAt(now);
-                var list = await List(street, home, now);
+                var openCentres = directory.OpenCentresAt(now);
+                var list = await List(openCentres, home, now);
                 var search = await Render<SearchPage>(
                     new SearchPageModel(home, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
                     {
-                        CentresNearSearchedPlace = From(street, home),
+                        CentresNearSearchedPlace = From(openCentres, home),
                     },
                     now
                 );
@@ -206,23 +206,25 @@ public class FindingSomewhereToGoNow
                 Assert.NotNull(search.RowOf(nearest));
                 Assert.Equal(
                     isLit,
-                    TownOnMap.FromCentres(street.StatusesInDisplayOrder).Any(it => it.Name == near && it.HasOpenCentre)
+                    TownOnMap
+                        .FromCentres(openCentres.StatusesInDisplayOrder)
+                        .Any(it => it.Name == near && it.HasOpenCentre)
                 );
-                Assert.Equal(isLit, street.CentresToVisit([]).Any(it => it.Centre == host.Id));
+                Assert.Equal(isLit, openCentres.CentresToVisit([]).Any(it => it.Centre == host.Id));
             }
         }
     }
 
-    private static DoorsFromPlace From(OpenCentres street, string town)
+    private static DoorsFromPlace From(OpenCentres openCentres, string town)
     {
         var sought = PlaceLocator.FindSoughtPlace(town)!;
-        return sought.ToNearestCentresResult(street.StatusesByDistanceFrom(sought.Place));
+        return sought.ToNearestCentresResult(openCentres.StatusesByDistanceFrom(sought.Place));
     }
 
-    private static Task<IElement> List(OpenCentres street, string town, DateTimeOffset now)
+    private static Task<IElement> List(OpenCentres openCentres, string town, DateTimeOffset now)
     {
-        var near = From(street, town);
-        return Render<CentresPage>(new ShownCentres(town, near, near.Doors), now);
+        var nearby = From(openCentres, town);
+        return Render<CentresPage>(new ShownCentres(town, nearby, nearby.Doors), now);
     }
 
     private static OfferingView Offering(string title, int starts, int ends, params ForWhom[] people) =>

@@ -52,9 +52,9 @@ public class ListingManyDoors
             Distance: 0
         );
         var open = closed with { State = DoorState.Open, Distance = distance };
-        var near = PlaceLocator.FindSoughtPlace("Hamar")!.ToNearestCentresResult([closed, open]);
+        var nearby = PlaceLocator.FindSoughtPlace("Hamar")!.ToNearestCentresResult([closed, open]);
 
-        var page = await DoorPages.Render<CentresPage>(new ShownCentres("Hamar", near, near.Doors), now);
+        var page = await DoorPages.Render<CentresPage>(new ShownCentres("Hamar", nearby, nearby.Doors), now);
 
         Assert.Equal(isOffered ? 1 : 0, page.QuerySelectorAll("a[href='tel:116123']").Length);
     }
@@ -83,7 +83,7 @@ public class ListingManyDoors
             Telephone: null,
             Distance: 1
         );
-        var near = PlaceLocator
+        var nearby = PlaceLocator
             .FindSoughtPlace("Hamar")!
             .ToNearestCentresResult([
                 closed with
@@ -103,7 +103,7 @@ public class ListingManyDoors
 
         var page = await renderer.RenderSitePage<CentresPage>(
             new(SiteWords.Bokmal, "", "/sentre", now),
-            new ShownCentres("Hamar", near, near.Doors)
+            new ShownCentres("Hamar", nearby, nearby.Doors)
         );
 
         Assert.Contains("&lt;b&gt;Kaffe</a>", page.Content, StringComparison.Ordinal);

@@ -79,12 +79,12 @@ public class SayingWhatIsOpen
         string changesAt
     )
     {
-        var house = DoorPages.HouseIn("Hamar", "huset");
+        var centre = DoorPages.HouseIn("Hamar", "huset");
 
         var found = CentreOpeningStatus.ComputeAt(
-            house with
+            centre with
             {
-                Hours = house.Hours! with { Visits = visits },
+                Hours = centre.Hours! with { Visits = visits },
             },
             [],
             At(now)

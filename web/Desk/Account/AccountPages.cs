@@ -23,9 +23,9 @@ public sealed record AccountModel(
 /// <summary>The account page of a signed-in person.</summary>
 internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, Passkeys passkeys) : IDeskSection
 {
-    private const int MostColleagues = 200;
+    private const int MaxColleagues = 200;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(11, links => links.Account, at => at.Words.Me)
         {
             HelpTopics = words => words.HelpWithAccount,
@@ -125,7 +125,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             request.By,
             request.Organisation,
             null,
-            MostColleagues,
+            MaxColleagues,
             cancellation
         );
         return staff.Succeeded ? staff.Value.FirstOrDefault(colleague => colleague.Person == person)?.Details : null;

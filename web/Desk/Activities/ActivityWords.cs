@@ -23,9 +23,9 @@ internal static class ActivityWords
             "Number of weekly sessions"];
         public string SessionLabel(int number) => words[$"{number}. gang", $"{number}. gong", $"Session {number}"];
         public string WrongCourseDates => words[
-            $"Skriv når første gang begynner og slutter, innenfor ett døgn. De andre datoene må komme etter. Høyst {CourseDates.MostWeeks} ganger.",
-            $"Skriv når første gongen byrjar og sluttar, innanfor eitt døgn. Dei andre datoane må kome etter. Høgst {CourseDates.MostWeeks} gonger.",
-            $"Enter a start and end time for the first session, no more than 24 hours apart. Any other dates must come after it. You can have up to {CourseDates.MostWeeks} sessions."];
+            $"Skriv når første gang begynner og slutter, innenfor ett døgn. De andre datoene må komme etter. Høyst {CourseDates.MaxWeeks} ganger.",
+            $"Skriv når første gongen byrjar og sluttar, innanfor eitt døgn. Dei andre datoane må kome etter. Høgst {CourseDates.MaxWeeks} gonger.",
+            $"Enter a start and end time for the first session, no more than 24 hours apart. Any other dates must come after it. You can have up to {CourseDates.MaxWeeks} sessions."];
         public string CorrectActivity => words["Rett aktiviteten", "Rett aktiviteten", "Edit activity"];
         public string NewActivity => words["Ny aktivitet", "Ny aktivitet", "New activity"];
         public string When => words["Når", "Når", "When"];

@@ -27,21 +27,21 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
 {
     private const int PageSize = 50;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(3, links => links.Activities, at => at.Words.WhatIsOn)
         {
             HelpTopics = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings],
             Icon = DeskIcon.Date,
         };
 
-    public static DeskMenuEntry MenuOfMembers { get; } =
-        Menu with
+    public static DeskMenuEntry MenuEntryForMembers { get; } =
+        MenuEntry with
         {
             HelpTopics = words => words.HelpWithActivities,
             IsVisibleTo = at => at.IsMember,
         };
 
-    public static DeskMenuEntry MenuOfServiceEvaluation { get; } =
+    public static DeskMenuEntry MenuEntryForServiceEvaluation { get; } =
         new(7, links => links.ServiceEvaluation, at => at.Words.UsersEvaluate)
         {
             Part = MenuPart.More,
@@ -105,11 +105,11 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     {
         var by = request.By;
         var centre = request.Organisation;
-        var begun = request.Context.Site.Now.AddHours(-12);
+        var pastCutoff = request.Context.Site.Now.AddHours(-12);
         var before = PageQuery.ParseCursor<ActivityId>(request.Query["eldre"]) is var (dated, id)
             ? new ActivityCursor(dated, id)
             : null;
-        ActivityFilter toCome = new(centre, Network: null, Kind: null, State: null, begun, To: null)
+        ActivityFilter upcomingFilter = new(centre, Network: null, Kind: null, State: null, pastCutoff, To: null)
         {
             IsSoonestFirst = true,
         };
@@ -119,7 +119,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
                 (last, limit) =>
                     grains.ActivityQueries.List(
                         by,
-                        toCome,
+                        upcomingFilter,
                         last is null ? null : new(last.Dated, last.Id),
                         limit,
                         cancellation
@@ -132,26 +132,26 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
                 centre,
                 request.Context.Site.Now,
                 OfferingEditPages.DaysAhead,
-                OfferingEditPages.MostDates,
+                OfferingEditPages.MaxDates,
                 cancellation
             );
         var past = await grains.ActivityQueries.List(
             by,
-            new ActivityFilter(centre, Network: null, Kind: null, State: null, From: null, begun),
+            new ActivityFilter(centre, Network: null, Kind: null, State: null, From: null, pastCutoff),
             before,
             PageSize + 1,
             cancellation
         );
-        var older =
+        var nextPageUrl =
             past.Length > PageSize
                 ? $"{request.Path}?eldre={past[PageSize - 1].Dated.UtcTicks}_{past[PageSize - 1].Id}"
                 : null;
 
         // A course that has begun is still on.
-        var byIsOn = past.Take(PageSize).ToLookup(it => it.Ends > begun);
+        var byIsOn = past.Take(PageSize).ToLookup(it => it.Ends > pastCutoff);
         return await renderer.RenderDeskPage<OwnAgendaPage>(
             request.Context,
-            new OwnAgenda(offerings, [.. byIsOn[true], .. coming], [.. byIsOn[false]], older)
+            new OwnAgenda(offerings, [.. byIsOn[true], .. coming], [.. byIsOn[false]], nextPageUrl)
         );
     }
 }

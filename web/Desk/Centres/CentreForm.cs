@@ -60,8 +60,8 @@ internal sealed class CentreForm : Form
         var today = request.Context.Site.Today;
         var hasProfile = model.Form != model.WeekForm;
         var hasWeek = model.Form != model.ProfileForm;
-        var stored = model.OpeningHoursModel.Hours;
-        var week = hasWeek ? model.OpeningHoursModel.ReadWeek(request, today) : stored.Week;
+        var storedHours = model.OpeningHoursModel.Hours;
+        var week = hasWeek ? model.OpeningHoursModel.ReadWeek(request, today) : storedHours.Week;
         if (week is null)
         {
             return DeskWords.InvalidInputRefusal(request.Context.Words.NoSuchTime);
@@ -87,8 +87,8 @@ internal sealed class CentreForm : Form
             );
         }
 
-        var hours = (hasWeek ? model.WeekForm.ApplySubmittedChanges(request) : stored) with { Week = week };
-        var isChanged = stored != hours with { Telephone = stored.Telephone, Address = stored.Address };
+        var hours = (hasWeek ? model.WeekForm.ApplySubmittedChanges(request) : storedHours) with { Week = week };
+        var isChanged = storedHours != hours with { Telephone = storedHours.Telephone, Address = storedHours.Address };
         hours = hours with { Checked = today };
 
         // Staff who save at the address of the hours have seen them, so they count as checked even without a change.
@@ -108,8 +108,8 @@ internal sealed class CentreForm : Form
             refusal = (await grain.Put(command, hours, cancellation)).Refusal;
         }
 
-        var done = model.ShowsHoursFirst ? OpenDoorsMessages.HoursSaved : ProfileMessages.DetailsSaved;
-        return refusal is null ? DeskResponse.Redirect(request.Path, done) : refusal;
+        var message = model.ShowsHoursFirst ? OpenDoorsMessages.HoursSaved : ProfileMessages.DetailsSaved;
+        return refusal is null ? DeskResponse.Redirect(request.Path, message) : refusal;
     }
 
     private static async Task<Refusal?> SaveProfile(

@@ -35,7 +35,7 @@ public sealed record CentreModel(
 /// <summary>The page about a centre, and the form of its profile.</summary>
 internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(6, links => links.CentreProfile, at => at.Words.Centre)
         {
             HelpTopics = it => [.. it.HelpWithProfile, .. it.HelpWithHours],
@@ -75,12 +75,12 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
             .AddFields(await PictureUploads.LoadFields(at, profile.Picture, cancellation));
         var week = hours.BuildForm(at);
         var isAboutHours = request.Path.StartsWith(at.Links.Hours, StringComparison.OrdinalIgnoreCase);
-        var whole = CentreForm.CombineProfileAndHours(request, form, week, isAboutHours);
+        var wholeForm = CentreForm.CombineProfileAndHours(request, form, week, isAboutHours);
         Form half = isAboutHours ? week : form;
         return new(centre, form, hours, week, isAboutHours)
         {
-            CombinedForm = whole,
-            Form = request.HasField(CentreForm.IsWhole) ? whole : half,
+            CombinedForm = wholeForm,
+            Form = request.HasField(CentreForm.IsWhole) ? wholeForm : half,
         };
     }
 
@@ -91,7 +91,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
     public static Form<CentreProfile> BuildForm(DeskContext at, CentreView centre, CentreHours? hours)
     {
         var words = at.Words;
-        var site = at.Site.Words;
+        var siteWords = at.Site.Words;
         var contact = centre.Profile.Contact ?? CentreContact.None;
         var profile = centre.Profile with
         {
@@ -106,24 +106,24 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
             VersionHistoryKey = new(ProfileVersions.Name, centre.Id.Value),
             IsPublic = true,
         };
-        return form.AddText(CentreProfileFields.ContactTelephone, site.Telephone, "telefon")
+        return form.AddText(CentreProfileFields.ContactTelephone, siteWords.Telephone, "telefon")
             .AddText(CentreProfileFields.ContactAddress, words.AddressWithTown, "adresse")
             .AddText(CentreProfileFields.Summary, words.WhatYouDo, "om")
             .BeginFold(words.MoreAboutCentre)
             .AddText(CentreProfileFields.Name, words.TheirName, "navn")
-            .Add(at.By.IsOperator ? regional : null, (centreProfile, typed) =>
+            .Add(at.By.IsOperator ? regional : null, (centreProfile, request) =>
                 centreProfile with
                 {
-                    Kind = typed.HasField(regional.Name) ? CentreKind.Regional : CentreKind.Local,
+                    Kind = request.HasField(regional.Name) ? CentreKind.Regional : CentreKind.Local,
                 }
             )
             .AddLogoField(words, profile.Logo, (it, logo) => it with { Logo = logo })
-            .AddText(CentreProfileFields.ContactEmail, site.Email, "epost")
-            .AddText(CentreProfileFields.Site, site.OwnSite, "nettsted")
+            .AddText(CentreProfileFields.ContactEmail, siteWords.Email, "epost")
+            .AddText(CentreProfileFields.Site, siteWords.OwnSite, "nettsted")
             .AddText(CentreProfileFields.Place, words.Place, "sted")
             .AddText(CentreProfileFields.Region, words.Region, "region")
-            .AddText(CentreProfileFields.Departments, $"{site.Departments} ({words.OnePerLine})", "avdelinger")
-            .AddText(CentreProfileFields.Values, $"{site.StandsFor} ({words.OnePerLine})", "verdier")
+            .AddText(CentreProfileFields.Departments, $"{siteWords.Departments} ({words.OnePerLine})", "avdelinger")
+            .AddText(CentreProfileFields.Values, $"{siteWords.StandsFor} ({words.OnePerLine})", "verdier")
             .Add(
                 Field.Radios(
                     words.WeWriteIn,
@@ -131,7 +131,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
                     [("nb", words.NameOfLanguage("nb")), ("nn", words.NameOfLanguage("nn"))],
                     profile.Language ?? "nb"
                 ),
-                (it, typed) => it with { Language = typed.ReadText("sprakform") == "nn" ? "nn" : "nb" }
+                (it, request) => it with { Language = request.ReadText("sprakform") == "nn" ? "nn" : "nb" }
             )
             .AddText(CentreProfileFields.ContactOpeningHours, words.HoursAsText, "apent", it =>
                 hasHoursAsText ? it : null

@@ -23,7 +23,7 @@ public sealed record ShownClosing(
 )
 {
     /// <summary>The longest exception has so many days.</summary>
-    private const int MostDays = 366;
+    private const int MaxDays = 366;
 
     /// <summary>True if nothing is planned that the days could affect.</summary>
     public bool HasNothingPlanned => AffectedOfferingDates.IsEmpty && Activities.IsEmpty && HostedForOthers.IsEmpty;
@@ -46,7 +46,7 @@ public sealed record ShownClosing(
     {
         var first = from < request.Context.Site.Today ? request.Context.Site.Today : from;
         var isOutOfRange =
-            until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays;
+            until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MaxDays;
         var agenda = isOutOfRange
             ? []
             : await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation);
@@ -73,11 +73,11 @@ public sealed record ShownClosing(
         static DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(NorwegianDates.ToLocal(time));
     }
 
-    internal static bool IsAffected(Occurrence date) =>
-        date.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
+    internal static bool IsAffected(Occurrence occurrence) =>
+        occurrence.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
 
-    private static bool TakesPlaceDespiteClosing(Occurrence date) =>
-        date.Offering!.Facts.Times.Exceptions.Any(it => it.Covers(date.Day) && it.DespiteClosing);
+    private static bool TakesPlaceDespiteClosing(Occurrence occurrence) =>
+        occurrence.Offering!.Facts.Times.Exceptions.Any(it => it.Covers(occurrence.Day) && it.DespiteClosing);
 }
 
 /// <summary>Names what closing a centre affects, and lets staff say what goes on all the same.</summary>
@@ -113,8 +113,8 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var days = closing
-            .AffectedOfferingDates.Where(date => date.Offering!.Id == id)
-            .Select(date => date.Day)
+            .AffectedOfferingDates.Where(occurrence => occurrence.Offering!.Id == id)
+            .Select(occurrence => occurrence.Day)
             .Distinct()
             .ToImmutableArray();
         if (days.IsEmpty || request.HasField(PersonalDataQuestion.Correct))

@@ -28,9 +28,9 @@ public sealed record RemoveColleagueModel(StaffView Colleague, ColleaguesModel A
 /// <summary>Manages an organisation's staff.</summary>
 internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const int Most = 200;
+    private const int MaxColleagues = 200;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(8, links => links.Colleagues, at => at.Words.Colleagues)
         {
             HelpTopics = words => words.HelpWithColleagues,
@@ -69,10 +69,16 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
 
     private async Task<Outcome<ColleaguesModel>> LoadColleagues(DeskRequest request, CancellationToken cancellation)
     {
-        var staff = await grains.PersonQueries.Staff(request.By, request.Organisation, null, Most, cancellation);
+        var staff = await grains.PersonQueries.Staff(
+            request.By,
+            request.Organisation,
+            null,
+            MaxColleagues,
+            cancellation
+        );
         var addresses = await grains.SignInAddresses.List(request.By, request.Organisation, cancellation);
-        return staff.Select(all => new ColleaguesModel(
-            [.. all.OrderBy(it => it.Details?.Name, StringComparer.CurrentCulture)],
+        return staff.Select(allStaff => new ColleaguesModel(
+            [.. allStaff.OrderBy(it => it.Details?.Name, StringComparer.CurrentCulture)],
             addresses
         ));
     }
@@ -99,11 +105,11 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     /// <summary>Asks before a colleague is removed.</summary>
     private async Task<DeskResponse> ShowRemovalQuestion(DeskRequest request, CancellationToken cancellation)
     {
-        var all = (await LoadColleagues(request, cancellation)).Value;
-        return all?.Staff.FirstOrDefault(person => person.Person == request.RouteId<PersonId>()) is { } colleague
+        var model = (await LoadColleagues(request, cancellation)).Value;
+        return model?.Staff.FirstOrDefault(person => person.Person == request.RouteId<PersonId>()) is { } colleague
             ? await renderer.RenderDeskPage<RemoveColleaguePage>(
                 request.Context,
-                new RemoveColleagueModel(colleague, all)
+                new RemoveColleagueModel(colleague, model)
             )
             : DeskResponse.Redirect(request.Context.Links.Colleagues);
     }
@@ -145,8 +151,8 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
                 );
         if (changed.Succeeded)
         {
-            var done = role == Role.None ? ColleagueMessages.Removed : ColleagueMessages.RoleChanged;
-            return DeskResponse.Redirect(request.Context.Links.Colleagues, done);
+            var message = role == Role.None ? ColleagueMessages.Removed : ColleagueMessages.RoleChanged;
+            return DeskResponse.Redirect(request.Context.Links.Colleagues, message);
         }
 
         var refused = request.Context.Words.RoleRefusalMessage(changed.Refusal) is { } text
@@ -187,12 +193,12 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         CancellationToken cancellation
     )
     {
-        SignInLinkModel shown = new(
+        SignInLinkModel model = new(
             to?.Name ?? request.Context.Words.Unnamed,
             $"{request.Context.Site.PublicOrigin}{DeskLinks.SignIn}?kode={link.Value?.Secret}"
         );
         return link.Succeeded
-            ? await renderer.RenderDeskPage<LinkPage>(request.Context, shown) with
+            ? await renderer.RenderDeskPage<LinkPage>(request.Context, model) with
             {
                 ClearsUnsavedText = true,
             }

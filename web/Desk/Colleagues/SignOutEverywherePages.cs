@@ -48,10 +48,10 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
             return await ShowConfirmation(request.WithError(refusal), person, cancellation);
         }
 
-        var done = IsOwnAccount(request, person)
+        var message = IsOwnAccount(request, person)
             ? ColleagueMessages.SignedOutElsewhere
             : ColleagueMessages.SignedOutEverywhere;
-        return DeskResponse.Redirect(request.Context.Links.Colleague(person).AfterSignOutEverywherePath, done);
+        return DeskResponse.Redirect(request.Context.Links.Colleague(person).AfterSignOutEverywherePath, message);
     }
 
     private async Task<DeskResponse> ShowNextSteps(DeskRequest request, PersonId person, CancellationToken cancellation)

@@ -11,26 +11,26 @@ internal static partial class ChangedParagraphs
 
     public static ImmutableArray<DifferenceRun> Extract(ImmutableArray<DifferenceRun> runs)
     {
-        List<DifferenceRun> shown = [];
+        List<DifferenceRun> shownRuns = [];
         var hasGap = false;
         foreach (var paragraph in SplitIntoParagraphs(runs))
         {
             if (paragraph.All(it => it.Kind == RunKind.Kept))
             {
-                hasGap = shown.Count > 0;
+                hasGap = shownRuns.Count > 0;
                 continue;
             }
 
             if (hasGap)
             {
-                shown.Add(new DifferenceRun(RunKind.Kept, Gap));
+                shownRuns.Add(new DifferenceRun(RunKind.Kept, Gap));
             }
 
-            shown.AddRange(paragraph);
+            shownRuns.AddRange(paragraph);
             hasGap = false;
         }
 
-        return [.. shown];
+        return [.. shownRuns];
     }
 
     /// <summary>

@@ -27,18 +27,21 @@ internal sealed record FormatChange(FormattedWords? Old, FormattedWords? New)
             }
         }
 
-        foreach (var format in removed.Where(it => Has(after, it) && !SpellsOutAddress(it) && !WasExtended(it)))
+        foreach (
+            var format in removed.Where(it => ContainsWordsOf(after, it) && !SpellsOutAddress(it) && !WasExtended(it))
+        )
         {
             yield return new(format, New: null);
         }
 
-        bool IsReworded(FormattedWords old, FormattedWords current) => !Has(after, old) && !Has(before, current);
+        bool IsReworded(FormattedWords old, FormattedWords current) =>
+            !ContainsWordsOf(after, old) && !ContainsWordsOf(before, current);
 
         bool WasExtended(FormattedWords old) =>
             added.Any(it => it.Element == old.Element && it.Words.Contains(old.Words, StringComparison.Ordinal));
     }
 
-    private static bool Has(ReadableText text, FormattedWords format) =>
+    private static bool ContainsWordsOf(ReadableText text, FormattedWords format) =>
         text.Words.Contains(format.Words, StringComparison.Ordinal);
 
     private static bool SpellsOutAddress(FormattedWords link) => link.Address == link.Words;

@@ -11,16 +11,18 @@ internal static class ReadableRuns
     public static ImmutableArray<DifferenceRun> Between(string before, string after)
     {
         var old = SentenceSplitter.Split(before, endsWithLine: true);
-        var written = SentenceSplitter.Split(after, endsWithLine: true);
+        var writtenSegments = SentenceSplitter.Split(after, endsWithLine: true);
         List<DifferenceRun> runs = [];
         var oldEnd = 0;
         var newEnd = 0;
-        foreach (var pair in SentenceDifference.UnchangedPairs(old, written))
+        foreach (var pair in SentenceDifference.UnchangedPairs(old, writtenSegments))
         {
-            runs.AddRange(ComparePassage(before[oldEnd..old[pair.Old].From], after[newEnd..written[pair.New].From]));
+            runs.AddRange(
+                ComparePassage(before[oldEnd..old[pair.Old].From], after[newEnd..writtenSegments[pair.New].From])
+            );
             runs.Add(new(RunKind.Kept, old[pair.Old].Text));
             oldEnd = old[pair.Old].To;
-            newEnd = written[pair.New].To;
+            newEnd = writtenSegments[pair.New].To;
         }
 
         runs.AddRange(ComparePassage(before[oldEnd..], after[newEnd..]));

@@ -18,7 +18,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
 {
     public const string CodesField = "lenke";
 
-    private const int MostCodes = 20;
+    private const int MaxCodes = 20;
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -96,7 +96,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         // A link of 0.6.0 lists all its codes.
         var candidates = codes.Contains('.') ? codes.Split('.').Distinct() : SignInChain.From(codes);
         List<CentreSignInLink> links = [];
-        foreach (var code in candidates.Take(MostCodes))
+        foreach (var code in candidates.Take(MaxCodes))
         {
             if (
                 KeyId.In(code) is not { } id

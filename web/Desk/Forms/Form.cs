@@ -128,16 +128,16 @@ public abstract class Form
 public sealed class Form<T>(T stored) : Form
     where T : class
 {
-    private readonly List<(Field Field, Func<T, DeskRequest, T> Bind)> bindings = [];
-    private readonly List<(Field Field, TextField<T> Text)> texts = [];
-    private string? fold;
+    private readonly List<(Field Field, Func<T, DeskRequest, T> Bind)> _bindings = [];
+    private readonly List<(Field Field, TextField<T> Text)> _texts = [];
+    private string? _fold;
 
     /// <summary>Adds a declared text.</summary>
     internal Form<T> AddText(TextField<T> text, string label, string name, Func<Field, Field?>? adjust = null)
     {
         var usual = Field.ForDeclaredText(text, label, name, text.Get(stored));
         var field = adjust is null ? usual : adjust(usual);
-        texts.Add((field ?? usual, text));
+        _texts.Add((field ?? usual, text));
         return Add(field, (record, request) => text.With(record, field!.ReadSubmittedText(request)));
     }
 
@@ -151,8 +151,8 @@ public sealed class Form<T>(T stored) : Form
     {
         foreach (var field in fields)
         {
-            Fields.Add(field with { FoldTitle = field.FoldTitle ?? fold });
-            bindings.AddRange(bind is null ? [] : [(field, bind)]);
+            Fields.Add(field with { FoldTitle = field.FoldTitle ?? _fold });
+            _bindings.AddRange(bind is null ? [] : [(field, bind)]);
         }
 
         return this;
@@ -202,19 +202,21 @@ public sealed class Form<T>(T stored) : Form
     /// <summary>Puts the following fields into the <see cref="Fold"/> with this title.</summary>
     internal Form<T> BeginFold(string? title)
     {
-        fold = title;
+        _fold = title;
         return this;
     }
 
     /// <summary>The record after a merged form. What the form did not change stays exactly as it is stored.</summary>
     internal T ApplySubmittedChanges(DeskRequest request) =>
-        bindings.Where(it => it.Field.IsChangedIn(request)).Aggregate(stored, (record, it) => it.Bind(record, request));
+        _bindings
+            .Where(it => it.Field.IsChangedIn(request))
+            .Aggregate(stored, (record, it) => it.Bind(record, request));
 
     /// <summary>The declared texts of an earlier version, to read them.</summary>
     internal ImmutableArray<Field> TextFieldsOfVersion(T earlier) =>
-        [.. texts.Select(it => it.Field with { StoredValues = it.Text.Get(earlier) ?? "" })];
+        [.. _texts.Select(it => it.Field with { StoredValues = it.Text.Get(earlier) ?? "" })];
 
     /// <summary>The stored record with the declared texts of an earlier version.</summary>
     internal T WithTextsOfVersion(T earlier) =>
-        texts.Aggregate(stored, (record, it) => it.Text.With(record, it.Text.Get(earlier)));
+        _texts.Aggregate(stored, (record, it) => it.Text.With(record, it.Text.Get(earlier)));
 }

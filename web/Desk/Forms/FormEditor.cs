@@ -121,7 +121,7 @@ internal sealed class FormEditor(
         };
 
     private async Task<DeskResponse?> AskAboutPersonalData(
-        DeskRequest sent,
+        DeskRequest sentRequest,
         Form form,
         SubmittedEdit edit,
         CancellationToken cancellation
@@ -131,7 +131,7 @@ internal sealed class FormEditor(
             form.ReadTextsToPublish(edit.MergedRequest),
             form.IsPublic ? form.Files : [],
             edit.Files,
-            sent.Context.HomePath,
+            sentRequest.Context.HomePath,
             cancellation
         );
         texts = texts with
@@ -139,7 +139,7 @@ internal sealed class FormEditor(
             Texts = [.. texts.Texts, .. form.AlsoPublishedTexts],
             AsksAboutPersonNames = form.AsksAboutPersonNames,
         };
-        return await gate.AskAboutFindings(sent, texts, cancellation);
+        return await gate.AskAboutFindings(sentRequest, texts, cancellation);
     }
 
     /// <summary>

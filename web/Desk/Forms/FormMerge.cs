@@ -22,8 +22,8 @@ internal static class FormMerge
     public const string Mine = "min",
         Theirs = "deres";
 
-    public static string BaseDigestsOf(IEnumerable<Field> stored, Func<Field, string?>? earlier = null) =>
-        string.Join(' ', stored.Select(it => $"{it.Name}:{earlier?.Invoke(it) ?? it.ValueDigest}"));
+    public static string BaseDigestsOf(IEnumerable<Field> storedFields, Func<Field, string?>? earlier = null) =>
+        string.Join(' ', storedFields.Select(it => $"{it.Name}:{earlier?.Invoke(it) ?? it.ValueDigest}"));
 
     /// <summary>True if somebody saw both versions of a text, and keeps their own alone.</summary>
     public static bool DiscardsOtherEditorsText(DeskRequest merged, string field) =>
@@ -31,33 +31,33 @@ internal static class FormMerge
 
     /// <summary>Returns the request with the merged form and its conflicts.</summary>
     /// <param name="request">The request as it was sent.</param>
-    /// <param name="stored">What is stored now.</param>
+    /// <param name="storedForm">What is stored now.</param>
     /// <param name="mergeText">
     /// Merges a text that both changed, given the digest of the text that both began with.
     /// </param>
     public static async Task<DeskRequest> Merge(
         DeskRequest request,
-        Form stored,
+        Form storedForm,
         Func<Field, string?, Task<MergedText>> mergeText
     )
     {
         var bases = request.ReadText(Base).Split(' ').Select(it => it.Split(':')).ToLookup(it => it[0], it => it[^1]);
-        var isCurrent = (request.ReadNumber(stored.VersionFieldName) ?? 0) == stored.StoredVersion;
+        var isCurrent = (request.ReadNumber(storedForm.VersionFieldName) ?? 0) == storedForm.StoredVersion;
         List<(string, StringValues)> merged =
         [
-            (Base, BaseDigestsOf(stored.Fields)),
-            (stored.VersionFieldName, $"{stored.StoredVersion}"),
+            (Base, BaseDigestsOf(storedForm.Fields)),
+            (storedForm.VersionFieldName, $"{storedForm.StoredVersion}"),
         ];
         List<(Field, MergedText)> conflicts = [];
-        foreach (var field in stored.Fields)
+        foreach (var field in storedForm.Fields)
         {
-            var sentBase = bases[field.Name].FirstOrDefault() ?? stored.LegacyBaseDigest?.Invoke(field);
+            var sentBase = bases[field.Name].FirstOrDefault() ?? storedForm.LegacyBaseDigest?.Invoke(field);
 
             // A field can be new in the form, such as a language. If nothing is stored in it, nothing can be
             // overwritten.
             var before = sentBase ?? (isCurrent || field.DisplayValue.Length == 0 ? field.ValueDigest : null);
-            var typed = field.WithSubmittedValues(request.SubmittedFields);
-            var wasInForm = sentBase is not null || (isCurrent && HasBoxesWithoutDigest(request, stored, field));
+            var typedField = field.WithSubmittedValues(request.SubmittedFields);
+            var wasInForm = sentBase is not null || (isCurrent && HasBoxesWithoutDigest(request, storedForm, field));
             var isSent =
                 field.GroupInputsOrSelf.Any(it => request.HasField(it.Name))
                 || (field.Type == InputType.Checkbox && wasInForm);
@@ -68,20 +68,22 @@ internal static class FormMerge
                 merged.Add(
                     (
                         field.Name,
-                        digest == typed.ValueDigest ? request.ReadText($"{side}-{field.Name}") : typed.StoredValues
+                        digest == typedField.ValueDigest
+                            ? request.ReadText($"{side}-{field.Name}")
+                            : typedField.StoredValues
                     )
                 );
             }
-            else if (!isSent || typed.ValueDigest == before || answer == Theirs)
+            else if (!isSent || typedField.ValueDigest == before || answer == Theirs)
             {
                 merged.AddRange(field.GroupInputsOrSelf.Select(it => (it.Name, it.StoredValues)));
             }
-            else if (typed.ValueDigest != field.ValueDigest && !field.MatchesDigest(before))
+            else if (typedField.ValueDigest != field.ValueDigest && !field.MatchesDigest(before))
             {
                 var text = field.IsMultiline
                     ? await mergeText(field, before)
-                    : new("", "", "", [(typed.DisplayValue, field.DisplayValue)]);
-                merged.Add((field.Name, field.IsMultiline ? text.TextWithBothVersions : typed.StoredValues));
+                    : new("", "", "", [(typedField.DisplayValue, field.DisplayValue)]);
+                merged.Add((field.Name, field.IsMultiline ? text.TextWithBothVersions : typedField.StoredValues));
                 conflicts.AddRange(text.ConflictingParagraphs.IsEmpty ? [] : [(field, text)]);
             }
         }
@@ -93,8 +95,8 @@ internal static class FormMerge
     /// Scripts for release 0.4 can send the version instead of digests, and untick boxes by leaving them out. They know
     /// neither tags nor the kind of a centre, and send <c>skribenter</c> if they choose the writers of a section.
     /// </summary>
-    private static bool HasBoxesWithoutDigest(DeskRequest request, Form stored, Field field) =>
-        request.HasField(stored.VersionFieldName)
+    private static bool HasBoxesWithoutDigest(DeskRequest request, Form storedForm, Field field) =>
+        request.HasField(storedForm.VersionFieldName)
         && !request.HasField(Base)
         && field.Name switch
         {

@@ -21,9 +21,9 @@ public sealed class FormState(
     Action onRegistered
 )
 {
-    private readonly OrderedDictionary<string, Field> inputs = [];
+    private readonly OrderedDictionary<string, Field> _inputs = [];
 
-    private readonly Dictionary<string, TypedField> typed = (restored?.Fields ?? [])
+    private readonly Dictionary<string, TypedField> _typed = (restored?.Fields ?? [])
         .Where(FormOrigin.IsToBeStored)
         .ToDictionary(it => it.Name);
 
@@ -35,8 +35,8 @@ public sealed class FormState(
 
     /// <summary>True if the page answers this form, and it was not saved.</summary>
     internal bool IsSubmittedButUnsaved =>
-        at.UnsavedFormTexts.SubmittedOrigin is { } sent
-            ? sent.FormKey == key
+        at.UnsavedFormTexts.SubmittedOrigin is { } sentOrigin
+            ? sentOrigin.FormKey == key
             : at.SubmittedFields.Count > 0 && action.Split('?')[0] == at.UnsavedFormTexts.RequestPath;
 
     /// <summary>Further unsaved texts of this form, newest first.</summary>
@@ -44,17 +44,17 @@ public sealed class FormState(
         at.UnsavedFormTexts.TextsNotInBin.Where(it => HasVisibleInput && it.Of.Form == key && it.Of != restored?.Of);
 
     /// <summary>True if the form shows unsaved text that differs from what is stored.</summary>
-    internal bool ShowsUnsavedText => HasVisibleInput && typed.Values.Any(DiffersFromStored);
+    internal bool ShowsUnsavedText => HasVisibleInput && _typed.Values.Any(DiffersFromStored);
 
     /// <summary>The inputs with unsaved text that others have saved something else in.</summary>
     internal IEnumerable<Field> InputsChangedByOthers =>
-        inputs.Values.Where(it =>
+        _inputs.Values.Where(it =>
             it.Type != InputType.Hidden && it.DisplayValue.Length > 0 && OutdatedBaseDigest(it) is not null
         );
 
     /// <summary>Unsaved text for which the form has no input any more.</summary>
     internal IEnumerable<string> UnsavedTextsWithoutInput =>
-        FormOrigin.ChangedTexts(typed.Values.Where(it => !inputs.ContainsKey(it.Name)));
+        FormOrigin.ChangedTexts(_typed.Values.Where(it => !_inputs.ContainsKey(it.Name)));
 
     /// <summary>
     /// The digests that saving merges with. Unsaved text is based on what was stored when it was typed.
@@ -77,7 +77,7 @@ public sealed class FormState(
                 key,
                 restored is null ? null : new(restored.Of.Number, restored.Version),
                 [
-                    .. inputs.Values.Select(input => new InitialFieldState(
+                    .. _inputs.Values.Select(input => new InitialFieldState(
                         input.Name,
                         FormOrigin.IsTextInput(input),
                         OriginalDigest(input),
@@ -86,12 +86,12 @@ public sealed class FormState(
                 ]
             );
 
-    private bool HasVisibleInput => inputs.Values.Any(it => it.Type != InputType.Hidden);
+    private bool HasVisibleInput => _inputs.Values.Any(it => it.Type != InputType.Hidden);
 
     /// <summary>Returns the values that an input shows, and opens its fold if they are not the stored ones.</summary>
     internal StringValues RegisterAndGetShownValues(Field input, Fold? fold)
     {
-        inputs[input.Name] = inputs.TryGetValue(input.Name, out var first)
+        _inputs[input.Name] = _inputs.TryGetValue(input.Name, out var first)
             ? first with
             {
                 StoredValues = StringValues.Concat(first.StoredValues, input.StoredValues),
@@ -118,7 +118,7 @@ public sealed class FormState(
 
     internal StringValues ValuesToShow(Field input)
     {
-        if (typed.TryGetValue(input.Name, out var unsaved))
+        if (_typed.TryGetValue(input.Name, out var unsaved))
         {
             return unsaved.Values.ToArray();
         }
@@ -132,7 +132,7 @@ public sealed class FormState(
 
     /// <summary>An input counts as changed for as long as it differs from what it had when the person began.</summary>
     private string OriginalDigest(Field input) =>
-        typed.GetValueOrDefault(input.Name)?.Before
+        _typed.GetValueOrDefault(input.Name)?.Before
         ?? (form is null ? SubmittedInitialDigest(input) : null)
         ?? Digests.HashInputValues(input.StoredValues);
 
@@ -146,10 +146,10 @@ public sealed class FormState(
     private bool DiffersFromStored(TypedField unsaved) =>
         !FormOrigin.IsBaseVersionField(unsaved.Name)
         && Digests.HashInputValues(unsaved.Values)
-            != Digests.HashInputValues(inputs.GetValueOrDefault(unsaved.Name)?.StoredValues ?? default);
+            != Digests.HashInputValues(_inputs.GetValueOrDefault(unsaved.Name)?.StoredValues ?? default);
 
     private string? OutdatedBaseDigest(Field input) =>
-        typed.TryGetValue(input.Name, out var unsaved)
+        _typed.TryGetValue(input.Name, out var unsaved)
         && unsaved.Before != Digests.HashInputValues(input.StoredValues)
         && !input.ValueInEachLanguage.Any(it => Digests.HashInputValues([it]) == unsaved.Before)
             ? unsaved.Before

@@ -16,10 +16,10 @@ internal sealed record OrganisationChoice(
     /// <summary>The value that stands for all other regional centres.</summary>
     public const string AllRegional = "regionale";
 
-    private const int MostSuggestions = 8;
+    private const int MaxSuggestions = 8;
 
     /// <summary>Leaves room for recent partners, however many centres are regional.</summary>
-    private const int MostRegional = 5;
+    private const int MaxRegionalSuggestions = 5;
 
     /// <summary>
     /// How many updates are searched for partners. Activities and joint texts are announced by updates.
@@ -45,7 +45,7 @@ internal sealed record OrganisationChoice(
         var marked = unattended.Select(it => it.Value).ToHashSet();
         var regional = at.OtherRegionalCentreIds.ToHashSet();
         var members = at.PartnerOptions.Select(it => it.Value).ToHashSet();
-        var all = field
+        var allChoices = field
             .Options.Select(option => new OrganisationChoice(
                 option.Value,
                 ShortExampleName(at, option.Value) ?? option.Label,
@@ -55,9 +55,9 @@ internal sealed record OrganisationChoice(
             ))
             .ToList();
 
-        var likely = MostLikelyFirst(at, all, await LoadRecentCoPublishers(at)).Take(MostSuggestions);
+        var likely = MostLikelyFirst(at, allChoices, await LoadRecentCoPublishers(at)).Take(MaxSuggestions);
         var inView = chosen.Concat(field.StoredValues).Concat(likely.Select(it => it.Id)).ToHashSet();
-        return [.. all.Select(it => it with { IsShownWithoutSearch = inView.Contains(it.Id) })];
+        return [.. allChoices.Select(it => it with { IsShownWithoutSearch = inView.Contains(it.Id) })];
     }
 
     /// <summary>False once one of them is asked, so that <see cref="AllRegional"/> asks nobody twice.</summary>
@@ -78,36 +78,39 @@ internal sealed record OrganisationChoice(
 
     private static IEnumerable<OrganisationChoice> MostLikelyFirst(
         DeskContext at,
-        List<OrganisationChoice> all,
+        List<OrganisationChoice> allChoices,
         List<OrganisationId> recent
     )
     {
         if (at.IsDemoExample)
         {
             // Whoever tries the demo would wait in vain for an answer from the others.
-            return all.Where(it => !it.HasNobodyToAnswer);
+            return allChoices.Where(it => !it.HasNobodyToAnswer);
         }
 
-        var own = at.Site.Centres.FirstOrDefault(it => it.Id == at.Organisation)?.Profile;
-        var region = own?.Region;
+        var ownProfile = at.Site.Centres.FirstOrDefault(it => it.Id == at.Organisation)?.Profile;
+        var region = ownProfile?.Region;
         var neighbours = at.Site.Centres.Where(it => region is not null && it.Profile.Region == region);
-        var known = recent.Concat(neighbours.Select(it => it.Id));
-        return all.Where(it => it.IsRegional)
-            .Take(MostRegional)
-            .Union(all.Where(it => it.Name == $"{own?.Place} kommune"))
-            .Union(known.Join(all, it => it.Value, it => it.Id, (_, choice) => choice))
-            .Union(all.Count <= MostSuggestions ? all : []);
+        var knownIds = recent.Concat(neighbours.Select(it => it.Id));
+        return allChoices
+            .Where(it => it.IsRegional)
+            .Take(MaxRegionalSuggestions)
+            .Union(allChoices.Where(it => it.Name == $"{ownProfile?.Place} kommune"))
+            .Union(knownIds.Join(allChoices, it => it.Value, it => it.Id, (_, choice) => choice))
+            .Union(allChoices.Count <= MaxSuggestions ? allChoices : []);
     }
 
     /// <summary>Those with whom the organisation has published, newest first.</summary>
     private static async Task<List<OrganisationId>> LoadRecentCoPublishers(DeskContext at)
     {
-        if (at.Organisation is not { } own)
+        if (at.Organisation is not { } ownOrganisation)
         {
             return [];
         }
 
-        Selection selection = at.IsMember ? new() { Members = [own] } : new() { Centres = [own] };
+        Selection selection = at.IsMember
+            ? new() { Members = [ownOrganisation] }
+            : new() { Centres = [ownOrganisation] };
         var filter = UpdateFilter.Published with { Selection = selection };
         var updates = await at.Grains.UpdateQueries.List(
             at.By,

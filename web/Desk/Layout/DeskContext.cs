@@ -111,7 +111,7 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     internal IGrainFactory Grains { get; init; } = null!;
 
     /// <summary>True at the desk of one of the demo's examples.</summary>
-    internal bool IsDemoExample => Organisation is { } own && Site.IsExampleCentre(own);
+    internal bool IsDemoExample => Organisation is { } ownOrganisation && Site.IsExampleCentre(ownOrganisation);
 
     /// <summary>The other centres as options of a form: an example's fellow examples, then the regional ones.</summary>
     internal IEnumerable<(string Value, string Label)> OtherCentreOptions =>

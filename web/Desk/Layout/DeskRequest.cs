@@ -24,12 +24,12 @@ public sealed record BrowserSession(OrganisationId? Organisation, string Session
 /// <summary>
 /// A submitted field is too long. Browsers enforce the limit, except for lists with one element per line.
 /// </summary>
-/// <param name="most">The maximum number of characters or lines.</param>
+/// <param name="maxLength">The maximum number of characters or lines.</param>
 /// <param name="isList">True if there are too many lines.</param>
-public sealed class FieldTooLongException(int most, bool isList = false) : Exception
+public sealed class FieldTooLongException(int maxLength, bool isList = false) : Exception
 {
     /// <summary>The maximum number of characters or lines.</summary>
-    public int Limit => most;
+    public int Limit => maxLength;
 
     /// <summary>True if there are too many lines.</summary>
     public bool HasTooManyLines => isList;
@@ -52,8 +52,8 @@ public sealed record DeskRequest(
 )
 {
     private const string FormNumberField = "nr";
-    private const int ShortestFormNumber = 16;
-    private const int LongestPastedAddress = 320;
+    private const int MinFormNonceLength = 16;
+    private const int MaxPastedAddressLength = 320;
 
     /// <summary>Returns the request with a refusal as the error message.</summary>
     public DeskRequest WithError(Refusal refusal) => this with { Context = Context.WithError(refusal) };
@@ -126,41 +126,41 @@ public sealed record DeskRequest(
 
     /// <summary>Returns a field as typed, with line feeds; empty if it is missing.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
-    public string ReadText(string name, int longest = 200_000)
+    public string ReadText(string name, int maxLength = 200_000)
     {
         var text = SubmittedFields[name]
             .FirstOrDefault()
             ?.ReplaceLineEndings("\n")
             .Replace("\0", "", StringComparison.Ordinal)
             ?? "";
-        return text.Length <= longest ? text : throw new FieldTooLongException(longest);
+        return text.Length <= maxLength ? text : throw new FieldTooLongException(maxLength);
     }
 
     /// <summary>Returns a field without surrounding white space; null if it is empty.</summary>
-    public string? ReadTextOrNull(string name, int longest = 200_000) =>
-        ReadText(name, longest).Trim() is { Length: > 0 } text ? text : null;
+    public string? ReadTextOrNull(string name, int maxLength = 200_000) =>
+        ReadText(name, maxLength).Trim() is { Length: > 0 } text ? text : null;
 
     /// <summary>Returns a field as a single line without surrounding white space.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
-    public string ReadLine(string name, int longest = 300) =>
+    public string ReadLine(string name, int maxLength = 300) =>
         string.Concat(
-                PastedControlCharacters.Replace(ReadText(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)
+                PastedControlCharacters.Replace(ReadText(name, maxLength)).Select(it => char.IsControl(it) ? ' ' : it)
             )
             .Trim();
 
     /// <summary>Returns a field as a single line, by default up to 200 characters; null if it is empty.</summary>
-    public string? ReadLineOrNull(string name, int longest = 200) =>
-        ReadLine(name, longest) is { Length: > 0 } line ? line : null;
+    public string? ReadLineOrNull(string name, int maxLength = 200) =>
+        ReadLine(name, maxLength) is { Length: > 0 } line ? line : null;
 
     /// <summary>Returns a URL, and adds <c>https://</c> before a host name; null if the field is empty.</summary>
-    public string? ReadUrl(string name, int longest = 2000) =>
-        ReadLineOrNull(name, longest) is { } typed ? Forms.TypedAddress.WithScheme(typed) : null;
+    public string? ReadUrl(string name, int maxLength = 2000) =>
+        ReadLineOrNull(name, maxLength) is { } typed ? Forms.TypedAddress.WithScheme(typed) : null;
 
     /// <summary>
     /// Returns an e-mail address without what came along when it was pasted; null if the field is empty.
     /// </summary>
     public string? ReadEmail(string name) =>
-        ReadLineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;
+        ReadLineOrNull(name, MaxPastedAddressLength) is { } typed ? EmailAddress.Clean(typed) : null;
 
     /// <summary>True if somebody typed something that cannot be an e-mail address. The form should ask back.</summary>
     public bool HasInvalidEmail(string name) =>
@@ -168,7 +168,7 @@ public sealed record DeskRequest(
 
     /// <summary>Returns a list with one element per line, without empty lines and duplicates.</summary>
     /// <exception cref="FieldTooLongException">A line is too long, or there are too many.</exception>
-    public ImmutableArray<string> ReadLines(string name, int longest = 200, int most = 100)
+    public ImmutableArray<string> ReadLines(string name, int maxLength = 200, int maxLines = 100)
     {
         ImmutableArray<string> lines =
         [
@@ -176,14 +176,14 @@ public sealed record DeskRequest(
                 .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
                 .Distinct(StringComparer.Ordinal),
         ];
-        if (lines.Any(it => it.Length > longest))
+        if (lines.Any(it => it.Length > maxLength))
         {
-            throw new FieldTooLongException(longest);
+            throw new FieldTooLongException(maxLength);
         }
 
-        if (lines.Length > most)
+        if (lines.Length > maxLines)
         {
-            throw new FieldTooLongException(most, isList: true);
+            throw new FieldTooLongException(maxLines, isList: true);
         }
 
         return lines;
@@ -310,7 +310,7 @@ public sealed record DeskRequest(
     /// True if the form has the random number of our own forms. Without it, two people who send the same would count as
     /// one, and get the same private link.
     /// </summary>
-    public bool HasFormNonce => SubmittedFields[FormNumberField].ToString().Length >= ShortestFormNumber;
+    public bool HasFormNonce => SubmittedFields[FormNumberField].ToString().Length >= MinFormNonceLength;
 
     /// <summary>True for a selected checkbox, and for the button that was clicked.</summary>
     public bool HasField(string name) => SubmittedFields.ContainsKey(name);

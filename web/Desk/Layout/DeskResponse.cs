@@ -89,30 +89,30 @@ public sealed record DeskResponse
     }
 
     /// <summary>Returns the options of a WebAuthn request.</summary>
-    internal static DeskResponse FromPasskeyChallenge(PasskeyChallenge question) =>
+    internal static DeskResponse FromPasskeyChallenge(PasskeyChallenge challenge) =>
         new()
         {
-            PageContent = $$"""{"attempt":"{{question.AttemptId}}","options":{{question.Options}}}""",
+            PageContent = $$"""{"attempt":"{{challenge.AttemptId}}","options":{{challenge.Options}}}""",
             MediaType = "application/json",
         };
 
     /// <summary>Redirects to another page.</summary>
     /// <param name="address">The path, perhaps with a query and an anchor.</param>
-    /// <param name="done">A success message to show there.</param>
-    internal static DeskResponse Redirect(string address, DeskMessage? done = null) =>
+    /// <param name="message">A success message to show there.</param>
+    internal static DeskResponse Redirect(string address, DeskMessage? message = null) =>
         new()
         {
-            RedirectTo = done is null ? address : WithMessage(address, done),
-            ClearsUnsavedText = done is not null,
+            RedirectTo = message is null ? address : WithMessage(address, message),
+            ClearsUnsavedText = message is not null,
         };
 
     /// <summary>The query parameter with the key of the success message.</summary>
     public const string DoneParameter = "gjort";
 
-    private static string WithMessage(string address, DeskMessage done)
+    private static string WithMessage(string address, DeskMessage message)
     {
         var pathAndQuery = address.Split('#')[0];
         var separator = pathAndQuery.Contains('?', StringComparison.Ordinal) ? '&' : '?';
-        return address.Insert(pathAndQuery.Length, $"{separator}{DoneParameter}={done.Key}");
+        return address.Insert(pathAndQuery.Length, $"{separator}{DoneParameter}={message.Key}");
     }
 }

@@ -54,24 +54,24 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
     /// <summary>Receives a file and stores it. Returns the field that the form has instead.</summary>
     /// <param name="by">The caller, an editor of the organisation.</param>
-    /// <param name="sent">The file.</param>
+    /// <param name="sentFile">The file.</param>
     /// <param name="time">Shared by the files of the form.</param>
     /// <param name="cancellation">Stops receiving.</param>
     public async Task<KeyValuePair<string, StringValues>> StoreFileAsFormField(
         Caller by,
         OrganisationId organisation,
-        UploadedFormFile sent,
+        UploadedFormFile sentFile,
         ReadingTime time,
         CancellationToken cancellation
     )
     {
         try
         {
-            return await StoreFile(by, organisation, sent, time, cancellation);
+            return await StoreFile(by, organisation, sentFile, time, cancellation);
         }
         catch (StorageException e) when (e.IsFull)
         {
-            return new(Wrong, $"{e.Code} {sent.Name}"); // the rest of the form must not be lost
+            return new(Wrong, $"{e.Code} {sentFile.Name}"); // the rest of the form must not be lost
         }
     }
 
@@ -86,8 +86,8 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         [
             .. from text in at.SubmittedFields[Ids]
             where !at.SubmittedFields[Removed].Contains(text)
-            let id = FileId.TryFrom(NewestVersionId(at.SubmittedFields, text ?? ""), out var known)
-                ? known
+            let id = FileId.TryFrom(NewestVersionId(at.SubmittedFields, text ?? ""), out var knownFile)
+                ? knownFile
                 : (FileId?)null
             where id is not null
             select id.Value,
@@ -97,25 +97,25 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         [
             .. ids.Except(currentFiles.Select(file => file.Id)).Where(id => !before.Contains(id.Value)),
         ];
-        var found = currentFiles.AddRange(
+        var files = currentFiles.AddRange(
             added.IsEmpty ? [] : await at.Grains.FileQueries.OfOwner(at.Organisation!.Value, added, cancellation)
         );
-        var chosen = ids.Concat(currentFiles.Select(file => file.Id).Where(id => !before.Contains(id.Value)))
+        var chosenFiles = ids.Concat(currentFiles.Select(file => file.Id).Where(id => !before.Contains(id.Value)))
             .Distinct()
-            .Select(id => found.FirstOrDefault(file => file.Id == id))
+            .Select(id => files.FirstOrDefault(file => file.Id == id))
             .OfType<AttachedFile>();
-        return [.. chosen.GroupBy(file => file.Address).Select(versions => versions.MaxBy(file => file.Number)!)];
+        return [.. chosenFiles.GroupBy(file => file.Address).Select(versions => versions.MaxBy(file => file.Number)!)];
     }
 
     /// <summary>Adds to the texts that become public with a form those in its new files.</summary>
     /// <param name="form">The other texts.</param>
     /// <param name="published">The files that are public already.</param>
-    /// <param name="chosen">The files after the form.</param>
+    /// <param name="chosenFiles">The files after the form.</param>
     /// <param name="desk">The start page of the organisation's desk.</param>
     public async Task<TextsToPublish> WithTextsOfNewFiles(
         TextsToPublish form,
         ImmutableArray<AttachedFile> published,
-        ImmutableArray<AttachedFile> chosen,
+        ImmutableArray<AttachedFile> chosenFiles,
         string desk,
         CancellationToken cancellation
     ) =>
@@ -123,7 +123,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             [
                 .. form.Texts,
                 // The name of a file can say something about somebody, too.
-                .. (await ReadFileTexts([.. chosen.Except(published)], cancellation)).Select(
+                .. (await ReadFileTexts([.. chosenFiles.Except(published)], cancellation)).Select(
                     extracted => new PublicText(
                         $"{extracted.File.Name}\n{extracted.Text}",
                         extracted.File.Name,
@@ -134,7 +134,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             [.. form.AlreadyPublicTexts, .. (await ReadFileTexts(published, cancellation)).Select(it => it.Text)]
         )
         {
-            FilesNeedingReview = await FindFilesToReview([.. chosen.Except(published)], cancellation),
+            FilesNeedingReview = await FindFilesToReview([.. chosenFiles.Except(published)], cancellation),
         };
 
     /// <summary>The files that were not checked whole, or whose properties say what their pages do not.</summary>
@@ -143,11 +143,11 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         CancellationToken cancellation
     )
     {
-        var all = files.IsEmpty
+        var allProperties = files.IsEmpty
             ? []
             : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
         List<FileNeedingReview> notable = [];
-        foreach (var properties in all)
+        foreach (var properties in allProperties)
         {
             var file = files.First(it => it.Id == properties.Id);
             if (
@@ -176,8 +176,8 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             [""] => null,
             [StorageException.Full, _] =>
                 $"{request.Context.Words.ServerIsFull}. {request.Context.Words.TellTheOperator} {request.Context.Words.ChooseFilesAgain(RefusedFileNames(request))}",
-            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) =>
-                request.Context.Words.DescribeFileFault(known, name),
+            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var knownFault) =>
+                request.Context.Words.DescribeFileFault(knownFault, name),
             _ => request.Context.Words.ChooseFilesAgain(RefusedFileNames(request)),
         };
 
@@ -197,12 +197,12 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     private async Task<KeyValuePair<string, StringValues>> StoreFile(
         Caller by,
         OrganisationId organisation,
-        UploadedFormFile sent,
+        UploadedFormFile sentFile,
         ReadingTime time,
         CancellationToken cancellation
     )
     {
-        var (field, name, content) = sent;
+        var (field, name, content) = sentFile;
         var file = await intake.Receive(
             name,
             (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),

@@ -14,19 +14,22 @@ internal static class MaterialForm
     /// <summary>Adds them, with one more link than is stored or typed.</summary>
     public static Form<UpdateContent> AddMaterialFields(
         this Form<UpdateContent> form,
-        UpdateContent stored,
-        DeskRequest typed
+        UpdateContent storedContent,
+        DeskRequest submittedRequest
     )
     {
-        var words = typed.Context.Words;
-        var site = typed.Context.Site.Words;
+        var words = submittedRequest.Context.Words;
+        var siteWords = submittedRequest.Context.Site.Words;
         var used =
             Enumerable
                 .Range(0, MediaLink.Most)
-                .LastOrDefault(it => it < stored.Media.Length || typed.ReadText($"lenke-{it}").Length > 0, -1) + 1;
+                .LastOrDefault(
+                    it => it < storedContent.Media.Length || submittedRequest.ReadText($"lenke-{it}").Length > 0,
+                    -1
+                ) + 1;
         var links =
             from number in Enumerable.Range(0, Math.Min(used + 1, MediaLink.Most))
-            let link = stored.Media.ElementAtOrDefault(number)
+            let link = storedContent.Media.ElementAtOrDefault(number)
             select Field.Group(
                 "",
                 Field.ForDeclaredText(MediaLinkFields.Url, words.FilmOrSound, $"lenke-{number}", link?.Url),
@@ -41,20 +44,20 @@ internal static class MaterialForm
         var kind = Field.Radios(
             words.MaterialMeans,
             "slag",
-            [("", words.JustNews), .. Field.EnumOptions<MaterialKind>(site.LabelOf)],
-            $"{stored.Material?.Kind}"
+            [("", words.JustNews), .. Field.EnumOptions<MaterialKind>(siteWords.LabelOf)],
+            $"{storedContent.Material?.Kind}"
         );
         var forWhom = Field.Checkboxes(
             words.WhomItIsFor,
             "for-hvem",
-            Field.EnumOptions<ForWhom>(site.LabelOf),
-            stored.Material?.ForWhom.Select(it => $"{it}") ?? []
+            Field.EnumOptions<ForWhom>(siteWords.LabelOf),
+            storedContent.Material?.ForWhom.Select(it => $"{it}") ?? []
         );
         return form.AddFields([kind, forWhom], (content, request) =>
                 content with
                 {
-                    Material = request.ReadChoices<MaterialKind>("slag") is [var chosen]
-                        ? new(chosen, request.ReadChoices<ForWhom>("for-hvem"))
+                    Material = request.ReadChoices<MaterialKind>("slag") is [var chosenKind]
+                        ? new(chosenKind, request.ReadChoices<ForWhom>("for-hvem"))
                         : null,
                 }
             )
@@ -65,7 +68,7 @@ internal static class MaterialForm
                     [
                         .. Enumerable
                             .Range(0, used)
-                            .Select(number => ReadMediaLink(request, number, stored.Media))
+                            .Select(number => ReadMediaLink(request, number, storedContent.Media))
                             .OfType<MediaLink>(),
                     ],
                 }
@@ -73,11 +76,11 @@ internal static class MaterialForm
     }
 
     /// <summary>A link with what is known of it besides, such as the size of a podcast's file.</summary>
-    private static MediaLink? ReadMediaLink(DeskRequest request, int number, ImmutableArray<MediaLink> known)
+    private static MediaLink? ReadMediaLink(DeskRequest request, int number, ImmutableArray<MediaLink> knownLinks)
     {
         var url = request.ReadUrl($"lenke-{number}");
         var hasCaptions = request.HasField($"teksting-{number}");
-        var before = known.FirstOrDefault(it => it.Url == url);
+        var before = knownLinks.FirstOrDefault(it => it.Url == url);
         return url is null
             ? null
             : new(

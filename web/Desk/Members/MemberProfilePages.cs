@@ -14,7 +14,7 @@ public sealed record MemberProfileModel(Form<MemberProfile> Form) : IFormModel<M
 /// <summary>Lets a member's leaders write what its public page says.</summary>
 internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(6, links => links.MemberProfile, at => at.Words.OurOrganisation)
         {
             HelpTopics = words => words.HelpWithMemberProfile,

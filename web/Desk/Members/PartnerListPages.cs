@@ -77,12 +77,12 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             details
         );
         var isCancelling = RegistrationId.TryFrom(request.ReadText("meld-av"), out var leaving);
-        var done = isCancelling ? SignUpMessages.ParticipantCancelled : SignUpMessages.ParticipantAdded;
+        var message = isCancelling ? SignUpMessages.ParticipantCancelled : SignUpMessages.ParticipantAdded;
         var outcome = isCancelling
             ? await activity.Cancel(request.CreateCommand(), leaving, cancellation)
             : await activity.Enter(request.CreateCommand(), entered, cancellation);
         return outcome.Succeeded
-            ? DeskResponse.Redirect(request.Path, done)
+            ? DeskResponse.Redirect(request.Path, message)
             : await renderer.RenderDeskPage<PartnerListPage>(request.Context.WithError(outcome.Refusal), model);
     }
 }

@@ -27,18 +27,18 @@ public sealed record NetworkChoice(
         new(Options: [], SuggestedNetwork: null, NationalNetwork: null, NationalMembers: []);
 
     /// <param name="owner">The item's owner.</param>
-    /// <param name="stored">The item's networks; null for a new item.</param>
+    /// <param name="storedNetworks">The item's networks; null for a new item.</param>
     /// <param name="cancellation">Stops waiting.</param>
     internal static async Task<NetworkChoice> Load(
         DeskRequest request,
         OrganisationId owner,
-        IEnumerable<NetworkId>? stored,
+        IEnumerable<NetworkId>? storedNetworks,
         CancellationToken cancellation
     ) =>
         await LoadFromAllowedNetworks(
             request,
             await request.Context.Grains.NetworkQueries.OpenTo(owner, cancellation),
-            stored,
+            storedNetworks,
             cancellation
         );
 
@@ -46,25 +46,28 @@ public sealed record NetworkChoice(
     internal static async Task<NetworkChoice> LoadFromAllowedNetworks(
         DeskRequest request,
         ImmutableArray<NetworkId> open,
-        IEnumerable<NetworkId>? stored,
+        IEnumerable<NetworkId>? storedNetworks,
         CancellationToken cancellation
     )
     {
         var at = request.Context;
-        var choice = None with { Options = [.. open.Union(stored ?? []).Select(it => (it.Value, at.Site.NameOf(it)))] };
-        if (stored is not null)
+        var choice = None with
+        {
+            Options = [.. open.Union(storedNetworks ?? []).Select(it => (it.Value, at.Site.NameOf(it)))],
+        };
+        if (storedNetworks is not null)
         {
             return choice;
         }
 
-        if (NetworkId.TryFrom(request.Query[Name], out var named) && open.Contains(named))
+        if (NetworkId.TryFrom(request.Query[Name], out var namedNetwork) && open.Contains(namedNetwork))
         {
-            return choice with { SuggestedNetwork = named };
+            return choice with { SuggestedNetwork = namedNetwork };
         }
 
-        if (!at.IsCentre && open is [var only])
+        if (!at.IsCentre && open is [var onlyNetwork])
         {
-            return choice with { SuggestedNetwork = only };
+            return choice with { SuggestedNetwork = onlyNetwork };
         }
 
         if (at.Site.NationalNetwork is not { } national || !open.Contains(national.Id))
@@ -92,12 +95,12 @@ public sealed record NetworkChoice(
     }
 
     /// <summary>The input for an item that has at most one network. <see cref="NetworkInputs"/> shows it.</summary>
-    internal Field SingleChoiceField(DeskContext at, NetworkId? stored) =>
+    internal Field SingleChoiceField(DeskContext at, NetworkId? storedNetwork) =>
         Field.Radios(
             at.Words.WhichNetwork,
             Name,
             Options.Append(("", at.Words.NoneOfTheNetworks)),
-            stored?.Value ?? ""
+            storedNetwork?.Value ?? ""
         ) with
         {
             FoldTitle = Form.Unplaced,

@@ -47,7 +47,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 {
     private const int PageSize = 10;
 
-    public static DeskMenuEntry MenuOfCentres { get; } =
+    public static DeskMenuEntry MenuEntryForCentres { get; } =
         new(7, links => links.Networks, at => at.Site.Words.Networks)
         {
             HelpTopics = words => words.HelpWithNetworks,
@@ -55,8 +55,8 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         };
 
     /// <summary>Networks are what a member comes for, so they come earlier.</summary>
-    public static DeskMenuEntry MenuOfMembers { get; } =
-        MenuOfCentres with
+    public static DeskMenuEntry MenuEntryForMembers { get; } =
+        MenuEntryForCentres with
         {
             Order = 4,
             IsVisibleTo = at => !at.IsCentre,
@@ -154,10 +154,10 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         var before = PageQuery.ParseCursor<UpdateId>(request.Query["eldre"]) is var (dated, update)
             ? new UpdateCursor(dated, update)
             : null;
-        var found = await grains.UpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
-        ImmutableArray<UpdateSummary> news = [.. found.Take(PageSize)];
+        var summaries = await grains.UpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
+        ImmutableArray<UpdateSummary> news = [.. summaries.Take(PageSize)];
         var older =
-            found.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
+            summaries.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
 
         NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older)
         {
@@ -215,7 +215,9 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
     private async Task<DeskResponse> ChangeMembership(DeskRequest request, NetworkId id, CancellationToken cancellation)
     {
-        var member = OrganisationId.TryFrom(request.ReadText("medlem"), out var named) ? named : request.Organisation;
+        var member = OrganisationId.TryFrom(request.ReadText("medlem"), out var namedOrganisation)
+            ? namedOrganisation
+            : request.Organisation;
         var membership = grains.Membership(id, member);
 
         // Without the version, a late "no" would end a membership that a colleague has just accepted.
@@ -235,7 +237,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             _ => request.Context.Words.UnknownButton,
         };
         var isOwn = member == request.Organisation;
-        var done = request.PressedButton switch
+        var message = request.PressedButton switch
         {
             MembershipButtons.Accept => isOwn ? NetworkMessages.Joined : NetworkMessages.MemberAdded,
             MembershipButtons.End => isOwn ? NetworkMessages.Left : NetworkMessages.MemberRemoved,
@@ -245,7 +247,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             _ => NetworkMessages.MembersSaved,
         };
         return outcome.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Network(id), done)
+            ? DeskResponse.Redirect(request.Context.Links.Network(id), message)
             : await ShowNetwork(request.WithError(outcome.Refusal), id, cancellation);
     }
 }

@@ -21,7 +21,7 @@ public sealed record NetworkFormModel(NetworkView? StoredNetwork, Form<NetworkPr
 /// <summary>Lets leaders start a network, and edit one that they coordinate.</summary>
 internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    private const int LongestSlug = 60;
+    private const int MaxSlugLength = 60;
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -56,18 +56,20 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         ];
 
     private static Task<NetworkFormModel?> BlankModel(DeskRequest request, CancellationToken _) =>
-        Task.FromResult<NetworkFormModel?>(new(StoredNetwork: null, BuildForm(request.Context, saved: null)));
+        Task.FromResult<NetworkFormModel?>(new(StoredNetwork: null, BuildForm(request.Context, savedNetwork: null)));
 
     private async Task<NetworkFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
-        var saved = request.RouteId<NetworkId>() is { } id ? (await grains.Network(id).Get(cancellation)).Value : null;
-        return saved is null ? null : new(saved, BuildForm(request.Context, saved));
+        var savedNetwork = request.RouteId<NetworkId>() is { } id
+            ? (await grains.Network(id).Get(cancellation)).Value
+            : null;
+        return savedNetwork is null ? null : new(savedNetwork, BuildForm(request.Context, savedNetwork));
     }
 
-    private static Form<NetworkProfile> BuildForm(DeskContext at, NetworkView? saved)
+    private static Form<NetworkProfile> BuildForm(DeskContext at, NetworkView? savedNetwork)
     {
         var words = at.Words;
-        var profile = saved?.Profile ?? new(NetworkKind.Regional, Name: "", Goals: [], From: null, To: null);
+        var profile = savedNetwork?.Profile ?? new(NetworkKind.Regional, Name: "", Goals: [], From: null, To: null);
         var isNational = profile.Kind == NetworkKind.National;
         var kinds = new[] { NetworkKind.Regional, NetworkKind.Learning }.Select(it =>
             ($"{it}", at.Site.Words.NameOfNetworkKind(it))
@@ -83,15 +85,15 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         var contact = at.SubmittedFields["kontakt"].ToString();
         Form<NetworkProfile> form = new(profile)
         {
-            StoredVersion = saved?.Version ?? 0,
-            EventStreamKey = ("network", $"{saved?.Id}"),
+            StoredVersion = savedNetwork?.Version ?? 0,
+            EventStreamKey = ("network", $"{savedNetwork?.Id}"),
             IsPublic = true,
             KnownPublicTexts = EmailAddressFinder.FindIn(contact).Select(it => contact.Substring(it.Start, it.Length)),
         };
         return form.AddText(NetworkProfileFields.Name, words.TheirName, "navn")
             .AddText(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")
             .AddLogoField(words, profile.Logo, (it, logo) => it with { Logo = logo })
-            .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null, (networkProfile, request) =>
+            .Add(savedNetwork is null || (at.By.IsOperator && !isNational) ? kind : null, (networkProfile, request) =>
                 networkProfile with
                 {
                     Kind = request.ReadChoice("slag", networkProfile.Kind),
@@ -194,7 +196,7 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
     /// </summary>
     private static NetworkId? DeriveNetworkId(string name, SiteContext site)
     {
-        var slug = string.Concat(SiteLinks.Slugify(name).Take(LongestSlug)).TrimEnd('-');
+        var slug = string.Concat(SiteLinks.Slugify(name).Take(MaxSlugLength)).TrimEnd('-');
         var taken = site.Networks.Where(it => it.Profile.Name != name).Select(it => it.Id.Value);
         var candidates = Enumerable.Range(2, site.Networks.Length).Select(it => $"{slug}-{it}").Prepend(slug);
         return NetworkId.TryFrom(candidates.Except(taken).First(), out var id) ? id : null;

@@ -11,12 +11,12 @@ namespace NetworkBackend.Web.Desk.Offerings;
 /// </summary>
 internal static class EndedOfferingForm
 {
-    public static Form<OfferingFacts> ReduceToTexts(Form<OfferingFacts> form, OfferingFacts stored, DeskContext at)
+    public static Form<OfferingFacts> ReduceToTexts(Form<OfferingFacts> form, OfferingFacts storedFacts, DeskContext at)
     {
         string?[] folds = [at.Words.Tags, at.Words.InAnotherLanguage];
         var texts = form.Fields.FindAll(it => it.MaxLength is not null || folds.Contains(it.FoldTitle));
         var reasons =
-            from exception in stored.Times.Exceptions.Index()
+            from exception in storedFacts.Times.Exceptions.Index()
             where exception.Item.Reason is not null
             let day = NorwegianDates.FormatDayHeading(
                 exception.Item.Date.ToDateTime(default),
@@ -36,17 +36,17 @@ internal static class EndedOfferingForm
     }
 
     /// <summary>The stored facts with the texts of a merged form.</summary>
-    public static OfferingFacts ReadFactsWithEditedTexts(OfferingForm stored, DeskRequest request)
+    public static OfferingFacts ReadFactsWithEditedTexts(OfferingForm storedForm, DeskRequest request)
     {
-        var typed = stored.Form.ApplySubmittedChanges(request);
-        var times = stored.Facts.Times;
+        var typedFacts = storedForm.Form.ApplySubmittedChanges(request);
+        var times = storedForm.Facts.Times;
         var exceptions = times.Exceptions.Select(
             (it, index) => it with { Reason = request.ReadLineOrNull(ReasonFieldName(it, index)) }
         );
-        return stored.Form.WithTextsOfVersion(typed) with
+        return storedForm.Form.WithTextsOfVersion(typedFacts) with
         {
-            Texts = stored.ReadTexts(request),
-            Tags = typed.Tags,
+            Texts = storedForm.ReadTexts(request),
+            Tags = typedFacts.Tags,
             Times = times with { Exceptions = [.. exceptions] },
         };
     }

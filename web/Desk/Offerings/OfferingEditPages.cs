@@ -19,7 +19,7 @@ namespace NetworkBackend.Web.Desk.Offerings;
 internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
     /// <summary>The number of next dates that a page shows of each offering.</summary>
-    public const int MostDates = 8;
+    public const int MaxDates = 8;
 
     /// <summary>How far ahead the next dates are searched.</summary>
     public const int DaysAhead = 400;
@@ -51,27 +51,27 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>Saves an offering. A new one or a draft can be published in the same step.</summary>
     private async Task<Outcome<DeskResponse>> SaveOrPublish(
         SubmittedEdit edit,
-        OfferingForm stored,
+        OfferingForm storedForm,
         CancellationToken cancellation
     )
     {
         var request = edit.MergedRequest;
-        var wasDraft = stored.StoredOffering is null or { State: OfferingState.Draft };
+        var wasDraft = storedForm.StoredOffering is null or { State: OfferingState.Draft };
 
         // A form with times was opened before the offering ended. It goes the usual way, and is refused.
         if (
-            stored.StoredOffering is { State: OfferingState.Ended } ended
+            storedForm.StoredOffering is { State: OfferingState.Ended } ended
             && !request.SubmittedFields.ContainsKey("kl-fra-0")
         )
         {
             var corrected = await grains
                 .Offering(ended.Id)
-                .Correct(edit.Command, EndedOfferingForm.ReadFactsWithEditedTexts(stored, request), cancellation);
+                .Correct(edit.Command, EndedOfferingForm.ReadFactsWithEditedTexts(storedForm, request), cancellation);
             return corrected.Select(_ => RedirectToOffering(request, OfferingMessages.ChangesSaved));
         }
 
         var publishes = wasDraft && request.PressedButton == OfferingButtons.Publish;
-        var (facts, error) = stored.ReadSubmittedFacts(
+        var (facts, error) = storedForm.ReadSubmittedFacts(
             request,
             isDraft: wasDraft && !publishes,
             request.Context.Site.Today
@@ -82,8 +82,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var savedMessage = wasDraft ? OfferingMessages.DraftSaved : OfferingMessages.ChangesSaved;
-        var done = publishes ? OfferingMessages.Published : savedMessage;
-        if (stored.StoredOffering is not { } before)
+        var message = publishes ? OfferingMessages.Published : savedMessage;
+        if (storedForm.StoredOffering is not { } before)
         {
             var offering = grains.Offering(request.DeriveId<OfferingId>("off"));
             var created = await offering.Create(
@@ -93,7 +93,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                 publishes,
                 cancellation
             );
-            return created.Select(_ => RedirectToList(request, done));
+            return created.Select(_ => RedirectToList(request, message));
         }
 
         var saved = publishes
@@ -107,7 +107,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         return saved.Select(after =>
             DeskResponse.Redirect(
                 address,
-                !publishes && HasDroppedDatesWithOwnTimes(before, after) ? OfferingMessages.DatesRemoved : done
+                !publishes && HasDroppedDatesWithOwnTimes(before, after) ? OfferingMessages.DatesRemoved : message
             )
         );
     }
@@ -118,24 +118,31 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
     private async Task<DeskResponse> EraseReason(
         DeskRequest request,
-        OfferingView saved,
+        OfferingView savedOffering,
         CancellationToken cancellation
     )
     {
-        var facts = saved.Facts with { Times = OtherDaysForm.EraseChosenReason(request, saved.Facts.Times) };
-        var command = request.CreateCommand(expected: saved.Version);
-        var corrected = await grains.Offering(saved.Id).Correct(command, facts, cancellation);
+        var facts = savedOffering.Facts with
+        {
+            Times = OtherDaysForm.EraseChosenReason(request, savedOffering.Facts.Times),
+        };
+        var command = request.CreateCommand(expected: savedOffering.Version);
+        var corrected = await grains.Offering(savedOffering.Id).Correct(command, facts, cancellation);
         return corrected.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Offering(saved.Id), OfferingMessages.ReasonErased)
+            ? DeskResponse.Redirect(request.Context.Links.Offering(savedOffering.Id), OfferingMessages.ReasonErased)
             : await Show(request.WithError(corrected.Refusal), cancellation);
     }
 
     /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
-    private async Task<DeskResponse> ChangeDate(DeskRequest request, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeDate(
+        DeskRequest request,
+        OfferingView savedOffering,
+        CancellationToken cancellation
+    )
     {
         if (request.HasField(OtherDaysForm.EraseReason))
         {
-            return await EraseReason(request, saved, cancellation);
+            return await EraseReason(request, savedOffering, cancellation);
         }
 
         var answer = request.ReadText("svar");
@@ -158,13 +165,13 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return await Show(request.WithError(request.Context.Words.NoSuchTime), cancellation);
         }
 
-        var house = answer == OfferingDateButtons.GoAhead ? saved.Facts.Place.Location?.Centre : null;
+        var house = answer == OfferingDateButtons.GoAhead ? savedOffering.Facts.Place.Location?.Centre : null;
         if (
             await HostQuestion.RenderQuestionIfNeeded(
                 renderer,
                 request,
                 house,
-                request.Context.Links.Offering(saved.Id)
+                request.Context.Links.Offering(savedOffering.Id)
             ) is
             { } aboutHost
         )
@@ -172,10 +179,10 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return aboutHost;
         }
 
-        var offering = grains.Offering(saved.Id);
-        var isOwn = saved.Facts.Times.Exceptions.Any(one => one.Date == day && one.Last == day);
-        var goesOn = saved.Facts.Times.Exceptions.Any(one => one.Covers(day) && one.DespiteClosing);
-        WeeklyException date = answer switch
+        var offering = grains.Offering(savedOffering.Id);
+        var isOwn = savedOffering.Facts.Times.Exceptions.Any(one => one.Date == day && one.Last == day);
+        var goesOn = savedOffering.Facts.Times.Exceptions.Any(one => one.Covers(day) && one.DespiteClosing);
+        WeeklyException exception = answer switch
         {
             OfferingDateButtons.Undo or OfferingDateButtons.AsUsual => new(day, Until: null, Times: [], AsUsual: true),
             _ when time is null => new(day, Until: null, Times: [], Reason: reason),
@@ -183,9 +190,13 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         };
         PlannedChange planned = answer switch
         {
-            OfferingDateButtons.GoAhead => new(saved.Owner, saved.Id, ClosedDays: [day], GoesOn: true),
-            OfferingDateButtons.Undo when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
-            _ => new(saved.Owner, saved.Id, saved.Facts.Times.With(date)),
+            OfferingDateButtons.GoAhead => new(savedOffering.Owner, savedOffering.Id, ClosedDays: [day], GoesOn: true),
+            OfferingDateButtons.Undo when isOwn => new(
+                savedOffering.Owner,
+                savedOffering.Id,
+                savedOffering.Facts.Times.Without(day)
+            ),
+            _ => new(savedOffering.Owner, savedOffering.Id, savedOffering.Facts.Times.With(exception)),
         };
         if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
@@ -208,7 +219,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                     time,
                     cancellation
                 ),
-                _ => offering.ChangeDate(request.CreateCommand(), date, cancellation),
+                _ => offering.ChangeDate(request.CreateCommand(), exception, cancellation),
             }
         );
         if (!done.Succeeded)
@@ -220,7 +231,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             answer is OfferingDateButtons.ChangeTime or OfferingDateButtons.Undo
             && (
                 await ShownClosing.LoadAffectedItems(grains, request, day, day, cancellation)
-            ).AffectedOfferingDates.Any(date => date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date));
+            ).AffectedOfferingDates.Any(occurrence =>
+                occurrence.Offering!.Id == savedOffering.Id && ShownClosing.IsAffected(occurrence)
+            );
         if (isClosed)
         {
             return DeskResponse.Redirect(
@@ -241,7 +254,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     }
 
     /// <summary>Notes how many people came on the days that the page lists. An empty field changes nothing.</summary>
-    private async Task<DeskResponse> Count(DeskRequest request, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> Count(
+        DeskRequest request,
+        OfferingView savedOffering,
+        CancellationToken cancellation
+    )
     {
         ImmutableArray<OfferingCount> counts =
         [
@@ -249,9 +266,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             where request.ReadLine(OfferingForm.AttendanceFieldName(day)).Length > 0
             select new OfferingCount(day, request.ReadNumber(OfferingForm.AttendanceFieldName(day)) ?? -1),
         ];
-        var done = counts.Any(count => count.People is < 0 or > OfferingForm.MostPeople)
+        var done = counts.Any(count => count.People is < 0 or > OfferingForm.MaxPeople)
             ? DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople)
-            : await grains.Offering(saved.Id).CountDays(request.CreateCommand(), counts, cancellation);
+            : await grains.Offering(savedOffering.Id).CountDays(request.CreateCommand(), counts, cancellation);
         return done.Succeeded
             ? RedirectToOffering(request, OfferingMessages.AttendanceSaved)
             : await Show(request.WithError(done.Refusal), cancellation);
@@ -260,45 +277,46 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>Confirms with one tap that all of it is still right.</summary>
     private async Task<DeskResponse> ConfirmStillCorrect(
         DeskRequest request,
-        OfferingView saved,
+        OfferingView savedOffering,
         CancellationToken cancellation
     )
     {
-        var done = await grains.Offering(saved.Id).Check(request.CreateCommand(), cancellation);
+        var done = await grains.Offering(savedOffering.Id).Check(request.CreateCommand(), cancellation);
         return done.Succeeded
             ? RedirectBack(request, OfferingMessages.Confirmed)
             : await Show(request.WithError(done.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> ShowEndConfirmation(DeskRequest request, CancellationToken cancellation) =>
-        await FindOwnOffering(request, cancellation) is { State: not OfferingState.Ended } saved
-            ? await renderer.RenderDeskPage<EndOfferingPage>(request.Context, saved)
+        await FindOwnOffering(request, cancellation) is { State: not OfferingState.Ended } savedOffering
+            ? await renderer.RenderDeskPage<EndOfferingPage>(request.Context, savedOffering)
             : RedirectToList(request);
 
     /// <summary>Pauses an offering, publishes it again, ends it, or erases the texts of one that has ended.</summary>
     private async Task<DeskResponse> ChangeStateOrEraseTexts(
         DeskRequest request,
-        OfferingView saved,
+        OfferingView savedOffering,
         CancellationToken cancellation
     )
     {
-        var (to, done) = request.ReadText("til") switch
+        var (to, message) = request.ReadText("til") switch
         {
             OfferingButtons.Pause => (OfferingState.Paused, OfferingMessages.Paused),
             OfferingButtons.Publish => (OfferingState.Published, OfferingMessages.Published),
             OfferingButtons.End => (OfferingState.Ended, OfferingMessages.Ended),
-            _ when request.PressedButton == DeskButtons.Erase => (saved.State, OfferingMessages.TextsErased),
-            _ => (saved.State, OfferingMessages.Unchanged),
+            _ when request.PressedButton == DeskButtons.Erase => (savedOffering.State, OfferingMessages.TextsErased),
+            _ => (savedOffering.State, OfferingMessages.Unchanged),
         };
         if (request.HasField(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.Redirect(request.Context.Links.Offering(saved.Id));
+            return DeskResponse.Redirect(request.Context.Links.Offering(savedOffering.Id));
         }
 
         // Activities follow the dates only of a published offering.
-        var times = to == OfferingState.Published ? saved.Facts.Times : WeeklyTimes.None;
-        var isResumed = to == OfferingState.Published && saved.State != to && saved.Facts.MembersOf is null or [];
-        PlannedChange planned = new(saved.Owner, saved.Id, times, IsResumed: isResumed);
+        var times = to == OfferingState.Published ? savedOffering.Facts.Times : WeeklyTimes.None;
+        var isResumed =
+            to == OfferingState.Published && savedOffering.State != to && savedOffering.Facts.MembersOf is null or [];
+        PlannedChange planned = new(savedOffering.Owner, savedOffering.Id, times, IsResumed: isResumed);
         if (await ChangeQuestion.RenderQuestionIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
@@ -307,43 +325,43 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var moved =
             request.PressedButton == DeskButtons.Erase
                 ? await grains
-                    .Offering(saved.Id)
+                    .Offering(savedOffering.Id)
                     .Redact(request.CreateCommand(), request.Context.Words.ErasedByCentre, cancellation)
-                : await grains.Offering(saved.Id).Move(request.CreateCommand(), to, cancellation);
+                : await grains.Offering(savedOffering.Id).Move(request.CreateCommand(), to, cancellation);
         if (!moved.Succeeded)
         {
             return await Show(request.WithError(moved.Refusal), cancellation);
         }
 
-        return to == OfferingState.Ended ? RedirectToList(request, done) : RedirectToOffering(request, done);
+        return to == OfferingState.Ended ? RedirectToList(request, message) : RedirectToOffering(request, message);
     }
 
-    private static DeskResponse RedirectToList(DeskRequest request, DeskMessage? done = null) =>
-        DeskResponse.Redirect(request.Context.Links.Offerings, done);
+    private static DeskResponse RedirectToList(DeskRequest request, DeskMessage? message = null) =>
+        DeskResponse.Redirect(request.Context.Links.Offerings, message);
 
-    private static DeskResponse RedirectToOffering(DeskRequest request, DeskMessage done) =>
-        DeskResponse.Redirect(request.Context.Links.Offering(new(request.RouteValues["id"])), done);
+    private static DeskResponse RedirectToOffering(DeskRequest request, DeskMessage message) =>
+        DeskResponse.Redirect(request.Context.Links.Offering(new(request.RouteValues["id"])), message);
 
     /// <summary>Returns to the page with the button.</summary>
-    private static DeskResponse RedirectBack(DeskRequest request, DeskMessage done) =>
+    private static DeskResponse RedirectBack(DeskRequest request, DeskMessage message) =>
         request.ReadText("side") switch
         {
-            "oppgaver" => DeskResponse.Redirect(request.Context.HomePath, done),
-            "liste" => RedirectToList(request, done),
-            _ => RedirectToOffering(request, done),
+            "oppgaver" => DeskResponse.Redirect(request.Context.HomePath, message),
+            "liste" => RedirectToList(request, message),
+            _ => RedirectToOffering(request, message),
         };
 
     /// <summary>The centre's own offering in the path; null for those of others.</summary>
     private async Task<OfferingView?> FindOwnOffering(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<OfferingId>() is { } id
-        && (await grains.Offering(id).Get(request.By, cancellation)).Value is { } saved
-        && saved.Owner == request.Organisation
-            ? saved
+        && (await grains.Offering(id).Get(request.By, cancellation)).Value is { } savedOffering
+        && savedOffering.Owner == request.Organisation
+            ? savedOffering
             : null;
 
     private async Task<OfferingForm?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
-        if (await FindOwnOffering(request, cancellation) is not { Id: var id } saved)
+        if (await FindOwnOffering(request, cancellation) is not { Id: var id } savedOffering)
         {
             return request.RouteValues.ContainsKey("id")
                 ? null
@@ -354,24 +372,26 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
                     )
                     .WithFormFields(
                         request,
-                        await NetworkChoice.Load(request, request.Organisation, stored: null, cancellation)
+                        await NetworkChoice.Load(request, request.Organisation, storedNetworks: null, cancellation)
                     );
         }
 
         var now = request.Context.Site.Now;
-        var next = ReadOfferingDates(request, now, DaysAhead, MostDates, cancellation);
+        var next = ReadOfferingDates(request, now, DaysAhead, MaxDates, cancellation);
         var past = await ReadOfferingDates(request, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
-        return new OfferingForm(saved.Facts, saved)
+        return new OfferingForm(savedOffering.Facts, savedOffering)
         {
             CentreLanguage = request.Context.WrittenLanguage,
-            NextDates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
+            NextDates = [.. (await next).Dates.Where(occurrence => occurrence.Offering!.Id == id)],
             RecentDatesForAttendance =
             [
-                .. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled),
+                .. past.Dates.Where(occurrence =>
+                    occurrence.Offering!.Id == id && occurrence.Starts <= now && !occurrence.IsCancelled
+                ),
             ],
         }.WithFormFields(
             request,
-            await NetworkChoice.Load(request, request.Organisation, saved.Facts.ShownIn ?? [], cancellation)
+            await NetworkChoice.Load(request, request.Organisation, savedOffering.Facts.ShownIn ?? [], cancellation)
         );
     }
 
@@ -380,7 +400,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         DeskRequest request,
         DateTimeOffset from,
         int days,
-        int most,
+        int maxCount,
         CancellationToken cancellation
-    ) => grains.OfferingQueries.DaysOf(request.By, request.Organisation, from, days, most, cancellation);
+    ) => grains.OfferingQueries.DaysOf(request.By, request.Organisation, from, days, maxCount, cancellation);
 }

@@ -246,10 +246,10 @@ internal static class OfferingEditWords
         /// <summary>
         /// Says when a time returns, e.g. "mandager og torsdager 18–20" or "første mandag i måneden 18–20".
         /// </summary>
-        public string DescribeTimes(WeeklyTime time, SiteWords site)
+        public string DescribeTimes(WeeklyTime time, SiteWords siteWords)
         {
             var isPlain = time is { Every: 1, OfMonth: null };
-            var days = words.JoinWithAnd([.. time.Days.Select(day => $"{site.NameOfWeekday(day)}{(isPlain ? words["er", "ar", "s"] : "")}")]);
+            var days = words.JoinWithAnd([.. time.Days.Select(day => $"{siteWords.NameOfWeekday(day)}{(isPlain ? words["er", "ar", "s"] : "")}")]);
             var when = time.OfMonth switch
             {
                 null => time.Every == 1 ? days : $"{words["annenhver", "annankvar", "every other"]} {days}",
@@ -259,8 +259,8 @@ internal static class OfferingEditWords
         }
 
         /// <summary>Says all times, e.g. "Mandager 18–20, torsdager 12–14".</summary>
-        public string DescribeTimes(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
-            : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(it => words.DescribeTimes(it, site))));
+        public string DescribeTimes(WeeklyTimes times, SiteWords siteWords) => times.Times.IsEmpty ? words.OnRequest
+            : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(it => words.DescribeTimes(it, siteWords))));
 
         public string OrdinalWordOf(WeekOfMonth week) => week switch
         {

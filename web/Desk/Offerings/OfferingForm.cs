@@ -27,14 +27,14 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     /// <summary>
     /// The forms of all times are compared with what is stored, also those that the page does not show.
     /// </summary>
-    private const int FewestTimes = 6;
+    private const int MinTimes = 6;
 
     /// <summary>The values of boxes are their labels in Bokmål, in all languages of the interface.</summary>
     private static readonly DeskWords names = DeskWords.ForLanguage("nb");
 
     private static readonly string[] usualLanguages = ["se", "en", "nsl", "uk", "ar", "pl", "so"];
 
-    internal const int MostPeople = 100_000;
+    internal const int MaxPeople = 100_000;
 
     /// <summary>More fields would make the page long on a telephone.</summary>
     private const int DaysToCount = 5;
@@ -90,7 +90,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     internal UpdateText? TextInLanguage(string language) => Facts.Texts.FirstOrDefault(it => it.Language == language);
 
     /// <summary>True if the desk asks whether everything is still right.</summary>
-    internal bool NeedsConfirmation(DateOnly today) => StoredOffering is { } saved && NeedsConfirmation(saved, today);
+    internal bool NeedsConfirmation(DateOnly today) =>
+        StoredOffering is { } savedOffering && NeedsConfirmation(savedOffering, today);
 
     internal static bool NeedsConfirmation(OfferingView offering, DateOnly today) =>
         offering.State is OfferingState.Published or OfferingState.Paused
@@ -119,7 +120,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             .AddFields(translations[true].SelectMany(Translation))
             .AddFields(
                 Enumerable
-                    .Range(0, Math.Max(FewestTimes, Facts.Times.Times.Length + 1))
+                    .Range(0, Math.Max(MinTimes, Facts.Times.Times.Length + 1))
                     .Select(it => WeeklyTimeField(it, request.Context))
             )
             .BeginFold(words.MoreChoices)
@@ -149,10 +150,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     Field.EnumOptions<Facility>(words.LabelOf, names.LabelOf),
                     Facts.Place.Facilities.Select(names.LabelOf)
                 ),
-                (facts, typed) =>
+                (facts, submittedRequest) =>
                     facts with
                     {
-                        Place = facts.Place with { Facilities = typed.ReadChoices<Facility>("tilgang", names.LabelOf) },
+                        Place = facts.Place with
+                        {
+                            Facilities = submittedRequest.ReadChoices<Facility>("tilgang", names.LabelOf),
+                        },
                     }
             )
             .BeginFold(words.WhoAndHow)
@@ -163,10 +167,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     Field.EnumOptions<OfferingAccess>(words.LabelOf, names.LabelOf),
                     names.LabelOf(Facts.Access)
                 ),
-                (facts, typed) =>
+                (facts, submittedRequest) =>
                     facts with
                     {
-                        Access = typed
+                        Access = submittedRequest
                             .ReadChoices<OfferingAccess>("adgang", names.LabelOf)
                             .FirstOrDefault(facts.Access),
                     }
@@ -178,7 +182,11 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     Field.EnumOptions<ForWhom>(words.LabelOf, names.LabelOf),
                     Facts.ForWhom.Select(names.LabelOf)
                 ),
-                (it, typed) => it with { ForWhom = typed.ReadChoices<ForWhom>("for", names.LabelOf) }
+                (it, submittedRequest) =>
+                    it with
+                    {
+                        ForWhom = submittedRequest.ReadChoices<ForWhom>("for", names.LabelOf),
+                    }
             )
             .AddText(OfferingFactsFields.Price, words.WhatItCosts, "pris")
             .AddText(OfferingFactsFields.FirstTime, words.TheFirstTime, "forste-gang", field =>
@@ -194,10 +202,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     SpokenLanguageOptions.Select(it => (it, NativeLanguageName(it, words))),
                     Facts.Languages
                 ),
-                (it, typed) =>
+                (it, submittedRequest) =>
                     it with
                     {
-                        Languages = [.. SpokenLanguageOptions.Where(typed.SubmittedFields["snakker"].Contains)],
+                        Languages =
+                        [
+                            .. SpokenLanguageOptions.Where(submittedRequest.SubmittedFields["snakker"].Contains),
+                        ],
                     }
             )
             .BeginFold(words.WhatKind)
@@ -220,7 +231,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                     networks.Options,
                     (Facts.ShownIn ?? []).Select(it => it.Value)
                 ),
-                (it, typed) => it with { ShownIn = networks.ReadTicked(typed) }
+                (it, submittedRequest) => it with { ShownIn = networks.ReadTicked(submittedRequest) }
             )
             .BeginFold(words.InAnotherLanguage)
             .AddFields(translations[false].SelectMany(Translation));
@@ -267,7 +278,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     /// <param name="isDraft">True if the times may still be missing.</param>
     internal (OfferingFacts? Facts, string? Error) ReadSubmittedFacts(DeskRequest request, bool isDraft, DateOnly today)
     {
-        var typed = Form.ApplySubmittedChanges(request);
+        var typedFacts = Form.ApplySubmittedChanges(request);
         var texts = ReadTexts(request);
         var words = request.Context.Words;
         var (times, hasError) = ReadTimes(request);
@@ -276,7 +287,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
         var last = HoursForm.ParseDate(request.ReadLine("siste-dag"));
         var isOnline = request.HasField("nett");
         var movesOnline = isOnline && (StoredOffering is null || Facts.Place.Town is not null);
-        var town = isOnline ? null : typed.Place.Town ?? (StoredOffering is null ? Facts.Place.Town : null);
+        var town = isOnline ? null : typedFacts.Place.Town ?? (StoredOffering is null ? Facts.Place.Town : null);
         if (texts.IsEmpty)
         {
             return (null, words.RefusalMessageFor("offering.no_text"));
@@ -306,7 +317,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
         }
 
         return (
-            typed with
+            typedFacts with
             {
                 Kind = request.ReadChoices<OfferingKind>("slag", names.LabelOf) is [var kind, ..]
                     ? kind
@@ -326,10 +337,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                         Until = last,
                         OnHolidays = request.HasField("helligdag"),
                     },
-                Place = typed.Place with
+                Place = typedFacts.Place with
                 {
                     Town = town,
-                    Address = movesOnline || request.HasField("skjult") ? null : typed.Place.Address,
+                    Address = movesOnline || request.HasField("skjult") ? null : typedFacts.Place.Address,
                 },
 
                 // The page asked whether everything is right, and this is the answer.
@@ -367,8 +378,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     internal static string AttendanceFieldName(DateOnly day) => $"antall-{FormatDateInput(day)}";
 
     /// <summary>The dates of an offering by day, because a day is cancelled as a whole.</summary>
-    internal static IEnumerable<ImmutableArray<Occurrence>> GroupByDay(IEnumerable<Occurrence> dates) =>
-        dates.GroupBy(DayOf).Select(it => it.ToImmutableArray());
+    internal static IEnumerable<ImmutableArray<Occurrence>> GroupByDay(IEnumerable<Occurrence> occurrences) =>
+        occurrences.GroupBy(DayOf).Select(it => it.ToImmutableArray());
 
     /// <summary>The ways in which a time can return, each with an example.</summary>
     internal static ImmutableArray<WeeklyTime> RecurrenceOptions { get; } =
@@ -443,17 +454,22 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
 
     internal ImmutableArray<UpdateText> ReadTexts(DeskRequest request)
     {
-        var typed = TextLanguages
+        var typedTexts = TextLanguages
             .Select(language => new UpdateText(
                 language,
                 request.ReadLine($"tittel-{language}"),
                 request.ReadText($"om-{language}").Trim()
             ))
             .ToArray();
-        var written = typed.Where(text => text.Title.Length + text.Body.Length > 0);
-        return typed[0].Title.Length == 0
+        var writtenTexts = typedTexts.Where(text => text.Title.Length + text.Body.Length > 0);
+        return typedTexts[0].Title.Length == 0
             ? []
-            : [.. written.Select(text => text.Title.Length > 0 ? text : text with { Title = typed[0].Title })];
+            :
+            [
+                .. writtenTexts.Select(text =>
+                    text.Title.Length > 0 ? text : text with { Title = typedTexts[0].Title }
+                ),
+            ];
     }
 
     /// <summary>The times in the form. A row without a day and without times is none.</summary>
@@ -477,10 +493,18 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
                 return ([], true);
             }
 
-            var rhythm = RecurrenceOptions.FirstOrDefault(one =>
+            var weeklyTime = RecurrenceOptions.FirstOrDefault(one =>
                 request.SubmittedFields[$"ofte-{index}"].Contains(FormValueOf(one))
             ) ?? RecurrenceOptions[0];
-            times.Add(rhythm with { Days = days, Starts = time.Starts, Ends = time.Ends, Overnight = time.Overnight });
+            times.Add(
+                weeklyTime with
+                {
+                    Days = days,
+                    Starts = time.Starts,
+                    Ends = time.Ends,
+                    Overnight = time.Overnight,
+                }
+            );
         }
 
         return ([.. times.Distinct()], false);

@@ -68,23 +68,23 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         var noSuchTarget = DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.NoSuchTarget);
         if (
             WithFormInput(edit.MergedRequest, model.Entries.ElementAtOrDefault(model.SubmittedEntryIndex))
-            is not { } written
+            is not { } writtenEntry
         )
         {
             return noSuchTarget;
         }
 
-        if (written is { Words.IsEmpty: false, LeadsTo.IsEmpty: true })
+        if (writtenEntry is { Words.IsEmpty: false, LeadsTo.IsEmpty: true })
         {
             return DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.WordsNeedTarget);
         }
 
-        HelpEntry[] kept = written.Words.IsEmpty ? [] : [written];
+        HelpEntry[] keptEntries = writtenEntry.Words.IsEmpty ? [] : [writtenEntry];
         var saved = await grains.HelpWords.Write(
             edit.Command,
             [
                 .. model.Entries.Take(model.SubmittedEntryIndex),
-                .. kept,
+                .. keptEntries,
                 .. model.Entries.Skip(model.SubmittedEntryIndex + 1),
             ],
             cancellation

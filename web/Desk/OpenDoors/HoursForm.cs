@@ -42,7 +42,7 @@ public sealed record HoursForm(
         DayOfWeek.Sunday,
     ];
 
-    private const int Workdays = 5;
+    private const int WorkdayCount = 5;
     private const string StepFree = "trinnfri";
 
     /// <summary>The first time of a weekday that returns every week; null if it has none.</summary>
@@ -92,23 +92,23 @@ public sealed record HoursForm(
         List<WeeklyTime> times = [];
         foreach (var (index, day) in DaysOfWeek.Index())
         {
-            var starts = $"{Starts}{index}";
-            var ends = $"{Ends}{index}";
+            var startField = $"{StartFieldPrefix}{index}";
+            var endField = $"{EndFieldPrefix}{index}";
             var isUnchanged =
-                (ParseTime(request.ReadLine(starts)), ParseEndTime(request.ReadLine(ends)))
+                (ParseTime(request.ReadLine(startField)), ParseEndTime(request.ReadLine(endField)))
                 == (FirstWeeklyTimeOn(day)?.Starts, FirstWeeklyTimeOn(day)?.Ends);
-            if (index < Workdays && isUnchanged && !IsTimeRangeEmpty(request, AllStart, AllEnd))
+            if (index < WorkdayCount && isUnchanged && !IsTimeRangeEmpty(request, AllStart, AllEnd))
             {
-                starts = AllStart;
-                ends = AllEnd;
+                startField = AllStart;
+                endField = AllEnd;
             }
 
-            if (IsTimeRangeEmpty(request, starts, ends))
+            if (IsTimeRangeEmpty(request, startField, endField))
             {
                 continue;
             }
 
-            if (ReadTimeRange(request, starts, ends, Hours.Week) is not { } time)
+            if (ReadTimeRange(request, startField, endField, Hours.Week) is not { } time)
             {
                 return null;
             }
@@ -124,21 +124,21 @@ public sealed record HoursForm(
         }
 
         var others = TimesBeyondWeekdayRows.Where(other => !request.SubmittedFields["bort"].Contains(KeyOf(other)));
-        ImmutableArray<WeeklyTime> all = [.. times, .. others];
+        ImmutableArray<WeeklyTime> allTimes = [.. times, .. others];
 
         // Times that say the same stay grouped as their author had them.
         var week = Hours.Week with
         {
-            Times = SplitByWeekday(all).SetEquals(SplitByWeekday(Hours.Week.Times)) ? Hours.Week.Times : all,
+            Times = SplitByWeekday(allTimes).SetEquals(SplitByWeekday(Hours.Week.Times)) ? Hours.Week.Times : allTimes,
             OnHolidays = request.HasField("helligdag"),
         };
         week = request.SubmittedFields["bort"].Contains(Period) ? WithoutValidityPeriod(week, today) : week;
-        if (IsTimeRangeEmpty(request, $"{Starts}ny", $"{Ends}ny"))
+        if (IsTimeRangeEmpty(request, $"{StartFieldPrefix}ny", $"{EndFieldPrefix}ny"))
         {
             return week;
         }
 
-        return ReadTimeRange(request, $"{Starts}ny", $"{Ends}ny") is { } more
+        return ReadTimeRange(request, $"{StartFieldPrefix}ny", $"{EndFieldPrefix}ny") is { } more
             ? WithAddedTime(week, more, ReadChosenDays(request), request.ReadText("ofte"), today)
             : null;
     }
@@ -146,7 +146,7 @@ public sealed record HoursForm(
     internal Form<CentreHours> BuildForm(DeskContext at)
     {
         var words = at.Words;
-        var site = at.Site.Words;
+        var siteWords = at.Site.Words;
         return new Form<CentreHours>(Hours)
         {
             StoredVersion = StoredVersion,
@@ -160,9 +160,9 @@ public sealed record HoursForm(
                     (day, i) =>
                         TimeRangeField(
                             words,
-                            NorwegianDates.Capitalise(site.NameOfWeekday(day)),
-                            $"{Starts}{i}",
-                            $"{Ends}{i}",
+                            NorwegianDates.Capitalise(siteWords.NameOfWeekday(day)),
+                            $"{StartFieldPrefix}{i}",
+                            $"{EndFieldPrefix}{i}",
                             FirstWeeklyTimeOn(day)
                         )
                 )
@@ -171,7 +171,7 @@ public sealed record HoursForm(
             .BeginFold(words.AboutVisits)
             .Add(
                 Field.Radios(words.CanOneCome, "besok", Field.EnumOptions<Visits>(words.LabelOf), $"{Hours.Visits}"),
-                (hours, typed) => hours with { Visits = typed.ReadChoice("besok", hours.Visits) }
+                (hours, request) => hours with { Visits = request.ReadChoice("besok", hours.Visits) }
             )
             .Add(
                 Field.Radios(
@@ -189,12 +189,12 @@ public sealed record HoursForm(
                 }
             )
             .Add(
-                Field.ForDeclaredText(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone),
-                (hours, typed) => hours with { Telephone = typed.ReadLine("telefon") }
+                Field.ForDeclaredText(CentreContactFields.Telephone, siteWords.Telephone, "telefon", Hours.Telephone),
+                (hours, request) => hours with { Telephone = request.ReadLine("telefon") }
             )
             .Add(
                 Field.ForDeclaredText(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address),
-                (hours, typed) => hours with { Address = typed.ReadLine("adresse") }
+                (hours, request) => hours with { Address = request.ReadLine("adresse") }
             );
     }
 
@@ -202,10 +202,15 @@ public sealed record HoursForm(
     internal static Field TimeRangeField(
         DeskWords words,
         string label,
-        string starts,
-        string ends,
+        string startField,
+        string endField,
         WeeklyTime? time = null
-    ) => Field.Group(label, Field.Time(words.From, starts, time?.Starts), Field.Time(words.To, ends, time?.Ends));
+    ) =>
+        Field.Group(
+            label,
+            Field.Time(words.From, startField, time?.Starts),
+            Field.Time(words.To, endField, time?.Ends)
+        );
 
     /// <summary>
     /// Identifies a time by all its values, so that the form removes no other one that has taken its place.
@@ -220,10 +225,10 @@ public sealed record HoursForm(
     internal static string? FormatTimeInput(TimeOnly? time) => time?.ToString("HH:mm", CultureInfo.InvariantCulture);
 
     /// <summary>The names of the fields, before the number of the weekday.</summary>
-    internal const string Starts = "fra-";
-    internal const string Ends = "til-";
-    private const string AllStart = $"{Starts}alle";
-    private const string AllEnd = $"{Ends}alle";
+    internal const string StartFieldPrefix = "fra-";
+    internal const string EndFieldPrefix = "til-";
+    private const string AllStart = $"{StartFieldPrefix}alle";
+    private const string AllEnd = $"{EndFieldPrefix}alle";
 
     /// <summary>The field that confirms that a time which looks like a slip ends on the next day.</summary>
     internal const string Overnight = "natt";
@@ -239,12 +244,15 @@ public sealed record HoursForm(
     /// </summary>
     internal static TimeOfDay? ReadTimeRange(
         DeskRequest request,
-        string starts,
-        string ends,
-        WeeklyTimes? stored = null
+        string startField,
+        string endField,
+        WeeklyTimes? storedTimes = null
     )
     {
-        if (ParseTime(request.ReadLine(starts)) is not { } from || ParseEndTime(request.ReadLine(ends)) is not { } to)
+        if (
+            ParseTime(request.ReadLine(startField)) is not { } from
+            || ParseEndTime(request.ReadLine(endField)) is not { } to
+        )
         {
             return null;
         }
@@ -253,7 +261,7 @@ public sealed record HoursForm(
             confirmed = new(from, to, Overnight: true);
         return
             (plain.LooksLikeSlip && request.HasField(Overnight))
-            || stored?.Times.Any(time => time.TimeOfDay == confirmed) == true
+            || storedTimes?.Times.Any(time => time.TimeOfDay == confirmed) == true
             ? confirmed
             : plain;
     }
@@ -285,18 +293,18 @@ public sealed record HoursForm(
     private static TimeOnly? ParseEndTime(string typed) =>
         typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : ParseTime(typed);
 
-    internal static bool IsTimeRangeEmpty(DeskRequest request, string starts, string ends) =>
-        request.ReadLine(starts).Length == 0 && request.ReadLine(ends).Length == 0;
+    internal static bool IsTimeRangeEmpty(DeskRequest request, string startField, string endField) =>
+        request.ReadLine(startField).Length == 0 && request.ReadLine(endField).Length == 0;
 
     /// <summary>
     /// The same answer leaves the hours equal to the stored ones, so that saving only the profile does not count as a
     /// check.
     /// </summary>
-    private static CentreHours WithStepFree(CentreHours hours, DeskRequest typed)
+    private static CentreHours WithStepFree(CentreHours hours, DeskRequest request)
     {
-        var stored = hours.StepFree ?? StepFreeEntrance.NotStated;
-        var chosen = typed.ReadChoice(StepFree, stored);
-        return chosen == stored ? hours : hours with { StepFree = chosen };
+        var storedEntrance = hours.StepFree ?? StepFreeEntrance.NotStated;
+        var chosenEntrance = request.ReadChoice(StepFree, storedEntrance);
+        return chosenEntrance == storedEntrance ? hours : hours with { StepFree = chosenEntrance };
     }
 
     private static bool IsEveryWeek(WeeklyTime time) => time is { Every: 1, OfMonth: null };
@@ -307,7 +315,7 @@ public sealed record HoursForm(
     private static ImmutableArray<DayOfWeek> ReadChosenDays(DeskRequest request) =>
         request.ReadText("dag") switch
         {
-            OnWorkdays => DaysOfWeek[..Workdays],
+            OnWorkdays => DaysOfWeek[..WorkdayCount],
             OnAllDays => DaysOfWeek,
             _ => [request.ReadChoice("dag", DayOfWeek.Monday)],
         };
@@ -346,20 +354,24 @@ public sealed record HoursForm(
         DateOnly today
     )
     {
-        var month =
+        var chosenWeekOfMonth =
             Enum.TryParse<WeekOfMonth>(often, out var weekOfMonth)
             && Enum.IsDefined(weekOfMonth)
             && !char.IsAsciiDigit(often[0])
                 ? weekOfMonth
                 : (WeekOfMonth?)null;
-        var isOther = often is "denne" or "neste";
+        var isFortnightly = often is "denne" or "neste";
         var monday = NextFortnightlyMondayIfFixed(today)
             ?? MondayOf(today).AddDays(often == "neste" ? DaysOfWeek.Length : 0);
         return week with
         {
-            Times = [.. week.Times, new(days, time.Starts, time.Ends, isOther ? 2 : 1, month, time.Overnight)],
+            Times =
+            [
+                .. week.Times,
+                new(days, time.Starts, time.Ends, isFortnightly ? 2 : 1, chosenWeekOfMonth, time.Overnight),
+            ],
             From =
-                !isOther || (week.From is { } first && AreSameWeekParity(first, monday))
+                !isFortnightly || (week.From is { } first && AreSameWeekParity(first, monday))
                     ? week.From
                     : MondayOf(today).AddDays(AreSameWeekParity(today, monday) ? 0 : -DaysOfWeek.Length),
         };

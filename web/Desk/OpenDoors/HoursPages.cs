@@ -93,17 +93,25 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     /// <summary>Leads to the page that names what the days affect, if they affect anything.</summary>
     private async Task<DeskResponse> RedirectToAffectedItems(
         DeskRequest request,
-        WeeklyException saved,
+        WeeklyException savedException,
         CancellationToken cancellation
     )
     {
-        var affected = await ShownClosing.LoadAffectedItems(grains, request, saved.Date, saved.Last, cancellation);
-        var matters = saved.IsClosing
+        var affected = await ShownClosing.LoadAffectedItems(
+            grains,
+            request,
+            savedException.Date,
+            savedException.Last,
+            cancellation
+        );
+        var matters = savedException.IsClosing
             ? !affected.HasNothingPlanned
             : affected.AffectedOfferingDates.Any(ShownClosing.IsAffected);
         return DeskResponse.Redirect(
-            matters ? ShownClosing.PagePathFor(request.Context, saved.Date, saved.Last) : request.Context.Links.Hours,
-            saved.IsClosing ? OpenDoorsMessages.Closed : OpenDoorsMessages.HoursSaved
+            matters
+                ? ShownClosing.PagePathFor(request.Context, savedException.Date, savedException.Last)
+                : request.Context.Links.Hours,
+            savedException.IsClosing ? OpenDoorsMessages.Closed : OpenDoorsMessages.HoursSaved
         );
     }
 

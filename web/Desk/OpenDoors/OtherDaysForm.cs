@@ -43,17 +43,17 @@ internal static class OtherDaysForm
             return (null, words.NoSuchDay);
         }
 
-        var typed = timeFields
+        var typedDays = timeFields
             .Where(field => !HoursForm.IsTimeRangeEmpty(request, field.Starts, field.Ends))
             .Select(field => HoursForm.ReadTimeRange(request, field.Starts, field.Ends))
             .ToArray();
-        ImmutableArray<TimeOfDay> times = [.. typed.OfType<TimeOfDay>()];
-        if (answer == HoursButtons.Closed && typed.Length > 0)
+        ImmutableArray<TimeOfDay> times = [.. typedDays.OfType<TimeOfDay>()];
+        if (answer == HoursButtons.Closed && typedDays.Length > 0)
         {
             return (null, words.ClosedWithTimes);
         }
 
-        if (times.Length < typed.Length || (answer == HoursButtons.OtherTimes && times.IsEmpty))
+        if (times.Length < typedDays.Length || (answer == HoursButtons.OtherTimes && times.IsEmpty))
         {
             return (null, words.NoSuchTime);
         }
@@ -80,10 +80,10 @@ internal static class OtherDaysForm
             return EraseChosenReason(request, week);
         }
 
-        var chosen = week.Exceptions.FirstOrDefault(one =>
+        var chosenException = week.Exceptions.FirstOrDefault(one =>
             KeyOf(one) == request.ReadText(request.HasField(Remove) ? Remove : Widen)
         );
-        if (chosen is not { } exception)
+        if (chosenException is not { } exception)
         {
             return week;
         }

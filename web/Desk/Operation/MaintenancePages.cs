@@ -34,8 +34,8 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
 
         var isElsewhere = button == BackupButtons.Elsewhere;
         var refusal = await grains.Maintenance.DeclareBackups(request.By, isElsewhere, cancellation);
-        var done = isElsewhere ? OperationMessages.BackupWarningsOff : OperationMessages.BackupWarningsOn;
-        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? done : null);
+        var message = isElsewhere ? OperationMessages.BackupWarningsOff : OperationMessages.BackupWarningsOn;
+        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? message : null);
     }
 
     private async Task<DeskResponse> DeclareCopyingStopped(DeskRequest request, CancellationToken cancellation)

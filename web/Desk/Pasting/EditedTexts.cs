@@ -21,16 +21,16 @@ public static partial class EditedTexts
     private const string Parts = "~html";
 
     /// <summary>The longest text that any editor may save.</summary>
-    public const int Limit = UpdateTextLimits.Body;
+    public const int MaxTextLength = UpdateTextLimits.Body;
 
     /// <summary>A text that is somewhat too long is converted, so that its writer gets it back to shorten it.</summary>
-    private const int LongestConverted = 2 * Limit;
+    private const int MaxConvertedLength = 2 * MaxTextLength;
 
-    private const int LongestParts = 10 * Limit;
-    private const int MostParts = 10_000;
+    private const int MaxPartsLength = 10 * MaxTextLength;
+    private const int MaxParts = 10_000;
 
     /// <summary>A form has at most one editor for each language.</summary>
-    internal const int MostEditors = 8;
+    internal const int MaxEditors = 8;
 
     /// <summary>True for the names that editors have. No other field is converted.</summary>
     public static bool IsEditorField(string name) =>
@@ -50,7 +50,7 @@ public static partial class EditedTexts
         foreach (var name in editors)
         {
             if (
-                editors.Length > MostEditors
+                editors.Length > MaxEditors
                 || ApplyEditedParts(form[name].ToString(), form[name + Parts].ToString()) is not { } text
             )
             {
@@ -70,7 +70,7 @@ public static partial class EditedTexts
     /// <summary>Gives a pasted text the heading levels and marks of the whole text that it replaces.</summary>
     public static string MatchReplacedText(string pasted, string replaced)
     {
-        if (replaced.Length is 0 or > LongestConverted || pasted.Length > LongestConverted)
+        if (replaced.Length is 0 or > MaxConvertedLength || pasted.Length > MaxConvertedLength)
         {
             return pasted;
         }
@@ -81,7 +81,7 @@ public static partial class EditedTexts
 
     private static string? ApplyEditedParts(string written, string json)
     {
-        if (written.Length > LongestConverted || json.Length > LongestParts)
+        if (written.Length > MaxConvertedLength || json.Length > MaxPartsLength)
         {
             return null;
         }
@@ -91,14 +91,14 @@ public static partial class EditedTexts
             return written;
         }
 
-        if (parts.Length > MostParts)
+        if (parts.Length > MaxParts)
         {
             return null;
         }
 
         var original = EditableText.Of(written.ReplaceLineEndings("\n"));
-        var text = original.With(parts, LongestConverted);
-        return text.Length > LongestConverted ? null : new OriginalMarkup(original).RestoreIn(text);
+        var text = original.With(parts, MaxConvertedLength);
+        return text.Length > MaxConvertedLength ? null : new OriginalMarkup(original).RestoreIn(text);
     }
 
     private static string AddPartNumber(string html, int number)

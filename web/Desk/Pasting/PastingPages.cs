@@ -11,7 +11,7 @@ namespace NetworkBackend.Web.Desk.Pasting;
 /// </summary>
 internal sealed class PastingPages : IDeskSection
 {
-    private const int Longest = 2_000_000;
+    private const int MaxPastedLength = 2_000_000;
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -32,7 +32,9 @@ internal sealed class PastingPages : IDeskSection
     /// Says what becomes of comments and tracked changes in the field <c>html</c>; nothing if it has none.
     /// </summary>
     private static string DescribeReviewMarks(DeskRequest request) =>
-        ClipboardText.HasReviewMarks(request.ReadText("html", Longest)) ? request.Context.Words.ReviewMarksLeftOut : "";
+        ClipboardText.HasReviewMarks(request.ReadText("html", MaxPastedLength))
+            ? request.Context.Words.ReviewMarksLeftOut
+            : "";
 
     /// <summary>
     /// Says which pictures the conversion of the field <c>html</c> leaves out; nothing if it has none.
@@ -40,7 +42,7 @@ internal sealed class PastingPages : IDeskSection
     private static string DescribeOmittedPictures(DeskRequest request)
     {
         var words = request.Context.Words;
-        var names = HtmlPictures.DisplayNamesIn(request.ReadText("html", Longest));
+        var names = HtmlPictures.DisplayNamesIn(request.ReadText("html", MaxPastedLength));
         var list = string.Join(
             ", ",
             names.Select(
@@ -71,12 +73,12 @@ internal sealed class PastingPages : IDeskSection
     {
         if (!request.SubmittedFields.ContainsKey("tekst"))
         {
-            var pasted = ClipboardText.ToMarkdown(request.ReadText("html", Longest));
-            var replaced = request.ReadText("erstatter", Longest);
+            var pasted = ClipboardText.ToMarkdown(request.ReadText("html", MaxPastedLength));
+            var replaced = request.ReadText("erstatter", MaxPastedLength);
             return pasted is null ? null : EditedTexts.MatchReplacedText(pasted, replaced);
         }
 
-        var text = request.ReadText("tekst", Longest);
+        var text = request.ReadText("tekst", MaxPastedLength);
         return request.HasField("limt") ? PlainClipboardText.ToMarkdown(text) : text;
     }
 }

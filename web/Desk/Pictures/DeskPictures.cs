@@ -30,11 +30,11 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
     /// <summary>Answers the desk's script with the id of the picture, or with a message for staff.</summary>
     private async Task<DeskResponse> Upload(DeskRequest request, CancellationToken cancellation)
     {
-        var stored = await uploads.StoreUploads(request, cancellation);
-        var id = stored.ReadTextOrNull(PictureUploads.Id);
+        var storedRequest = await uploads.StoreUploads(request, cancellation);
+        var id = storedRequest.ReadTextOrNull(PictureUploads.Id);
         return new()
         {
-            PageContent = id ?? stored.Context.ErrorMessage ?? request.Context.Words.UnreadablePicture,
+            PageContent = id ?? storedRequest.Context.ErrorMessage ?? request.Context.Words.UnreadablePicture,
             MediaType = "text/plain; charset=utf-8",
             StatusCode = id is null ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK,
         };
@@ -42,23 +42,23 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
 
     private async Task<DeskResponse> Erase(DeskRequest request, CancellationToken cancellation)
     {
-        if (await FindOwnPicture(request, cancellation) is not { } found)
+        if (await FindOwnPicture(request, cancellation) is not { } picture)
         {
             return request.RedirectToSectionList();
         }
 
-        var erased = await grains.Picture(found.Picture.Id).Remove(request.CreateCommand(), cancellation);
+        var erased = await grains.Picture(picture.Picture.Id).Remove(request.CreateCommand(), cancellation);
         return erased.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Updates, SharedMessages.PictureErased)
-            : await renderer.RenderDeskPage<ErasePicturePage>(request.Context.WithError(erased.Refusal), found);
+            : await renderer.RenderDeskPage<ErasePicturePage>(request.Context.WithError(erased.Refusal), picture);
     }
 
     private async Task<PictureView?> FindOwnPicture(DeskRequest request, CancellationToken cancellation)
     {
-        var found = request.RouteId<PictureId>() is { } id
+        var picture = request.RouteId<PictureId>() is { } id
             ? (await grains.Picture(id).See(request.By, cancellation)).Value
             : null;
-        return found?.Owner == request.Organisation ? found : null;
+        return picture?.Owner == request.Organisation ? picture : null;
     }
 
     private async Task<DeskResponse> ServePicture(DeskRequest request, CancellationToken cancellation) =>

@@ -45,27 +45,27 @@ public sealed class GalleryForm
         Field.ForDeclaredText(UpdatePictureFields.Credit, words.Credit, $"foto-{picture.Id}", picture.Credit);
 
     /// <param name="key">What the form's unsaved text is stored under.</param>
-    /// <param name="stored">The update's pictures.</param>
+    /// <param name="storedPictures">The update's pictures.</param>
     internal static async Task<GalleryForm> Load(
         DeskRequest request,
         string key,
-        ImmutableArray<UpdatePicture> stored,
+        ImmutableArray<UpdatePicture> storedPictures,
         CancellationToken cancellation
     )
     {
         var unsaved = (await request.Context.UnsavedFormTexts.ReadUnsavedText(key))?.Fields ?? [];
-        ImmutableArray<PictureId> storedIds = [.. stored.Select(it => it.Id)];
+        ImmutableArray<PictureId> storedIds = [.. storedPictures.Select(it => it.Id)];
         var before = Typed(PictureOrder.Before) ?? storedIds;
         var order = PictureOrder.MergeConcurrentChanges(before, Typed(PictureOrder.Name) ?? before, storedIds);
-        ImmutableArray<PictureId> all = [.. order.Union(storedIds).Union(Typed(PictureUploads.Id) ?? [])];
-        var existing = await request.Context.Grains.PictureQueries.Find(all, cancellation);
+        ImmutableArray<PictureId> allPictures = [.. order.Union(storedIds).Union(Typed(PictureUploads.Id) ?? [])];
+        var existing = await request.Context.Grains.PictureQueries.Find(allPictures, cancellation);
         var lead = existing.FirstOrDefault(it => it.Id == before.FirstOrDefault() && storedIds.Contains(it.Id));
 
         var words = request.Context.Words;
         List<Field> fields = [PictureUploads.HiddenPictureIdField(words, lead?.Id), Description(lead, suffix: "")];
         foreach (var picture in existing)
         {
-            var texts = stored.FirstOrDefault(it => it.Id == picture.Id) ?? new(picture.Id);
+            var texts = storedPictures.FirstOrDefault(it => it.Id == picture.Id) ?? new(picture.Id);
             fields.AddRange([
                 Description(picture, $"-{picture.Id}"),
                 CaptionField(words, texts),
@@ -75,7 +75,7 @@ public sealed class GalleryForm
 
         return new()
         {
-            StoredPictures = [.. stored.IntersectBy(existing.Select(it => it.Id), it => it.Id)],
+            StoredPictures = [.. storedPictures.IntersectBy(existing.Select(it => it.Id), it => it.Id)],
             Fields = [.. fields.Select(it => it with { FoldTitle = Form.Unplaced })],
             LeadPictureId = lead?.Id,
             OrderedPictureIds = order,
@@ -92,9 +92,14 @@ public sealed class GalleryForm
 
         Field Description(ShownPicture? picture, string suffix)
         {
-            var saved = stored.FirstOrDefault(it => it.Id == picture?.Id);
-            var alt = saved is null ? null : picture?.Caption.Alt;
-            return PictureUploads.AltTextFields(words, alt, isDecoration: alt is "" && saved?.Caption is null, suffix);
+            var savedPicture = storedPictures.FirstOrDefault(it => it.Id == picture?.Id);
+            var alt = savedPicture is null ? null : picture?.Caption.Alt;
+            return PictureUploads.AltTextFields(
+                words,
+                alt,
+                isDecoration: alt is "" && savedPicture?.Caption is null,
+                suffix
+            );
         }
     }
 

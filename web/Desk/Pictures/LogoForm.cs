@@ -20,12 +20,12 @@ internal static class LogoForm
     public static Form<T> AddLogoField<T>(
         this Form<T> form,
         DeskWords words,
-        PictureId? stored,
+        PictureId? storedPicture,
         Func<T, PictureId, T> with
     )
         where T : class =>
         form.Add(
-            Field.Hidden(Id, stored?.Value) with
+            Field.Hidden(Id, storedPicture?.Value) with
             {
                 Label = words.Logo,
                 FoldTitle = Form.Unplaced,

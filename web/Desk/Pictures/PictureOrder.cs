@@ -16,32 +16,32 @@ internal static class PictureOrder
     public const string Move = "flytt";
 
     /// <summary>A form can have too many pictures until staff have removed some, but not any number.</summary>
-    private const int Most = 10 * UpdatePicture.Most;
+    private const int MaxPictures = 10 * UpdatePicture.Most;
 
     public static ImmutableArray<PictureId> Parse(string ids) =>
         [
             .. ids.Split(' ')
                 .Where(it => PictureId.TryFrom(it, out _))
                 .Distinct()
-                .Take(Most)
+                .Take(MaxPictures)
                 .Select(it => new PictureId(it)),
         ];
 
     /// <summary>The typed order, with what colleagues have added and removed since the form was opened.</summary>
     public static ImmutableArray<PictureId> MergeConcurrentChanges(
         ImmutableArray<PictureId> before,
-        ImmutableArray<PictureId> typed,
-        ImmutableArray<PictureId> stored
+        ImmutableArray<PictureId> typedPictures,
+        ImmutableArray<PictureId> storedPictures
     )
     {
-        if (typed.Take(before.Length).SequenceEqual(before))
+        if (typedPictures.Take(before.Length).SequenceEqual(before))
         {
-            return [.. stored.Union(typed.Skip(before.Length))];
+            return [.. storedPictures.Union(typedPictures.Skip(before.Length))];
         }
 
-        var removed = before.Except(stored);
-        var added = stored.Except(before);
-        return [.. typed.Except(removed).Union(added)];
+        var removed = before.Except(storedPictures);
+        var added = storedPictures.Except(before);
+        return [.. typedPictures.Except(removed).Union(added)];
     }
 
     /// <summary>The order after one of the buttons.</summary>

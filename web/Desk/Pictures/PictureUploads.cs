@@ -38,11 +38,11 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         CancellationToken cancellation = default
     )
     {
-        var found = await at.Grains.PictureQueries.Find([.. content.Pictures.Select(it => it.Id)], cancellation);
+        var pictures = await at.Grains.PictureQueries.Find([.. content.Pictures.Select(it => it.Id)], cancellation);
         return
         [
             .. content.Pictures.Join(
-                found,
+                pictures,
                 it => it.Id,
                 it => it.Id,
                 (texts, picture) => new Figure(picture, texts.Caption, texts.Credit)
@@ -51,9 +51,13 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     }
 
     /// <summary>The fields that <see cref="PictureFields"/> shows.</summary>
-    public static async Task<Field[]> LoadFields(DeskContext at, PictureId? stored, CancellationToken cancellation)
+    public static async Task<Field[]> LoadFields(
+        DeskContext at,
+        PictureId? storedPicture,
+        CancellationToken cancellation
+    )
     {
-        var picture = await FindPicture(at, stored, cancellation);
+        var picture = await FindPicture(at, storedPicture, cancellation);
         var alt = picture?.Caption.Alt;
         return
         [
@@ -110,11 +114,11 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
                 case { Refusal: { } refusal }:
                     request = request.WithError(refusal);
                     break;
-                case { Value: { } stored } when isFirst || file.Name == LogoForm.File:
-                    request = request.WithFields((isFirst ? Id : LogoForm.Id, stored.Picture.Id.Value));
+                case { Value: { } storedPicture } when isFirst || file.Name == LogoForm.File:
+                    request = request.WithFields((isFirst ? Id : LogoForm.Id, storedPicture.Picture.Id.Value));
                     break;
-                case { Value: { } stored }:
-                    order = order.Add(stored.Picture.Id);
+                case { Value: { } storedPicture }:
+                    order = order.Add(storedPicture.Picture.Id);
                     break;
             }
         }

@@ -15,7 +15,7 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 {
     private static readonly TimeSpan overlap = TimeSpan.FromHours(24);
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(8, links => links.Programs, at => at.Words.ConnectedPrograms)
         {
             HelpTopics = words => words.HelpWithPrograms,

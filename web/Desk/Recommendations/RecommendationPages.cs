@@ -78,8 +78,8 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             : await grains
                 .Recommendations(id)
                 .Put(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
-        var done = request.HasField("fjern") ? RecommendationMessages.Removed : RecommendationMessages.Saved;
-        return await RedirectOrShowRefusal(request, id, outcome, done, cancellation);
+        var message = request.HasField("fjern") ? RecommendationMessages.Removed : RecommendationMessages.Saved;
+        return await RedirectOrShowRefusal(request, id, outcome, message, cancellation);
     }
 
     /// <summary>Records an answer, or what was seen.</summary>
@@ -126,11 +126,11 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         DeskRequest request,
         UpdateId id,
         Outcome<RecommendationsView> outcome,
-        DeskMessage done,
+        DeskMessage message,
         CancellationToken cancellation
     ) =>
         outcome.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Update(id).Recommendations, done)
+            ? DeskResponse.Redirect(request.Context.Links.Update(id).Recommendations, message)
             : await Show(request.WithError(outcome.Refusal), cancellation);
 
     /// <summary>A name that a member has means that member.</summary>
@@ -168,9 +168,9 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
             return null;
         }
 
-        var known = (await grains.Recommendations(id).Get(request.By, cancellation)).Value?.Items ?? [];
+        var knownRecommendations = (await grains.Recommendations(id).Get(request.By, cancellation)).Value?.Items ?? [];
         return TextsToPublish.FromFormTexts(
-            [.. known.SelectMany(item => item.History).Select(entry => entry.Text).OfType<string>()],
+            [.. knownRecommendations.SelectMany(item => item.History).Select(entry => entry.Text).OfType<string>()],
             texts.SelectMany(field => TextsToPublish.FieldValuesWithPrefix(request, field))
         );
     }

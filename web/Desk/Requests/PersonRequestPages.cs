@@ -18,9 +18,9 @@ public sealed record StoredDataModel(string PersonName, DataSubject SubjectToEra
 internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const string Ids = "hvem";
-    private const int MostIds = 500;
+    private const int MaxIds = 500;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(10, links => links.PersonRequests, at => at.Words.InTheMenu)
         {
             HelpTopics = words => words.HelpWithRequests,
@@ -32,25 +32,25 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     public ImmutableArray<DeskPage> Pages => [.. DeclareDeskPages("", DeskLinks.Routes, Role.Leader), .. DeclareDeskPages("Everywhere", DeskLinks.ForOperator, Role.Operator)];
 
     /// <summary>Words and ids are sent in forms only: addresses end up in histories and logs.</summary>
-    private DeskPage[] DeclareDeskPages(string where, DeskLinks links, Role least) =>
+    private DeskPage[] DeclareDeskPages(string where, DeskLinks links, Role minRole) =>
         [
-            new($"requestsPage{where}", "GET", links.PersonRequests, least, (it, _) => ShowSearchForm(it))
+            new($"requestsPage{where}", "GET", links.PersonRequests, minRole, (it, _) => ShowSearchForm(it))
             {
                 NeedsRecentSignIn = true,
             },
-            new($"leaveResult{where}", "GET", links.PersonRequests.ResultPage("{resultat}"), least, (it, _) =>
+            new($"leaveResult{where}", "GET", links.PersonRequests.ResultPage("{resultat}"), minRole, (it, _) =>
                 Task.FromResult(DeskResponse.Redirect(it.Context.Links.PersonRequests))
             ),
-            new($"findPerson{where}", "POST", links.PersonRequests, least, FindPeople)
+            new($"findPerson{where}", "POST", links.PersonRequests, minRole, FindPeople)
             {
                 NeedsRecentSignIn = true,
                 DropsFormFromHistory = true,
             },
-            new($"showPerson{where}", "POST", links.PersonRequests.StoredData, least, ShowStoredData)
+            new($"showPerson{where}", "POST", links.PersonRequests.StoredData, minRole, ShowStoredData)
             {
                 NeedsRecentSignIn = true,
             },
-            new($"erasePerson{where}", "POST", links.PersonRequests.Erase, least, ErasePersonData)
+            new($"erasePerson{where}", "POST", links.PersonRequests.Erase, minRole, ErasePersonData)
             {
                 NeedsRecentSignIn = true,
             },
@@ -116,8 +116,8 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
 
     private IRequestsGrain RequestsGrainFor(DeskRequest request) => grains.Requests(request.Context.Organisation);
 
-    private Task<DeskResponse> RenderSearchPage(DeskRequest request, FoundPeople? found) =>
-        renderer.RenderDeskPage<FindPersonPage>(request.Context, new FindPersonModel(found));
+    private Task<DeskResponse> RenderSearchPage(DeskRequest request, FoundPeople? people) =>
+        renderer.RenderDeskPage<FindPersonPage>(request.Context, new FindPersonModel(people));
 
     /// <summary>
     /// A command with a random id. Those of other forms are digests, from which the words could be guessed.
@@ -129,7 +129,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     {
         PersonId? person = null;
         var registrations = ImmutableArray.CreateBuilder<RegistrationPlace>();
-        foreach (var field in request.SubmittedFields[Ids].Take(MostIds))
+        foreach (var field in request.SubmittedFields[Ids].Take(MaxIds))
         {
             if (PersonId.TryFrom(field, out var id))
             {
@@ -137,11 +137,11 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             }
             else if (
                 field?.Split('/') is [var activity, var registration]
-                && ActivityId.TryFrom(activity, out var where)
+                && ActivityId.TryFrom(activity, out var activityId)
                 && RegistrationId.TryFrom(registration, out var registrationId)
             )
             {
-                registrations.Add(new RegistrationPlace(where, registrationId));
+                registrations.Add(new RegistrationPlace(activityId, registrationId));
             }
         }
 

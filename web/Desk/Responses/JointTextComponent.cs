@@ -25,7 +25,7 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
     protected VerdictView? OwnVerdict =>
         Response.Verdicts.FirstOrDefault(it => Response.TakesVerdicts && it.Centre == At.Organisation);
 
-    protected bool IsOwnAnswerMissing => OwnVerdict is { } own && !IsVerdictOnCurrentText(own);
+    protected bool IsOwnAnswerMissing => OwnVerdict is { } ownVerdict && !IsVerdictOnCurrentText(ownVerdict);
 
     /// <summary>Contributors could decide too, but would be offered their own suggestions.</summary>
     protected bool HasSuggestionsToDecide =>

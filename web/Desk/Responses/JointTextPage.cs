@@ -20,29 +20,29 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             return request.RedirectToSectionList();
         }
 
-        var text = grains.Consultation(id);
-        if ((await text.Get(request.By, cancellation)).Value is not { } consultation)
+        var grain = grains.Consultation(id);
+        if ((await grain.Get(request.By, cancellation)).Value is not { } consultation)
         {
             return request.RedirectToSectionList();
         }
 
-        var response = (await text.Response(request.By, cancellation)).Value;
+        var response = (await grain.Response(request.By, cancellation)).Value;
         var model = response is null
             ? await LoadModelWithoutResponse(request, consultation, cancellation)
             : await LoadModelWithResponse(request, consultation, response, cancellation);
         return await renderer.RenderDeskPage<ManageResponsePage>(request.Context, model);
     }
 
-    /// <summary>Returns to the page with the message <paramref name="done"/>, or with the refused form.</summary>
+    /// <summary>Returns to the page with the message <paramref name="message"/>, or with the refused form.</summary>
     public async Task<DeskResponse> RedirectOrShowRefusal(
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
-        DeskMessage done,
+        DeskMessage message,
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.Redirect(request.Context.Links.Response(id), done)
+            ? DeskResponse.Redirect(request.Context.Links.Response(id), message)
             : await Show(request.WithError(refusal), cancellation);
 
     private async Task<ManageResponseModel> LoadModelWithoutResponse(
@@ -64,31 +64,31 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         CancellationToken cancellation
     )
     {
-        var text = grains.Consultation(consultation.Id);
-        var waiting = (await text.WaitingFor(request.By, request.Organisation, cancellation)).Value;
+        var grain = grains.Consultation(consultation.Id);
+        var waiting = (await grain.WaitingFor(request.By, request.Organisation, cancellation)).Value;
         var isSender = response.IfFinished is { IsLeadSender: true } && response.Lead == request.Organisation;
 
         // Sections come first. Forms name their versions, so a form under a newer difference is refused.
         var sections = await Task.WhenAll(
-            response.Sections.Select(it => LoadSection(request, text, it.Number, cancellation))
+            response.Sections.Select(it => LoadSection(request, grain, it.Number, cancellation))
         );
-        var amendments = await text.ReviewAmendments(request.By, cancellation);
-        var changes = await text.DifferenceSinceVerdict(request.By, request.Organisation, cancellation);
-        var submission = (await text.Submission(request.By, cancellation)).Value;
+        var amendments = await grain.ReviewAmendments(request.By, cancellation);
+        var changes = await grain.DifferenceSinceVerdict(request.By, request.Organisation, cancellation);
+        var submission = (await grain.Submission(request.By, cancellation)).Value;
         return new(consultation, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
             Amendments = amendments.OrEmpty(),
             ChangesSinceVerdict = changes.OrEmpty(),
             UnconfirmedFindings = (
-                await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)
+                await grain.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)
             ).OrEmpty(),
             Submission = submission is { IsFixedFile: false } ? submission : null,
             TextParts = response.Allows(ResponseAction.Redact)
-                ? await text.Parts(request.By, words: "", cancellation)
+                ? await grain.Parts(request.By, words: "", cancellation)
                 : [],
             SectionNumbersAwaitingReply = waiting?.Unanswered ?? [],
-            RemovableParties = await text.RemovableParties(request.By, cancellation),
+            RemovableParties = await grain.RemovableParties(request.By, cancellation),
             UnseenPartyChanges = waiting?.PartyChanges ?? [],
             SuggestedContact = isSender ? await SuggestContact(request, cancellation) : null,
         };
@@ -96,15 +96,15 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 
     private static async Task<DiscussedSection?> LoadSection(
         DeskRequest request,
-        IConsultationGrain text,
+        IConsultationGrain grain,
         int number,
         CancellationToken cancellation
     )
     {
-        var section = (await text.Section(request.By, number, cancellation)).Value;
+        var section = (await grain.Section(request.By, number, cancellation)).Value;
         var comments = await PaginatedLists.ReadAll<CommentView>(
             async (last, limit) =>
-                (await text.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty()
+                (await grain.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty()
         );
         return section is null ? null : new(section.Section, section.Text, comments);
     }

@@ -242,7 +242,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 
     private static async Task<Refusal?> RunFeedbackCommand(
         DeskRequest request,
-        IConsultationGrain text,
+        IConsultationGrain grain,
         CancellationToken cancellation
     )
     {
@@ -251,8 +251,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         NothingToAdd reply = new(request.Organisation);
         var outcome = request.PressedButton switch
         {
-            ResponseButtons.SetReplyDate => await text.SetReplyDate(command, date, cancellation),
-            ResponseButtons.NothingToAdd => await text.ReplyNothingToAdd(command, reply, cancellation),
+            ResponseButtons.SetReplyDate => await grain.SetReplyDate(command, date, cancellation),
+            ResponseButtons.NothingToAdd => await grain.ReplyNothingToAdd(command, reply, cancellation),
             _ => request.Context.Words.UnknownButton,
         };
         return outcome.Refusal;
@@ -318,7 +318,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     /// <summary>Confirms that a finding may be published.</summary>
     private async Task<DeskResponse> ConfirmFindingIsPublishable(DeskRequest request, CancellationToken cancellation)
     {
-        var shown = await RunCommandAndRespond(
+        var shownResponse = await RunCommandAndRespond(
             request,
             ResponseMessages.FindingConfirmed,
             async grain =>
@@ -327,12 +327,12 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     : null,
             cancellation
         );
-        return shown.RedirectTo is not null && request.ReadNumber("del") is { } section
+        return shownResponse.RedirectTo is not null && request.ReadNumber("del") is { } section
             ? DeskResponse.Redirect(
                 request.Context.Links.Response(new ConsultationId(request.RouteValues["id"])).Section(section),
                 ResponseMessages.FindingConfirmed
             )
-            : shown;
+            : shownResponse;
     }
 
     /// <summary>A letter or notes have yet to be sent. An op-ed is printed already.</summary>
@@ -446,22 +446,22 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 
     private async Task<DeskResponse> RunCommandAndRespond(
         DeskRequest request,
-        DeskMessage done,
+        DeskMessage message,
         Func<IConsultationGrain, Task<Refusal?>> take,
         CancellationToken cancellation
     ) =>
         request.RouteId<ConsultationId>() is { } id
-            ? await page.RedirectOrShowRefusal(request, id, await take(grains.Consultation(id)), done, cancellation)
+            ? await page.RedirectOrShowRefusal(request, id, await take(grains.Consultation(id)), message, cancellation)
             : request.RedirectToSectionList();
 
     /// <summary>What became of a response's proposals. The authority's receipt stays with the participants.</summary>
     private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
-        var stored = request.RouteId<ConsultationId>() is { } id
+        var storedSubmission = request.RouteId<ConsultationId>() is { } id
             ? (await grains.Consultation(id).Submission(request.By, cancellation)).Value
             : null;
         return TextsToPublish.FromFormTexts(
-            [.. stored?.Outcome.Select(point => $"{point.Asked}\n{point.Note}") ?? []],
+            [.. storedSubmission?.Outcome.Select(point => $"{point.Asked}\n{point.Note}") ?? []],
             [
                 .. TextsToPublish.FieldValuesWithPrefix(request, "punkt-"),
                 .. TextsToPublish.FieldValuesWithPrefix(request, "merknad-"),

@@ -34,8 +34,8 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
 
     private Task<DeskResponse> CloseCentre(DeskRequest request, CancellationToken cancellation)
     {
-        OrganisationId? successor = OrganisationId.TryFrom(request.ReadLine("etterfolger"), out var chosen)
-            ? chosen
+        OrganisationId? successor = OrganisationId.TryFrom(request.ReadLine("etterfolger"), out var chosenOrganisation)
+            ? chosenOrganisation
             : null;
         return ChangeCentre(
             request,
@@ -56,7 +56,7 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
     private async Task<DeskResponse> ChangeCentre(
         DeskRequest request,
         Func<ICentreGrain, Task<Outcome<CentreView>>> change,
-        DeskMessage done,
+        DeskMessage message,
         CancellationToken cancellation
     )
     {
@@ -67,7 +67,7 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
 
         var changed = await change(grains.Centre(id));
         return changed.Succeeded
-            ? DeskResponse.Redirect(OperationPaths.Centres, done)
+            ? DeskResponse.Redirect(OperationPaths.Centres, message)
             : await Show(request.WithError(changed.Refusal), cancellation);
     }
 }

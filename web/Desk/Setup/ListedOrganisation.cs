@@ -18,7 +18,7 @@ public sealed partial record ListedOrganisation(
     string? ErrorMessage = null
 )
 {
-    private const int LongestId = 64;
+    private const int MaxIdLength = 64;
 
     /// <summary>
     /// A repeated line counts once. Of different lines that would get the same id, only the first can be added.
@@ -32,14 +32,19 @@ public sealed partial record ListedOrganisation(
     {
         HashSet<OrganisationId> added = [];
         foreach (
-            var line in lines
+            var organisation in lines
                 .Where(it => !HeadingLine().IsMatch(it))
                 .Select(it => ParseLine(it, usualKind, known, words))
                 .Distinct()
         )
         {
-            var isNew = line is { IsAlreadyRegistered: false, ErrorMessage: null };
-            yield return isNew && !added.Add(line.Id) ? line with { ErrorMessage = words.AddressIsTaken } : line;
+            var isNew = organisation is { IsAlreadyRegistered: false, ErrorMessage: null };
+            yield return isNew && !added.Add(organisation.Id)
+                ? organisation with
+                {
+                    ErrorMessage = words.AddressIsTaken,
+                }
+                : organisation;
         }
     }
 
@@ -65,7 +70,7 @@ public sealed partial record ListedOrganisation(
             return new(existing.Key, profile, IsAlreadyRegistered: true);
         }
 
-        if (!OrganisationId.TryFrom(string.Concat(SiteLinks.Slugify(name).Take(LongestId)).TrimEnd('-'), out var id))
+        if (!OrganisationId.TryFrom(string.Concat(SiteLinks.Slugify(name).Take(MaxIdLength)).TrimEnd('-'), out var id))
         {
             return new(id, profile with { Name = line }, ErrorMessage: words.NameNeedsLetters);
         }

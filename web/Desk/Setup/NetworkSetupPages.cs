@@ -83,9 +83,8 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         {
             _ when !hasId => words.NameNeedsLetters,
             _ when profile.To is null && request.ReadLine("slutt").Length > 0 => words.WriteLastDay,
-            { } named when profile.Kind == NetworkKind.National && named.Id != id => words.NetworkAlreadyNamed(
-                named.Profile.Name
-            ),
+            { } namedNetwork when profile.Kind == NetworkKind.National && namedNetwork.Id != id =>
+                words.NetworkAlreadyNamed(namedNetwork.Profile.Name),
             _ when !request.HasField("adresse") => words.CheckTheAddress,
             _ => null,
         };
@@ -186,10 +185,10 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         DeskRequest request,
         NetworkView network,
         Refusal? refusal,
-        DeskMessage done,
+        DeskMessage message,
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.Redirect(SetupPaths.Network(network.Id), done)
+            ? DeskResponse.Redirect(SetupPaths.Network(network.Id), message)
             : await Show(request.WithError(refusal), network, cancellation);
 }

@@ -8,8 +8,8 @@ namespace NetworkBackend.Web.Desk.Setup;
 /// </summary>
 internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const int LongestLine = 300;
-    private const int MostLines = 400;
+    private const int MaxLineLength = 300;
+    private const int MaxLines = 400;
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -28,7 +28,7 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
         var words = request.Context.Words;
-        var pasted = request.ReadLines("liste", LongestLine, MostLines);
+        var pasted = request.ReadLines("liste", MaxLineLength, MaxLines);
         var lines = ListedOrganisation.ParseLines(
             pasted,
             request.ReadLine("slag"),
@@ -41,24 +41,24 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
         }
 
         List<ListedOrganisation> results = [];
-        foreach (var (number, line) in lines.Index())
+        foreach (var (number, organisation) in lines.Index())
         {
-            if (line.IsAlreadyRegistered || line.ErrorMessage is not null)
+            if (organisation.IsAlreadyRegistered || organisation.ErrorMessage is not null)
             {
-                results.Add(line);
+                results.Add(organisation);
                 continue;
             }
 
             var added = await grains
-                .Member(line.Id)
-                .Put(request.CreateCommand($":{number}", expected: 0), line.Profile, cancellation);
+                .Member(organisation.Id)
+                .Put(request.CreateCommand($":{number}", expected: 0), organisation.Profile, cancellation);
             results.Add(
                 added.Succeeded
-                    ? line with
+                    ? organisation with
                     {
                         IsAlreadyRegistered = true,
                     }
-                    : line with
+                    : organisation with
                     {
                         ErrorMessage = words.RefusalMessageFor(added.Refusal),
                     }

@@ -89,7 +89,7 @@ internal static class SetupWords
             "Member to remove"];
         public string RenameNetwork => words["Endre navnet", "Endre namnet", "Rename network"];
 
-        public string MissingStepLabel(MissingSetupStep gap) => gap switch
+        public string MissingStepLabel(MissingSetupStep step) => step switch
         {
             MissingSetupStep.Leader => words["leder", "leiar", "a leader"],
             MissingSetupStep.FirstSignIn => words["første innlogging", "første innlogging", "a first sign-in"],

@@ -13,8 +13,8 @@ internal static partial class PastedLink
     /// <summary>Returns the first code in a text; empty if it has none.</summary>
     public static string ExtractCode(string text)
     {
-        var found = CodePattern().Match(text);
-        return found.Success ? found.Result("rbs_${id}_${secret}") : "";
+        var match = CodePattern().Match(text);
+        return match.Success ? match.Result("rbs_${id}_${secret}") : "";
     }
 
     [GeneratedRegex("rbs" + Underscore + "(?<id>[a-z0-9]+)" + Underscore + "(?<secret>[a-z0-9]{32})")]

@@ -224,7 +224,7 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         return request.BrowserSessions switch
         {
             [] => DeskResponse.Redirect(DeskLinks.SignIn),
-            [{ Organisation: { } only }] => DeskResponse.Redirect(DeskLinks.Of(only).HomePath),
+            [{ Organisation: { } onlyOrganisation }] => DeskResponse.Redirect(DeskLinks.Of(onlyOrganisation).HomePath),
             [_] => DeskResponse.Redirect(DeskLinks.Operation),
             var several => await renderer.RenderDeskPage<OrganisationChoicePage>(
                 request.Context,

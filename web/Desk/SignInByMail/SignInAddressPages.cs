@@ -114,9 +114,9 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
         CancellationToken cancellation
     )
     {
-        var own = await grains.SignInAddresses.Own(request.By, cancellation);
+        var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
-        ConfirmAddressModel model = new(code, address, own.Current?.Address, mail.Address);
+        ConfirmAddressModel model = new(code, address, ownAddress.Current?.Address, mail.Address);
         var at = address.Succeeded ? request.Context : request.Context.WithError(address.Refusal);
         return await renderer.RenderDeskPage<ConfirmAddressPage>(at, model);
     }

@@ -152,8 +152,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> ShowOwnRegistration(DeskRequest request, CancellationToken cancellation)
     {
         var activity = await FindActivity(request, cancellation);
-        var mine = await FindOwnRegistration(request, cancellation);
-        if (activity is null || mine is null)
+        var ownRegistration = await FindOwnRegistration(request, cancellation);
+        if (activity is null || ownRegistration is null)
         {
             return await RespondToInvalidLink(request, cancellation);
         }
@@ -161,15 +161,15 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var code = request.RouteValues["kode"];
         var evaluation = await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation);
         var minutes = await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation);
-        var undelivered = await grains.Attention.Undelivered([mine.Id], cancellation);
+        var undelivered = await grains.Attention.Undelivered([ownRegistration.Id], cancellation);
         var trouble = undelivered.FirstOrDefault()?.Trouble ?? MailTrouble.None;
         var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
         var actions = await grains
             .Activity(activity.Id)
-            .ParticipantActions(PrivateLink.Of(code), new([mine.Id]), cancellation);
+            .ParticipantActions(PrivateLink.Of(code), new([ownRegistration.Id]), cancellation);
         OwnRegistrationModel model = new(
             activity,
-            mine,
+            ownRegistration,
             code,
             evaluation.Value is { IsOpen: true },
             minutes.Succeeded,
@@ -178,7 +178,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         {
             Occurrences = await LoadOccurrences(activity, cancellation),
             CanSendMail = mail.IsAvailable,
-            Actions = [.. actions.ByRegistration()[mine.Id]],
+            Actions = [.. actions.ByRegistration()[ownRegistration.Id]],
         };
         return await renderer.RenderDeskPage<OwnSignUpPage>(request.Context, model);
     }
@@ -211,7 +211,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         {
             By = PrivateLink.Of(request.RouteValues["kode"]),
         };
-        if (await FindOwnRegistration(request, cancellation) is not { } mine)
+        if (await FindOwnRegistration(request, cancellation) is not { } ownRegistration)
         {
             var isRepeated = await activity.PrivateLinkMadeBy(command, cancellation) is not null;
             return isRepeated
@@ -219,7 +219,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
                 : LostLinkPages.RedirectForInvalidLink(request);
         }
 
-        var replaced = await activity.ReplacePrivateLink(command, mine.Id, cancellation);
+        var replaced = await activity.ReplacePrivateLink(command, ownRegistration.Id, cancellation);
         if (!replaced.Succeeded)
         {
             return await renderer.RenderDeskPage<NotLeftPage>(request.Context, request);
@@ -253,13 +253,15 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var by = PrivateLink.Of(request.RouteValues["kode"]);
         if (
             request.RouteId<ActivityId>() is not { } id
-            || await FindOwnRegistration(request, cancellation) is not { } mine
+            || await FindOwnRegistration(request, cancellation) is not { } ownRegistration
         )
         {
             return await RespondToInvalidLink(request, cancellation);
         }
 
-        var certificate = await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation);
+        var certificate = await grains
+            .Activity(id)
+            .Certificate(by, ownRegistration.Id, ActivityFileFormat.Docx, cancellation);
         if (certificate.Succeeded)
         {
             return DeskResponse.WordDocument(certificate.Value.Content) with
@@ -289,7 +291,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var code = request.RouteValues["kode"];
         if (
             request.RouteId<ActivityId>() is not { } id
-            || await FindOwnRegistration(request, cancellation) is not { } mine
+            || await FindOwnRegistration(request, cancellation) is not { } ownRegistration
         )
         {
             return await RespondToInvalidLink(request, cancellation);
@@ -307,7 +309,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         {
             var certificate = await activity.CompanionCertificate(
                 command.By,
-                mine.Id,
+                ownRegistration.Id,
                 request.ReadLine("deltaker", 200),
                 ActivityFileFormat.Docx,
                 cancellation
@@ -322,18 +324,18 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         if (button == SignUpButtons.Correct || (button.Length == 0 && request.HasField("navn")))
         {
-            return await CorrectRegistration(request, id, mine, cancellation);
+            return await CorrectRegistration(request, id, ownRegistration, cancellation);
         }
 
         var changed = button switch
         {
-            SignUpButtons.ReplaceLink => await activity.ReplacePrivateLink(command, mine.Id, cancellation),
-            SignUpButtons.Erase => await activity.EraseEntry(command, mine.Id, cancellation),
-            SignUpButtons.AcceptOffer => await activity.AcceptOffer(command, mine.Id, cancellation),
-            SignUpButtons.Cancel => await activity.Cancel(command, mine.Id, cancellation),
+            SignUpButtons.ReplaceLink => await activity.ReplacePrivateLink(command, ownRegistration.Id, cancellation),
+            SignUpButtons.Erase => await activity.EraseEntry(command, ownRegistration.Id, cancellation),
+            SignUpButtons.AcceptOffer => await activity.AcceptOffer(command, ownRegistration.Id, cancellation),
+            SignUpButtons.Cancel => await activity.Cancel(command, ownRegistration.Id, cancellation),
             _ when request.ReadChoices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
                 command,
-                mine.Id,
+                ownRegistration.Id,
                 mode,
                 cancellation
             ),
@@ -353,7 +355,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> CorrectRegistration(
         DeskRequest request,
         ActivityId id,
-        RegistrationView mine,
+        RegistrationView ownRegistration,
         CancellationToken cancellation
     )
     {
@@ -365,7 +367,13 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
         var corrected = await grains
             .Activity(id)
-            .CorrectParty(command, mine.Id, request.ReadCorrectedRegistrant(), request.PartySize, cancellation);
+            .CorrectParty(
+                command,
+                ownRegistration.Id,
+                request.ReadCorrectedRegistrant(),
+                request.PartySize,
+                cancellation
+            );
         return corrected.Succeeded
             ? await RedirectAfterSaving(request, id, corrected.Value.PrivateCode, cancellation)
             : await ShowOwnRegistration(request.WithError(corrected.Refusal), cancellation);

@@ -11,7 +11,7 @@ namespace NetworkBackend.Web.Desk.SitePages;
 /// </remarks>
 internal static class NewPageIds
 {
-    private const int Longest = 64;
+    private const int MaxLength = 64;
     private const int SuffixLength = 6;
     private const int OpaqueLength = 10;
 
@@ -27,7 +27,7 @@ internal static class NewPageIds
 
         string[] names = centre is { } owner
             ? [PageId.PrefixOf(owner) + digest[..OpaqueLength]]
-            : [Truncate(slug, Longest), $"{Truncate(slug, Longest - SuffixLength - 1)}-{digest[..SuffixLength]}"];
+            : [Truncate(slug, MaxLength), $"{Truncate(slug, MaxLength - SuffixLength - 1)}-{digest[..SuffixLength]}"];
         foreach (var candidate in names)
         {
             if (candidate != DeskLinks.New && PageId.TryFrom(candidate, out var id))

@@ -35,14 +35,14 @@ public sealed record SitePageLists(
 /// </summary>
 internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    private const int Most = 500;
+    private const int MaxPages = 500;
 
     /// <summary>The input that says whose a new page is, and its values.</summary>
     private const string Owner = "eier",
         WholeNetwork = "alle",
         OwnCentre = "senter";
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(9, links => links.SitePages, at => at.Words.PagesOfTheSite)
         {
             HelpTopics = words => words.HelpWithPages,
@@ -65,8 +65,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         await renderer.RenderDeskPage<SitePagesPage>(
             request.Context,
             new SitePageLists(
-                await grains.PageQueries.OfCentre(request.Organisation, Most, cancellation),
-                await grains.PageQueries.OfCentre(null, Most, cancellation),
+                await grains.PageQueries.OfCentre(request.Organisation, MaxPages, cancellation),
+                await grains.PageQueries.OfCentre(null, MaxPages, cancellation),
                 await grains.PageQueries.MayEditAll(request.By, cancellation)
             )
         );

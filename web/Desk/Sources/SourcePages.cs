@@ -20,11 +20,11 @@ public sealed record SourceWithStatus(
 /// <summary>Manages a centre's external sources.</summary>
 internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const int Most = 200;
+    private const int MaxSources = 200;
     private const int LastUpdates = 50;
     private const int UpdatesEach = 3;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(5, links => links.Sources, at => at.Words.Sources)
         {
             HelpTopics = words => words.HelpWithSources,
@@ -49,7 +49,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var sources = await grains.SourceQueries.List(request.By, request.Organisation, null, Most, cancellation);
+        var sources = await grains.SourceQueries.List(request.By, request.Organisation, null, MaxSources, cancellation);
         if (!sources.Succeeded)
         {
             return await renderer.RenderDeskPage<SourcesPage>(
@@ -117,14 +117,14 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             return DeskResponse.Redirect(request.Context.Links.UpdatesFrom(id), SourceMessages.Removed);
         }
 
-        var done = request.PressedButton switch
+        var message = request.PressedButton switch
         {
             SourceButtons.Move => SourceMessages.Moved,
             SourceButtons.Stop => SourceMessages.Stopped,
             SourceButtons.Resume => SourceMessages.Resumed,
             _ => SourceMessages.Checked,
         };
-        return await RedirectOrShowRefusal(request, refusal, done, cancellation);
+        return await RedirectOrShowRefusal(request, refusal, message, cancellation);
 
         async Task<Refusal?> Apply(SourceChange change) =>
             (await source.Change(request.CreateCommand(), change, cancellation)).Refusal;
@@ -133,10 +133,10 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> RedirectOrShowRefusal(
         DeskRequest request,
         Refusal? refusal,
-        DeskMessage done,
+        DeskMessage message,
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.Redirect(request.Context.Links.Sources, done)
+            ? DeskResponse.Redirect(request.Context.Links.Sources, message)
             : await List(request.WithError(refusal), cancellation);
 }

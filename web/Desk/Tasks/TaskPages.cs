@@ -71,14 +71,14 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
 /// <summary>An organisation's tasks, and the responses that need no page of their own.</summary>
 internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const int Most = 100;
+    private const int MaxTasks = 100;
     private const int DaysOfNews = 7;
     private const string AcceptedParameter = "svart";
 
     /// <summary>The answers to further updates show on their own pages.</summary>
-    private const int MostAnswered = 20;
+    private const int MaxAnsweredUpdates = 20;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(1, links => links.HomePath, at => at.Words.Waiting)
         {
             HelpTopics = words => words.HelpWithTasks,
@@ -124,24 +124,24 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         }
 
         // Invitations have no deadline, so the query has them last.
-        ImmutableArray<WaitingTask> shown = [.. TaskOrder.Sort(tasks.Value).Take(Most)];
+        ImmutableArray<WaitingTask> shownTasks = [.. TaskOrder.Sort(tasks.Value).Take(MaxTasks)];
         var networks = await LoadJoinedNetworks(request, cancellation);
         var unseen = await grains.Attention.See(
             request.By,
             request.Organisation,
-            [.. shown.Select(task => task.Name)],
+            [.. shownTasks.Select(task => task.Name)],
             cancellation
         );
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
         return await renderer.RenderDeskPage<TasksPage>(
             request.Context,
-            new TaskListModel(shown, unseen)
+            new TaskListModel(shownTasks, unseen)
             {
                 MailPreferences = mail,
                 NextSignIn = await NextSignInOptions.Load(request, grains, cancellation),
-                UnreadConsentAnswers = await LoadConsentAnswers(request, shown, cancellation),
-                OfferingsToConfirm = await LoadOfferingsToConfirm(request, shown, cancellation),
-                TaskCountBeyondPage = tasks.Value.Length - shown.Length,
+                UnreadConsentAnswers = await LoadConsentAnswers(request, shownTasks, cancellation),
+                OfferingsToConfirm = await LoadOfferingsToConfirm(request, shownTasks, cancellation),
+                TaskCountBeyondPage = tasks.Value.Length - shownTasks.Length,
                 Networks = networks,
                 UpdatesForMembers = networks.IsEmpty
                     ? []
@@ -154,8 +154,8 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                 SetupTasks = request.Context is { MayManageStaff: true, IsCentre: true }
                     ? await LoadSetupTasks(request.Context, cancellation)
                     : [],
-                ChangedActivities = await LoadChangedActivities(request, shown, cancellation),
-                MentionsToAnswer = shown.Any(task => task.Mention is not null)
+                ChangedActivities = await LoadChangedActivities(request, shownTasks, cancellation),
+                MentionsToAnswer = shownTasks.Any(task => task.Mention is not null)
                     ? await grains.Mentions.List(
                         request.By,
                         request.Organisation,
@@ -207,7 +207,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             From = request.Context.Site.Now.AddDays(-DaysOfNews),
             Selection = new() { Networks = [.. networks.Select(it => it.Id)] },
         };
-        var news = await grains.UpdateQueries.List(request.By, filter, before: null, Most, cancellation);
+        var news = await grains.UpdateQueries.List(request.By, filter, before: null, MaxTasks, cancellation);
         var ofOthers = news.Where(it => it.Update.Owner != request.Organisation && !it.Texts.IsEmpty);
         return [.. ofOthers.Where(it => it.Update.Content.Audience == Audience.Members)];
     }
@@ -261,7 +261,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var answered = await Task.WhenAll(
             tasks
                 .Where(task => task.Type == WaitingTypes.Answered)
-                .Take(MostAnswered)
+                .Take(MaxAnsweredUpdates)
                 .Select(task => grains.Update(task.Update!.Value).Get(request.By, cancellation))
         );
         return answered

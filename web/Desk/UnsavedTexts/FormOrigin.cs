@@ -43,11 +43,11 @@ internal sealed partial record FormOrigin(
     public const string ChosenFiles = "valgte-filer";
 
     private const char Between = '|';
-    private const int Longest = 60_000;
+    private const int MaxLength = 60_000;
 
     /// <summary>The origin in a submitted form; null if it has none, or not one of ours.</summary>
     public static FormOrigin? FromRequest(DeskRequest request) =>
-        request.SubmittedFields[Name].ToString() is { Length: > 0 and < Longest } text
+        request.SubmittedFields[Name].ToString() is { Length: > 0 and < MaxLength } text
         && text.Split(Between) is [var page, var form, var continued, .. var fields]
         && IsOwnDeskPath(page, request.Context)
         && form.Length < 500
@@ -94,9 +94,13 @@ internal sealed partial record FormOrigin(
     /// The beginning of what was typed, for lists: the first field, which is the title of most forms, or the first text
     /// that was changed.
     /// </summary>
-    public string PreviewTitleOf(ImmutableArray<TypedField> typed)
+    public string PreviewTitleOf(ImmutableArray<TypedField> typedFields)
     {
-        var texts = InitialFieldDigests.Zip(typed).Where(it => it.First.IsTextField).Select(it => it.Second).ToArray();
+        var texts = InitialFieldDigests
+            .Zip(typedFields)
+            .Where(it => it.First.IsTextField)
+            .Select(it => it.Second)
+            .ToArray();
         string[] named =
         [
             .. texts.Where((it, index) => index == 0 || IsChanged(it)).Select(it => string.Join(' ', it.Values).Trim()),

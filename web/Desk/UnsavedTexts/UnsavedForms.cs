@@ -18,7 +18,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>The button that keeps a text for later, and opens its form with what is stored.</summary>
     public const string Aside = "til-side";
 
-    private const int Longest = 2_000_000;
+    private const int MaxLength = 2_000_000;
 
     /// <summary>
     /// The version of a text that was sent with its form. Whatever is typed into the page afterwards has a higher one.
@@ -28,13 +28,13 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages => [.. DeclareDeskPages("", DeskLinks.Routes, Role.Reader), .. DeclareDeskPages("Everywhere", DeskLinks.ForOperator, Role.Operator)];
 
-    private DeskPage[] DeclareDeskPages(string where, DeskLinks links, Role least) =>
+    private DeskPage[] DeclareDeskPages(string where, DeskLinks links, Role minRole) =>
         [
-            new($"keepText{where}", "POST", links.AutosaveText, least, AutosaveOrPutAside)
+            new($"keepText{where}", "POST", links.AutosaveText, minRole, AutosaveOrPutAside)
             {
                 SkipsKeepingUnsavedText = true,
             },
-            new($"discardText{where}", "POST", links.DiscardText, least, DiscardRestoreOrErase)
+            new($"discardText{where}", "POST", links.DiscardText, minRole, DiscardRestoreOrErase)
             {
                 SkipsKeepingUnsavedText = true,
                 AllowedButtonValues = UnsavedTextButtons.All,
@@ -59,28 +59,28 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// </summary>
     public async Task<DeskResponse> OpenWithUnsavedText(
         DeskRequest request,
-        DeskHandler answer,
+        DeskHandler handler,
         CancellationToken cancellation
     )
     {
         if (!CanKeepUnsavedTexts(request))
         {
-            return await answer(request, cancellation);
+            return await handler(request, cancellation);
         }
 
-        var all = await grains.UnsavedTexts.List(request.By, request.Context.Organisation, cancellation);
-        var wanted = all.RemoveAll(it => it.IsInBin || it.Of.Number != request.Query[TextParameter]);
-        var shown = wanted.AddRange(all.Where(it => !it.IsInBin && !it.IsOlderThanFinished));
+        var allTexts = await grains.UnsavedTexts.List(request.By, request.Context.Organisation, cancellation);
+        var wantedTexts = allTexts.RemoveAll(it => it.IsInBin || it.Of.Number != request.Query[TextParameter]);
+        var shownTexts = wantedTexts.AddRange(allTexts.Where(it => !it.IsInBin && !it.IsOlderThanFinished));
         PageForms forms = new()
         {
             RequestPath = request.Path,
             ReopenPagePath = request.Path,
-            UnsavedTextSummaries = all,
-            ReadUnsavedText = key => Read(shown.FirstOrDefault(it => it.Of.Form == key)),
+            UnsavedTextSummaries = allTexts,
+            ReadUnsavedText = key => Read(shownTexts.FirstOrDefault(it => it.Of.Form == key)),
         };
         request = request with { Context = request.Context with { UnsavedFormTexts = forms, Path = request.Path } };
-        var response = await answer(request, cancellation);
-        return await Read(wanted.FirstOrDefault(it => !forms.RenderedFormKeys.Contains(it.Of.Form))) is { } lost
+        var response = await handler(request, cancellation);
+        return await Read(wantedTexts.FirstOrDefault(it => !forms.RenderedFormKeys.Contains(it.Of.Form))) is { } lost
             ? await renderer.RenderDeskPage<UnsavedTextPage>(request.Context, lost)
             : response;
 
@@ -93,7 +93,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>Opens the page of a submitted form again, with its text.</summary>
     public async Task<DeskResponse> ReopenSubmittedForm(
         DeskRequest request,
-        DeskHandler answer,
+        DeskHandler handler,
         CancellationToken cancellation
     )
     {
@@ -107,7 +107,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 ),
                 Context = request.Context with { SubmittedFields = FormCollection.Empty },
             },
-            answer,
+            handler,
             cancellation
         );
     }
@@ -296,9 +296,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         CancellationToken cancellation
     )
     {
-        var typed = origin.ReadTypedFields(request.SubmittedFields);
-        var isChanged = typed.Any(FormOrigin.IsChanged);
-        if (typed.Sum(field => field.Values.Sum(value => (long)value.Length)) > Longest)
+        var typedFields = origin.ReadTypedFields(request.SubmittedFields);
+        var isChanged = typedFields.Any(FormOrigin.IsChanged);
+        if (typedFields.Sum(field => field.Values.Sum(value => (long)value.Length)) > MaxLength)
         {
             return false;
         }
@@ -306,7 +306,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         UnsavedText text = new(
             new TypedForm(origin.FormKey, number),
             origin.PagePath,
-            isChanged ? origin.PreviewTitleOf(typed) : "",
+            isChanged ? origin.PreviewTitleOf(typedFields) : "",
             version,
             default,
             []
@@ -314,7 +314,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         {
             Bases = OriginalTextDigests.ReadDigests(request, origin),
         };
-        text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsToBeStored)] } : text;
+        text = isChanged ? text with { Fields = [.. typedFields.Where(FormOrigin.IsToBeStored)] } : text;
         return await grains.UnsavedTexts.Keep(
                 request.By,
                 request.Context.Organisation,

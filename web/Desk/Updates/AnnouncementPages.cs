@@ -48,9 +48,9 @@ internal static class AnnouncementPages
         return update.Succeeded ? new(update.Value, source) : null;
     }
 
-    public static DeskHandler RedirectAnnouncementToSource(DeskHandler answer) =>
+    public static DeskHandler RedirectAnnouncementToSource(DeskHandler handler) =>
         async (request, cancellation) =>
             await FindAnnouncement(request, cancellation) is { } announcement
                 ? DeskResponse.Redirect(announcement.AddressOfSource(request.Context))
-                : await answer(request, cancellation);
+                : await handler(request, cancellation);
 }

@@ -30,10 +30,10 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
 
         var grain = grains.Update(id);
         var title = update.Content.Texts.FirstOrDefault()?.Title ?? "";
-        var address = request.Context.Links.Update(id);
+        var links = request.Context.Links.Update(id);
         if (request.RouteValues["del"] == Published && update.State == UpdateState.Published)
         {
-            return new(title, address, update.Revision)
+            return new(title, links, update.Revision)
             {
                 IsEditable = false,
                 ListVersionsBefore = async (before, limit) =>
@@ -63,7 +63,7 @@ internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
             return null;
         }
 
-        return new(title, address, last.Number)
+        return new(title, links, last.Number)
         {
             ExpectedVersion = update.Version,
             IsPublic = update.PublishAt is not null,

@@ -117,7 +117,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     /// <summary>Takes a version back, or erases it.</summary>
     private async Task<DeskResponse> RestoreOrErase(
         DeskRequest request,
-        EarlierVersionModel found,
+        EarlierVersionModel model,
         CancellationToken cancellation
     )
     {
@@ -125,7 +125,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         {
             // No centre's name stands under a text that it did not accept, so the others are asked about this one.
             UpdateChange change = new(
-                found.Version.Content.Texts,
+                model.Version.Content.Texts,
                 Topics: null,
                 Tags: null,
                 Networks: null,
@@ -133,26 +133,26 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             )
             {
                 Kind = UpdateChangeKind.NewContent,
-                Pictures = await LoadUndeletedPictures(request, found.Version.Content, cancellation),
-                Byline = found.Version.Content.Byline ?? "",
+                Pictures = await LoadUndeletedPictures(request, model.Version.Content, cancellation),
+                Byline = model.Version.Content.Byline ?? "",
             };
             var taken = await grains
-                .Update(found.Update.Id)
-                .Revise(request.CreateCommand(expected: found.Update.Version), change, cancellation);
+                .Update(model.Update.Id)
+                .Revise(request.CreateCommand(expected: model.Update.Version), change, cancellation);
             return taken.Succeeded
-                ? DeskResponse.Redirect(request.Context.Links.Update(found.Update.Id), SharedMessages.VersionRestored)
-                : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(taken.Refusal), found);
+                ? DeskResponse.Redirect(request.Context.Links.Update(model.Update.Id), SharedMessages.VersionRestored)
+                : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(taken.Refusal), model);
         }
 
         var erased = await grains
-            .Update(found.Update.Id)
-            .EraseEarlier(request.CreateCommand(), found.Version.Number, cancellation);
+            .Update(model.Update.Id)
+            .EraseEarlier(request.CreateCommand(), model.Version.Number, cancellation);
         return erased.Succeeded
             ? DeskResponse.Redirect(
-                request.Context.Links.Update(found.Update.Id).Versions,
+                request.Context.Links.Update(model.Update.Id).Versions,
                 UpdateMessages.VersionErased
             )
-            : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(erased.Refusal), found);
+            : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(erased.Refusal), model);
     }
 
     private async Task<EarlierVersionModel?> FindEarlierVersion(DeskRequest request, CancellationToken cancellation)

@@ -48,14 +48,16 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     /// <summary>Handles the buttons below an item and in the list of tasks.</summary>
     private async Task<DeskResponse> AnswerInvitation(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
-        var address = request.Context.Links.Update(id);
+        var links = request.Context.Links.Update(id);
         var update = grains.Update(id);
-        var about = OrganisationId.TryFrom(request.ReadText("senter"), out var named) ? named : request.Organisation;
+        var about = OrganisationId.TryFrom(request.ReadText("senter"), out var namedOrganisation)
+            ? namedOrganisation
+            : request.Organisation;
         switch (request.ReadText("svar"))
         {
             case ConsentButtons.TakeBackQuestion:
                 var taken = await update.TakeBack(request.CreateCommand(), about, cancellation);
-                return taken.Succeeded ? DeskResponse.Redirect($"{address}?{TakenBack}=ja") : TooLateResponse(address);
+                return taken.Succeeded ? DeskResponse.Redirect($"{links}?{TakenBack}=ja") : TooLateResponse(links);
             case ConsentButtons.AskAgain:
                 UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
                 var asked = await update.Revise(
@@ -67,24 +69,24 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                     cancellation
                 );
                 return asked.Succeeded
-                    ? DeskResponse.Redirect(address, UpdateMessages.AskedAgain)
-                    : TooLateResponse(address);
+                    ? DeskResponse.Redirect(links, UpdateMessages.AskedAgain)
+                    : TooLateResponse(links);
             case ConsentButtons.EraseWords:
                 var erased = await update.RedactComments(request.CreateCommand(), about, cancellation);
                 return erased.Succeeded
-                    ? DeskResponse.Redirect(address, UpdateMessages.CommentErased)
-                    : TooLateResponse(address);
+                    ? DeskResponse.Redirect(links, UpdateMessages.CommentErased)
+                    : TooLateResponse(links);
             case ConsentButtons.Acknowledge:
                 await MarkShownAnswersAsRead(request, update, cancellation);
                 return DeskResponse.Redirect(request.Context.HomePath);
             case ConsentButtons.Withdraw
                 when await AnnouncementPages.FindAnnouncement(request, cancellation) is not null:
                 // The text would still name them. Its page leads to the source.
-                return DeskResponse.Redirect(address);
+                return DeskResponse.Redirect(links);
             case ConsentButtons.Accept or ConsentButtons.Decline or ConsentButtons.Withdraw:
-                return await AnswerInvitation(request, id, address, cancellation);
+                return await AnswerInvitation(request, id, links, cancellation);
             default:
-                return DeskResponse.Redirect(address);
+                return DeskResponse.Redirect(links);
         }
     }
 

@@ -14,12 +14,12 @@ internal static class OriginalPublicationFields
 
     public static Form<UpdateContent> AddOriginalUrlAndDate(
         this Form<UpdateContent> form,
-        UpdateView? saved,
+        UpdateView? savedUpdate,
         DeskWords words
     )
     {
-        var date = saved?.Published is null
-            ? Field.Date(words.OriginalDateLabel, DateName, saved?.Content.OriginalDate)
+        var date = savedUpdate?.Published is null
+            ? Field.Date(words.OriginalDateLabel, DateName, savedUpdate?.Content.OriginalDate)
             : null;
         return form.BeginFold(words.PublishedElsewhereLabel)
             .AddText(UpdateContentFields.OriginalUrl, words.OriginalUrlLabel, "opprinnelig-adresse")

@@ -53,7 +53,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
 
     private const int PageSize = 20;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(2, links => links.Updates, at => at.Words.News)
         {
             HelpTopics = it => it.HelpWithNews,
@@ -103,7 +103,7 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
             return await LoadBySource(request, source, before, cancellation);
         }
 
-        var chosen = StatusUrlKeys
+        var chosenStatus = StatusUrlKeys
             .Where(status => status.Key == request.Query["vis"])
             .Select(status => (UpdateStatus?)status.Status)
             .FirstOrDefault();
@@ -112,9 +112,9 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
             return await LoadSearchResults(request, sought, before, cancellation);
         }
 
-        if (chosen is not null || before is not null)
+        if (chosenStatus is not null || before is not null)
         {
-            return await LoadByStatus(request, chosen ?? UpdateStatus.Published, before, cancellation);
+            return await LoadByStatus(request, chosenStatus ?? UpdateStatus.Published, before, cancellation);
         }
 
         if (request.Query["vis"] == RemovedUrlKey)
@@ -221,15 +221,15 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         CancellationToken cancellation
     )
     {
-        var found = await grains.StaffUpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
-        var shown = found[..Math.Min(PageSize, found.Length)];
+        var updates = await grains.StaffUpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
+        var shownUpdates = updates[..Math.Min(PageSize, updates.Length)];
         return new(
             filter.Status,
-            filter.Status == UpdateStatus.Planned ? [.. shown.OrderBy(update => update.At)] : shown,
-            found.Length > PageSize
+            filter.Status == UpdateStatus.Planned ? [.. shownUpdates.OrderBy(update => update.At)] : shownUpdates,
+            updates.Length > PageSize
         )
         {
-            NextCursor = shown.IsEmpty ? null : shown[^1].Place,
+            NextCursor = shownUpdates.IsEmpty ? null : shownUpdates[^1].Place,
         };
     }
 

@@ -118,11 +118,11 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
 
         var reason = request.Context.Words.AnnouncementErased;
         var erased = await grains.Update(model.Update.Id).Erase(request.CreateCommand(), reason, cancellation);
-        var done = model.AnnouncedSource.Activity is null
+        var message = model.AnnouncedSource.Activity is null
             ? UpdateMessages.JointTextAnnouncementErased
             : UpdateMessages.ActivityAnnouncementErased;
         return erased.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Update(model.Update.Id), done)
+            ? DeskResponse.Redirect(request.Context.Links.Update(model.Update.Id), message)
             : await renderer.RenderDeskPage<AnnouncementPage>(request.Context.WithError(erased.Refusal), model);
     }
 

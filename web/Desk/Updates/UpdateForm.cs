@@ -22,46 +22,57 @@ internal static class UpdateForm
     /// <summary>The supported languages, the most frequent first.</summary>
     public static ImmutableArray<string> AllLanguages { get; } = ["nb", "nn", "nb-x-lettlest", "se", "en"];
 
-    /// <param name="typed">The request with what was typed, which can be in further languages.</param>
-    /// <param name="saved">The stored update; null for a new one.</param>
+    /// <param name="submittedRequest">The request with what was typed, which can be in further languages.</param>
+    /// <param name="savedUpdate">The stored update; null for a new one.</param>
     /// <param name="networks">The networks that the organisation is a member of.</param>
-    public static Form<UpdateContent> Build(DeskRequest typed, UpdateView? saved, NetworkChoice networks)
+    public static Form<UpdateContent> Build(
+        DeskRequest submittedRequest,
+        UpdateView? savedUpdate,
+        NetworkChoice networks
+    )
     {
-        var content = saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
-        var words = typed.Context.Words;
-        var isOut = saved?.State == UpdateState.Published;
+        var content = savedUpdate?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
+        var words = submittedRequest.Context.Words;
+        var isOut = savedUpdate?.State == UpdateState.Published;
         Form<UpdateContent> form = new(content)
         {
-            StoredVersion = saved?.Version ?? 0,
-            EventStreamKey = ("update", $"{saved?.Id}"),
+            StoredVersion = savedUpdate?.Version ?? 0,
+            EventStreamKey = ("update", $"{savedUpdate?.Id}"),
             VersionHistoryKey = isOut
-                ? new(DraftVersions.Name, $"{saved?.Id}", DraftVersions.Published)
-                : new(DraftVersions.Name, $"{saved?.Id}"),
-            IsPublic = isOut || saved?.PublishAt is not null,
+                ? new(DraftVersions.Name, $"{savedUpdate?.Id}", DraftVersions.Published)
+                : new(DraftVersions.Name, $"{savedUpdate?.Id}"),
+            IsPublic = isOut || savedUpdate?.PublishAt is not null,
             IsPublicAfterRequest = it =>
                 !IsNonSavingButton(it)
-                && (isOut || ReadPublicationSchedule(it, saved) is { IsNow: true } or { At: not null }),
+                && (isOut || ReadPublicationSchedule(it, savedUpdate) is { IsNow: true } or { At: not null }),
             Files = content.Files,
-            AsksAboutPersonNames = saved?.Source is not null,
+            AsksAboutPersonNames = savedUpdate?.Source is not null,
         };
-        if (saved is not null && !typed.HasField(FormMerge.Base) && !typed.HasField(form.VersionFieldName))
+        if (
+            savedUpdate is not null
+            && !submittedRequest.HasField(FormMerge.Base)
+            && !submittedRequest.HasField(form.VersionFieldName)
+        )
         {
-            form.LegacyBaseDigest = field => LegacyUpdateForm.BaseDigestOf(field, form, typed);
+            form.LegacyBaseDigest = field => LegacyUpdateForm.BaseDigestOf(field, form, submittedRequest);
         }
 
         var added = AllLanguages.Where(it =>
-            typed.HasField($"tittel-{it}") || typed.HasField($"tekst-{it}") || typed.ReadText("sprak") == it
+            submittedRequest.HasField($"tittel-{it}")
+            || submittedRequest.HasField($"tekst-{it}")
+            || submittedRequest.ReadText("sprak") == it
         );
         UpdateText[] texts =
         [
             .. content
-                .Texts.DefaultIfEmpty(Blank(typed.Context.LanguageOfNewText))
+                .Texts.DefaultIfEmpty(Blank(submittedRequest.Context.LanguageOfNewText))
                 .UnionBy(added.Select(Blank), it => it.Language),
         ];
         var membersOnly = Field.Checkbox(words.OnlyForMembers, MembersOnly, content.Audience == Audience.Members);
-        var publishingTime = Field.DateTime(words.PublishingTime, "nar", saved?.PublishAt);
+        var publishingTime = Field.DateTime(words.PublishingTime, "nar", savedUpdate?.PublishAt);
         var hasFixedAudience =
-            isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
+            isOut
+            || savedUpdate?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
         return form.AddFields(
                 texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)),
                 (updateContent, request) => updateContent with { Texts = ReadTexts(request, texts, form) }
@@ -69,7 +80,7 @@ internal static class UpdateForm
             .BeginFold(words.LanguagesAndMore)
             .AddText(UpdateContentFields.Byline, words.Byline, "skrevet-av")
             .AddTags(UpdateContentFields.Tags, words)
-            .AddTopics(typed.Context, content.Topics, (it, topics) => it with { Topics = topics })
+            .AddTopics(submittedRequest.Context, content.Topics, (it, topics) => it with { Topics = topics })
             .Add(
                 Field.Checkboxes(words.ForNetworks, NetworkChoice.Name, networks.Options, Ids(content)) with
                 {
@@ -92,9 +103,9 @@ internal static class UpdateForm
                 }
             )
             .Add(isOut ? null : publishingTime with { FoldTitle = words.PublishLater })
-            .AddOriginalUrlAndDate(saved, words)
+            .AddOriginalUrlAndDate(savedUpdate, words)
             .BeginFold(words.IsMaterial)
-            .AddMaterialFields(content, typed);
+            .AddMaterialFields(content, submittedRequest);
 
         static UpdateText Blank(string language) => new(language, "", "");
 
@@ -137,12 +148,12 @@ internal static class UpdateForm
     /// When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time
     /// is removed.
     /// </summary>
-    public static Publication? ReadPublicationSchedule(DeskRequest request, UpdateView? saved) =>
+    public static Publication? ReadPublicationSchedule(DeskRequest request, UpdateView? savedUpdate) =>
         (request.PressedButton, request.ReadLocalDateTime("nar")) switch
         {
             (UpdateButtons.Publish, { } time) => new(time),
             (UpdateButtons.Publish or UpdateButtons.PublishNow, _) => Publication.Now,
-            _ when saved?.PublishAt is null => null,
+            _ when savedUpdate?.PublishAt is null => null,
             (not UpdateButtons.Unschedule, { } time) => new(time),
             _ => Publication.Unscheduled,
         };
@@ -150,14 +161,14 @@ internal static class UpdateForm
     /// <summary>A language without title and text is none.</summary>
     private static ImmutableArray<UpdateText> ReadTexts(DeskRequest request, UpdateText[] texts, Form form)
     {
-        var typed = texts.Select(text =>
+        var typedTexts = texts.Select(text =>
             text with
             {
                 Title = Read($"tittel-{text.Language}"),
                 Body = Read($"tekst-{text.Language}"),
             }
         );
-        return [.. typed.Where(it => it.Title.Length + it.Body.Length > 0)];
+        return [.. typedTexts.Where(it => it.Title.Length + it.Body.Length > 0)];
 
         string Read(string name) =>
             form[name].IsChangedIn(request) ? form[name].ReadSubmittedText(request) : form[name].DisplayValue;

@@ -152,7 +152,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     private static DeskContext WithAskedCentresMessage(DeskRequest request, UpdateView? update)
     {
         var words = request.Context.Words;
-        ImmutableArray<OrganisationId> asked =
+        ImmutableArray<OrganisationId> askedIds =
         [
             .. (update?.Centres ?? [])
                 .Where(centre => centre.Consent == ConsentState.Invited)
@@ -163,12 +163,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return request.Context with { SuccessMessage = words.QuestionTakenBack };
         }
 
-        if (request.Context.SuccessMessage is { } done && request.Query.ContainsKey(Asked) && !asked.IsEmpty)
+        if (request.Context.SuccessMessage is { } done && request.Query.ContainsKey(Asked) && !askedIds.IsEmpty)
         {
             return request.Context with
             {
                 SuccessMessage =
-                    $"{done} {words.AwaitingAnswerFrom(request.Context.Site.JoinNames(asked), asked.Length)}",
+                    $"{done} {words.AwaitingAnswerFrom(request.Context.Site.JoinNames(askedIds), askedIds.Length)}",
             };
         }
 
@@ -194,25 +194,25 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return null;
         }
 
-        var saved = (await grains.Update(id).Get(request.By, cancellation)).Value;
+        var savedUpdate = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
         var networks = await NetworkChoice.LoadFromAllowedNetworks(
             request,
             open,
-            saved?.Content.Networks,
+            savedUpdate?.Content.Networks,
             cancellation
         );
         var gallery = await GalleryForm.Load(
             request,
             $"{request.Path}#{id}",
-            saved?.Content.Pictures ?? [],
+            savedUpdate?.Content.Pictures ?? [],
             cancellation
         );
         var form = UpdateForm
-            .Build(await UnsavedForms.WithUnsavedText(request, $"{request.Path}#{id}"), saved, networks)
+            .Build(await UnsavedForms.WithUnsavedText(request, $"{request.Path}#{id}"), savedUpdate, networks)
             .AddFields(gallery.Fields);
-        ImmutableArray<OrganisationId> named = [.. saved?.Centres.Select(it => it.Id) ?? []];
-        return new(id, saved, form, await grains.UpdateQueries.Unattended(named, cancellation))
+        ImmutableArray<OrganisationId> namedIds = [.. savedUpdate?.Centres.Select(it => it.Id) ?? []];
+        return new(id, savedUpdate, form, await grains.UpdateQueries.Unattended(namedIds, cancellation))
         {
             Networks = networks,
             Gallery = gallery,
@@ -312,42 +312,46 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     }
 
     /// <summary>What differs from the stored update. The rest is left out, so that it is not checked again.</summary>
-    private static UpdateChange ChangeFromStored(DeskRequest request, UpdateContent typed, UpdateView? saved)
+    private static UpdateChange ChangeFromStored(
+        DeskRequest request,
+        UpdateContent typedContent,
+        UpdateView? savedUpdate
+    )
     {
-        var stored = saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
-        var asked = request
+        var storedContent = savedUpdate?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
+        var askedIds = request
             .TickedCentres("spor")
-            .Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
+            .Except([request.Organisation, .. savedUpdate?.Centres.Select(it => it.Id) ?? []]);
         return new(
             Changed(it => it.Texts),
             Changed(it => it.Topics),
             Changed(it => it.Tags),
             Changed(it => it.Networks),
-            asked.Any() ? [.. asked] : null
+            askedIds.Any() ? [.. askedIds] : null
         )
         {
             Pictures = Changed(it => it.Pictures),
-            Byline = typed.Byline == stored.Byline ? null : typed.Byline ?? "",
+            Byline = typedContent.Byline == storedContent.Byline ? null : typedContent.Byline ?? "",
             Files = Changed(it => it.Files.Select(file => file.Id)),
             Media = Changed(it => it.Media),
-            OriginalUrl = typed.OriginalUrl == stored.OriginalUrl ? null : typed.OriginalUrl ?? "",
-            OriginalDate = typed.OriginalDate,
-            HasNoOriginalDate = typed.OriginalDate is null,
-            Material = typed.Material == stored.Material ? null : typed.Material,
-            IsNoMaterial = typed.Material is null && stored.Material is not null,
+            OriginalUrl = typedContent.OriginalUrl == storedContent.OriginalUrl ? null : typedContent.OriginalUrl ?? "",
+            OriginalDate = typedContent.OriginalDate,
+            HasNoOriginalDate = typedContent.OriginalDate is null,
+            Material = typedContent.Material == storedContent.Material ? null : typedContent.Material,
+            IsNoMaterial = typedContent.Material is null && storedContent.Material is not null,
             Kind =
                 request.ReadText("endring") == UpdateForm.Correction
                     ? UpdateChangeKind.Correction
                     : UpdateChangeKind.NewContent,
             IsKindUndecided = !request.HasField("endring"),
-            Then = UpdateForm.ReadPublicationSchedule(request, saved),
+            Then = UpdateForm.ReadPublicationSchedule(request, savedUpdate),
             ErasesEarlier = request.ErasesEarlierVersions,
             InviteMembers = request.TickedMembers("spor"),
-            Audience = typed.Audience == stored.Audience ? null : typed.Audience,
+            Audience = typedContent.Audience == storedContent.Audience ? null : typedContent.Audience,
         };
 
         ImmutableArray<T>? Changed<T>(Func<UpdateContent, IEnumerable<T>> part) =>
-            part(typed).SequenceEqual(part(stored)) ? null : [.. part(typed)];
+            part(typedContent).SequenceEqual(part(storedContent)) ? null : [.. part(typedContent)];
     }
 
     private async Task<DeskResponse> ShowOthersUpdate(

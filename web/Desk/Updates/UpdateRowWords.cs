@@ -8,7 +8,7 @@ namespace NetworkBackend.Web.Desk.Updates;
 internal static class UpdateRowWords
 {
     /// <summary>More organisations are counted instead of named.</summary>
-    private const int MostNames = 3;
+    private const int MaxNames = 3;
 
     extension(DeskWords words)
     {
@@ -67,7 +67,7 @@ internal static class UpdateRowWords
         return names.Length switch
         {
             0 => null,
-            <= MostNames => at.Words.JoinWithAnd([.. names]),
+            <= MaxNames => at.Words.JoinWithAnd([.. names]),
             var count => at.Words[$"{count} organisasjoner", $"{count} organisasjonar", $"{count} organisations"],
         };
     }

@@ -15,8 +15,8 @@ internal sealed class AuthorNameLookup(IGrainFactory grains)
         CancellationToken cancellation
     )
     {
-        var staff = request.Context.Organisation is { } own
-            ? (await grains.PersonQueries.Staff(request.By, own, null, MaxStaff, cancellation)).Value
+        var staff = request.Context.Organisation is { } ownOrganisation
+            ? (await grains.PersonQueries.Staff(request.By, ownOrganisation, null, MaxStaff, cancellation)).Value
             : [];
         return (staff.IsDefault ? [] : staff)
             .Where(one => one.Details?.Name is { Length: > 0 })

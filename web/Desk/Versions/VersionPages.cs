@@ -68,18 +68,18 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             out var number
         );
         var before = hasCursor ? number : long.MaxValue;
-        var found = await WithAuthorNames(
+        var versions = await WithAuthorNames(
             request,
             [.. await text.ListVersionsBefore(before, AtOnce + 1)],
             cancellation
         );
-        long? older = found.Length > AtOnce ? found[AtOnce - 1].Version.Number : null;
+        long? older = versions.Length > AtOnce ? versions[AtOnce - 1].Version.Number : null;
         VersionListModel list = new(
             text.Title,
             text.DeskPageUrl,
             ReadHistoryKey(request).LinksFor(request.Context),
             text.CurrentVersion,
-            [.. found.Take(AtOnce)],
+            [.. versions.Take(AtOnce)],
             older
         );
         return await renderer.RenderDeskPage<VersionListPage>(request.Context, list);
@@ -88,14 +88,14 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
     private async Task<DeskResponse> Show(DeskRequest request, VersionedText text, CancellationToken cancellation)
     {
         var number = request.RouteNumber("versjon") ?? 0;
-        var found = await WithAuthorNames(request, [.. await text.ListVersionsBefore(number + 1L, 2)], cancellation);
-        if (found.IsEmpty || found[0].Version.Number != number)
+        var versions = await WithAuthorNames(request, [.. await text.ListVersionsBefore(number + 1L, 2)], cancellation);
+        if (versions.IsEmpty || versions[0].Version.Number != number)
         {
             return request.RedirectToSectionList();
         }
 
         var fields = (await text.ReadVersion(number))?.Fields ?? [];
-        var before = found is [_, var older] ? await text.ReadVersion(older.Version.Number) : null;
+        var before = versions is [_, var olderVersion] ? await text.ReadVersion(olderVersion.Version.Number) : null;
         List<(string, ImmutableArray<DifferenceRun>)> changes = [];
         foreach (var field in fields)
         {
@@ -116,7 +116,7 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             text.Title,
             ReadHistoryKey(request).LinksFor(request.Context),
             text.CurrentVersion,
-            found[0],
+            versions[0],
             [.. changes],
             mayTakeBack
         );

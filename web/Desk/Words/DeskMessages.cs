@@ -18,13 +18,13 @@ internal interface IDeskMessages
 /// <summary>The messages of all concepts.</summary>
 internal static partial class DeskMessages
 {
-    private static readonly List<IDeskMessages> all = [];
+    private static readonly List<IDeskMessages> allMessages = [];
 
     static DeskMessages()
     {
-        AddAllImplementations(all);
+        AddAllImplementations(allMessages);
         Done = SuccessMessages().ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
-        Refusals = all.SelectMany(it => it.Refusals).ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
+        Refusals = allMessages.SelectMany(it => it.Refusals).ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
     }
 
     /// <summary>The success messages, by their key in <see cref="Layout.DeskResponse.DoneParameter"/>.</summary>

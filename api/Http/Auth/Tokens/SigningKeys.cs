@@ -15,9 +15,9 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
     internal static readonly TimeSpan BetweenAttempts = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim asking = new(1, 1);
-    private volatile Held held = new([], DateTimeOffset.MinValue);
-    private DateTimeOffset attempted = DateTimeOffset.MinValue;
+    private readonly SemaphoreSlim _asking = new(1, 1);
+    private volatile Held _held = new([], DateTimeOffset.MinValue);
+    private DateTimeOffset _attempted = DateTimeOffset.MinValue;
 
     /// <summary>Cached keys, and when they were fetched.</summary>
     private sealed record Held(ImmutableArray<SecurityKey> Keys, DateTimeOffset Since);
@@ -29,33 +29,33 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
     public async ValueTask<ImmutableArray<SecurityKey>?> GetByKeyId(string? kid, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        if (now - held.Since > Fresh || FilterByKeyId(held, kid).IsEmpty)
+        if (now - _held.Since > Fresh || FilterByKeyId(_held, kid).IsEmpty)
         {
             await RefreshIfDue(now, cancellation);
         }
 
-        return now - held.Since > Stalest ? null : FilterByKeyId(held, kid);
+        return now - _held.Since > Stalest ? null : FilterByKeyId(_held, kid);
     }
 
-    public void Dispose() => asking.Dispose();
+    public void Dispose() => _asking.Dispose();
 
     private static ImmutableArray<SecurityKey> FilterByKeyId(Held held, string? kid) =>
         kid is null ? held.Keys : [.. held.Keys.Where(it => it.KeyId == kid)];
 
     private async Task RefreshIfDue(DateTimeOffset now, CancellationToken cancellation)
     {
-        await asking.WaitAsync(cancellation);
+        await _asking.WaitAsync(cancellation);
         try
         {
-            if (now - attempted < BetweenAttempts)
+            if (now - _attempted < BetweenAttempts)
             {
                 return;
             }
 
-            attempted = now;
+            _attempted = now;
             using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             ending.CancelAfter(timeout);
-            held = new(await DownloadKeys(ending.Token), now);
+            _held = new(await DownloadKeys(ending.Token), now);
         }
         catch (Exception e)
             when (e
@@ -72,7 +72,7 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
         }
         finally
         {
-            asking.Release();
+            _asking.Release();
         }
     }
 

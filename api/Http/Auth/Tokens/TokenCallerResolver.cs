@@ -31,30 +31,30 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
     public static Problem NotActingForOrganisation => Explanations.ProblemForCode("auth.not_acting_there");
 
     /// <summary>Returns the caller, or the problem.</summary>
-    /// <param name="presented">The claims of the token.</param>
+    /// <param name="claims">The claims of the token.</param>
     /// <param name="actingFor">The organisation in <c>Acting-For</c>, if any.</param>
     /// <param name="cancellation">Cancels the lookup.</param>
     public Task<(Caller? Caller, Problem? Problem)> ResolveCaller(
-        TokenClaims presented,
+        TokenClaims claims,
         OrganisationId? actingFor,
         CancellationToken cancellation
     ) =>
-        presented.Issuer.About == IssuerKind.Persons
-            ? ResolvePersonCaller(presented, actingFor, cancellation)
-            : ResolveOrganisationCaller(presented, actingFor, cancellation);
+        claims.Issuer.About == IssuerKind.Persons
+            ? ResolvePersonCaller(claims, actingFor, cancellation)
+            : ResolveOrganisationCaller(claims, actingFor, cancellation);
 
     private async Task<(Caller? Caller, Problem? Problem)> ResolvePersonCaller(
-        TokenClaims presented,
+        TokenClaims claims,
         OrganisationId? actingFor,
         CancellationToken cancellation
     )
     {
-        if (await grains.PersonQueries.Linked(presented.Identity, cancellation) is not { } link)
+        if (await grains.PersonQueries.Linked(claims.Identity, cancellation) is not { } link)
         {
             return (null, TokenNotLinkedToPerson);
         }
 
-        if (actingFor is { } chosen && !link.CountsFor(chosen))
+        if (actingFor is { } chosenOrganisation && !link.CountsFor(chosenOrganisation))
         {
             return (null, NotActingForOrganisation);
         }
@@ -65,21 +65,21 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
             return (null, outcome.Refusal.ToProblem());
         }
 
-        var credential = presented.DerivePseudoKeyId(outcome.Value.Organisation, link.Credential);
+        var credential = claims.DerivePseudoKeyId(outcome.Value.Organisation, link.Credential);
         Caller caller = new(link.Person, outcome.Value.Organisation, outcome.Value.Role, Scopes: [], credential);
         var access = await grains.Person(link.Person).AccessTo(outcome.Value.Organisation, cancellation);
         return (caller with { Generation = access.Generation }, null);
     }
 
     private async Task<(Caller? Caller, Problem? Problem)> ResolveOrganisationCaller(
-        TokenClaims presented,
+        TokenClaims claims,
         OrganisationId? actingFor,
         CancellationToken cancellation
     )
     {
-        var ours = presented
+        var ours = claims
             .Scopes.Select(it => it.Split(':'))
-            .Where(it => it.Length == 2 && it[0] == presented.Issuer.ScopePrefix)
+            .Where(it => it.Length == 2 && it[0] == claims.Issuer.ScopePrefix)
             .Select(it => it[1])
             .ToArray();
         ImmutableArray<string> permissions = [.. ours.Where(operations.GrantablePermissionsFor(Role.Editor).Contains)];
@@ -89,19 +89,19 @@ internal sealed class TokenCallerResolver(IGrainFactory grains, ApiOperations op
             return (null, NoScope);
         }
 
-        if (await grains.MemberQueries.WithNumber(presented.Subject, cancellation) is not { } organisation)
+        if (await grains.MemberQueries.WithNumber(claims.Subject, cancellation) is not { } organisation)
         {
             return (null, UnknownOrganisation);
         }
 
-        if (actingFor is { } chosen && chosen != organisation)
+        if (actingFor is { } chosenOrganisation && chosenOrganisation != organisation)
         {
             return (null, NotActingForOrganisation);
         }
 
         var role = mayWrite ? Role.Editor : Role.Reader;
         var scopes = ours.Contains(Writing) ? [] : permissions;
-        Caller caller = new(Person: null, organisation, role, scopes, presented.DerivePseudoKeyId(organisation));
+        Caller caller = new(Person: null, organisation, role, scopes, claims.DerivePseudoKeyId(organisation));
         return (caller, null);
     }
 }

@@ -54,10 +54,10 @@ internal sealed class TokenReader(
     private static readonly JsonWebTokenHandler handler = new()
     {
         MapInboundClaims = false,
-        MaximumTokenSizeInBytes = Credentials.Longest,
+        MaximumTokenSizeInBytes = Credentials.MaxLength,
     };
 
-    private readonly Dictionary<string, (Issuer Issuer, SigningKeys Keys)> known = issuers.ToDictionary(
+    private readonly Dictionary<string, (Issuer Issuer, SigningKeys Keys)> _known = issuers.ToDictionary(
         it => it.Address,
         it => (it, new SigningKeys(it, http, clock, logs.CreateLogger<SigningKeys>())),
         StringComparer.Ordinal
@@ -93,7 +93,7 @@ internal sealed class TokenReader(
         CancellationToken cancellation
     )
     {
-        if (!TryParse(text, out var token) || !known.TryGetValue(token.Issuer, out var from))
+        if (!TryParse(text, out var token) || !_known.TryGetValue(token.Issuer, out var from))
         {
             return (null, InvalidTokenWithReason("it is malformed, or its issuer is not trusted here"));
         }
@@ -145,7 +145,7 @@ internal sealed class TokenReader(
 
     public void Dispose()
     {
-        foreach (var (_, keys) in known.Values)
+        foreach (var (_, keys) in _known.Values)
         {
             keys.Dispose();
         }

@@ -17,7 +17,7 @@ internal static class DocsEndpoints
         }
     }
 
-    private static async Task ServePage(HttpContext http, DocumentationPages library)
+    private static async Task ServePage(HttpContext http, DocumentationPages pages)
     {
         if (MovedPages.FindNewAddress(http.Request.Path.Value!) is { } address)
         {
@@ -26,7 +26,7 @@ internal static class DocsEndpoints
         }
 
         if (
-            await library.FindPageByPath(
+            await pages.FindPageByPath(
                 http.Request.Path.Value!,
                 http.Request.Query["q"].ToString(),
                 http.RequestAborted

@@ -36,14 +36,14 @@ internal static class DocsFrontPage
             .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Distinct()
             .ToArray();
-        var found = chapters
+        var foundChapters = chapters
             .Select(it => it.FilterOperationsByWords(words))
             .Where(it => it.Entries.Count > 0)
             .ToArray();
         return Introduction
-            + RenderFilterForm($"{CountOperations(found)} of {CountOperations(chapters)}", filter)
+            + RenderFilterForm($"{CountOperations(foundChapters)} of {CountOperations(chapters)}", filter)
             + "<p><a href=\"/docs#operations\">Clear the filter</a></p>\n"
-            + RenderGroups(found);
+            + RenderGroups(foundChapters);
     }
 
     private static int CountOperations(IEnumerable<Chapter> chapters) => chapters.Sum(it => it.Entries.Count);

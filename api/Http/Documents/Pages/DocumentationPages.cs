@@ -22,7 +22,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
         "Contributors",
     ];
 
-    private readonly SharedComputation<Rendered> rendering = new();
+    private readonly SharedComputation<Rendered> _rendering = new();
 
     /// <summary>
     /// The page at a path; null if there is none. The filter applies to the front page's list of operations.
@@ -33,7 +33,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
         CancellationToken cancellation
     )
     {
-        var rendered = await rendering.GetOrCompute(RenderAllPages, cancellation);
+        var rendered = await _rendering.GetOrCompute(RenderAllPages, cancellation);
         return address == FrontPage && filter.Length > 0
             ? RenderFrontPage(rendered.Chapters, DocsFrontPage.RenderFiltered(rendered.Chapters, filter))
             : rendered.Pages.GetValueOrDefault(address);

@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// <summary>Links the requests that the manual names, such as <c>POST …/shape</c>, to their fields and rules.</summary>
 internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
 {
-    private readonly (string Method, string Path, string Address)[] operations =
+    private readonly (string Method, string Path, string Address)[] _operations =
     [
         .. from chapter in chapters
         from entry in chapter.Entries
@@ -19,7 +19,7 @@ internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
     private string LinkRequestToOperation(Match request)
     {
         var path = PathPlaceholderPattern().Replace(request.Groups["path"].Value, "{}");
-        var candidates = operations
+        var candidates = _operations
             .Where(it =>
                 it.Method == request.Groups["method"].Value && it.Path.EndsWith(path, StringComparison.Ordinal)
             )

@@ -7,32 +7,32 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// </summary>
 internal sealed class ReferenceObjects
 {
-    private readonly JsonElement schemas;
-    private readonly Dictionary<string, Chapter> homes;
+    private readonly JsonElement _schemas;
+    private readonly Dictionary<string, Chapter> _homes;
 
     public ReferenceObjects(JsonElement document, IReadOnlyList<Chapter> chapters)
     {
-        schemas = document.GetProperty("components").GetProperty("schemas");
+        _schemas = document.GetProperty("components").GetProperty("schemas");
         var uses =
             from chapter in chapters
             from entry in chapter.Entries
             from name in ObjectNamesUsedBy(entry)
             group chapter by name;
-        homes = uses.ToDictionary(it => it.Key, MostFrequentChapter);
+        _homes = uses.ToDictionary(it => it.Key, MostFrequentChapter);
     }
 
     public static string AnchorOf(string name) => $"object-{name}";
 
     /// <summary>The objects that a chapter prints, by name.</summary>
     public IEnumerable<(string Name, JsonElement Schema)> ObjectsPrintedIn(Chapter chapter) =>
-        homes
-            .Keys.Where(name => homes[name] == chapter)
+        _homes
+            .Keys.Where(name => _homes[name] == chapter)
             .Order(StringComparer.Ordinal)
-            .Select(name => (name, schemas.GetProperty(name)));
+            .Select(name => (name, _schemas.GetProperty(name)));
 
     /// <summary>A link to the object that a schema refers to; null for any other schema.</summary>
     public string? RenderLinkToObject(JsonElement schema) =>
-        ReferencedObjectName(schema) is { } name && homes.TryGetValue(name, out var home)
+        ReferencedObjectName(schema) is { } name && _homes.TryGetValue(name, out var home)
             ? $"<a href=\"{home.Address}#{AnchorOf(name)}\">{name}</a>"
             : null;
 
@@ -95,5 +95,5 @@ internal sealed class ReferenceObjects
     }
 
     private JsonElement ResolveReference(JsonElement schema) =>
-        ReferencedObjectName(schema) is { } name ? schemas.GetProperty(name) : schema;
+        ReferencedObjectName(schema) is { } name ? _schemas.GetProperty(name) : schema;
 }

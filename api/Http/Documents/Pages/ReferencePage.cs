@@ -8,7 +8,7 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>The reference page for the operations of one tag.</summary>
 internal sealed class ReferencePage(
-    FieldTable members,
+    FieldTable fields,
     ReferenceObjects objects,
     SharedHeadersAndErrorsPage common,
     CallExample examples
@@ -93,13 +93,13 @@ internal sealed class ReferencePage(
 
         if (Entry.SchemaOfFirstMediaType(operation.Bodies) is { } body)
         {
-            page.Append(members.RenderObjectFields(body));
+            page.Append(fields.RenderObjectFields(body));
         }
 
         var isCommon = operation.Parameters.ToLookup(SharedHeadersAndErrorsPage.IsOptionalHeader);
         if (isCommon.Contains(false))
         {
-            page.Append("<h3>Parameters</h3>\n").Append(members.RenderParameters(isCommon[false]));
+            page.Append("<h3>Parameters</h3>\n").Append(fields.RenderParameters(isCommon[false]));
         }
 
         if (isCommon.Contains(true))
@@ -123,7 +123,7 @@ internal sealed class ReferencePage(
 
         var statuses =
             from status in operation.Described.GetProperty("responses").EnumerateObject()
-            let response = members.ResolveReference(status.Value)
+            let response = fields.ResolveReference(status.Value)
             where !IsProblemResponse(status.Name, response)
             select $"<p><b>{status.Name}</b> {DocsLayout.RenderTextWithCodeSpans(FieldTable.DescriptionOf(response)!)}</p>\n";
         page.Append(
@@ -173,7 +173,7 @@ internal sealed class ReferencePage(
                 $"""
                 <div class="object"><h3 id="{ReferenceObjects.AnchorOf(name)}">{name}</h3>
                 <p>{DocsLayout.RenderTextWithCodeSpans(FieldTable.DescriptionOf(schema) ?? "")}</p>
-                {members.RenderObjectFields(schema)}</div>
+                {fields.RenderObjectFields(schema)}</div>
 
                 """
             );
@@ -182,7 +182,7 @@ internal sealed class ReferencePage(
 
     private IEnumerable<(string Status, string Code)> ErrorStatusesAndCodesOf(Entry operation) =>
         from status in operation.Described.GetProperty("responses").EnumerateObject()
-        let response = members.ResolveReference(status.Value)
+        let response = fields.ResolveReference(status.Value)
         where IsProblemResponse(status.Name, response)
         let content = response.GetProperty("content").GetProperty("application/problem+json")
         from code in content.GetProperty("examples").EnumerateObject()

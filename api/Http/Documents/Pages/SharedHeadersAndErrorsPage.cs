@@ -13,7 +13,7 @@ internal sealed class SharedHeadersAndErrorsPage(IReadOnlyList<Chapter> chapters
     /// <summary>
     /// The meanings of each header. <c>If-None-Match</c>, for example, has one in reads and another in writes.
     /// </summary>
-    private readonly ILookup<string, JsonElement> headers = chapters
+    private readonly ILookup<string, JsonElement> _headers = chapters
         .SelectMany(it => it.Entries)
         .SelectMany(it => it.Parameters.Where(IsOptionalHeader))
         .DistinctBy(it => it.GetRawText())
@@ -35,7 +35,7 @@ internal sealed class SharedHeadersAndErrorsPage(IReadOnlyList<Chapter> chapters
         StringBuilder page = new($"<h1>{Title}</h1>\n");
         page.Append("<p class=\"lead\">Each operation links to those that apply to it.</p>\n");
         page.Append("<h2 id=\"headers\">Request headers</h2>\n");
-        foreach (var header in headers.SelectMany(it => it))
+        foreach (var header in _headers.SelectMany(it => it))
         {
             page.Append(
                 CultureInfo.InvariantCulture,
@@ -65,7 +65,7 @@ internal sealed class SharedHeadersAndErrorsPage(IReadOnlyList<Chapter> chapters
     private string AnchorOf(JsonElement header)
     {
         var name = NameOf(header);
-        var earlierMeanings = headers[name].TakeWhile(it => it.GetRawText() != header.GetRawText()).Count();
+        var earlierMeanings = _headers[name].TakeWhile(it => it.GetRawText() != header.GetRawText()).Count();
         return earlierMeanings == 0 ? name : $"{name}-{earlierMeanings + 1}";
     }
 }

@@ -14,14 +14,14 @@ namespace NetworkBackend.Api.Files.Reading;
 internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTextReader> log) : IDisposable, ISingleton
 {
     /// <summary>The processor time for one file. A report of 200 pages takes two seconds.</summary>
-    private static readonly TimeSpan mostWork = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan maxWorkTime = TimeSpan.FromSeconds(20);
 
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The memory of the process in bytes, beside the server's own: the file and what is read of it.</summary>
-    internal const long MostMemory = 300_000_000;
+    internal const long MaxMemoryBytes = 300_000_000;
 
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly SemaphoreSlim _turn = new(1, 1);
 
     /// <inheritdoc cref="FileTextReading"/>
     public async Task<FileText> ExtractTextOneAtATime(
@@ -33,18 +33,18 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     )
     {
         var began = clock.GetTimestamp();
-        using CancellationTokenSource late = new(time.Left, clock),
-            over = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
+        using CancellationTokenSource timeout = new(time.Left, clock),
+            stopping = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
         try
         {
-            await turn.WaitAsync(over.Token);
+            await _turn.WaitAsync(stopping.Token);
             try
             {
-                return await ReadInChildProcess(mediaType, length, send, over, cancellation);
+                return await ReadInChildProcess(mediaType, length, send, stopping, cancellation);
             }
             finally
             {
-                turn.Release();
+                _turn.Release();
             }
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
@@ -63,27 +63,27 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         }
     }
 
-    public void Dispose() => turn.Dispose();
+    public void Dispose() => _turn.Dispose();
 
     /// <summary>When the time is over, the process is ended. What it has written until then counts.</summary>
     private async Task<FileText> ReadInChildProcess(
         string mediaType,
         long length,
         Func<Stream, CancellationToken, Task> send,
-        CancellationTokenSource over,
+        CancellationTokenSource stopping,
         CancellationToken cancellation
     )
     {
         using var process = Process.Start(CreateStartInfo(mediaType, length))!;
         MarkAsFirstOomVictim(process);
-        var watched = KillOnTimeout(process, over.Token);
+        var watched = KillOnTimeout(process, stopping.Token);
         try
         {
-            var sent = SendFileToProcess(process, send, over.Token);
+            var sent = SendFileToProcess(process, send, stopping.Token);
             var written = await ReadProcessOutput(process, cancellation);
             await sent;
             await process.WaitForExitAsync(cancellation);
-            if (over.IsCancellationRequested && process.ExitCode != 0)
+            if (stopping.IsCancellationRequested && process.ExitCode != 0)
             {
                 TookTooLong();
             }
@@ -92,7 +92,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         }
         finally
         {
-            await over.CancelAsync();
+            await stopping.CancelAsync();
             await watched;
         }
     }
@@ -111,14 +111,14 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>Ends the process when it has worked too long, and when the token says so.</summary>
-    private async Task KillOnTimeout(Process process, CancellationToken over)
+    private async Task KillOnTimeout(Process process, CancellationToken stopping)
     {
         using PeriodicTimer timer = new(between, clock);
         try
         {
-            while (await timer.WaitForNextTickAsync(over) && !process.HasExited)
+            while (await timer.WaitForNextTickAsync(stopping) && !process.HasExited)
             {
-                if (process.TotalProcessorTime > mostWork)
+                if (process.TotalProcessorTime > maxWorkTime)
                 {
                     TookTooLong();
                     break;
@@ -154,11 +154,11 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
 
     private static async Task<string> ReadProcessOutput(Process process, CancellationToken cancellation)
     {
-        var buffer = ArrayPool<char>.Shared.Rent(FileTextOutput.Longest);
+        var buffer = ArrayPool<char>.Shared.Rent(FileTextOutput.MaxLength);
         try
         {
             var count = await process.StandardOutput.ReadBlockAsync(
-                buffer.AsMemory(..FileTextOutput.Longest),
+                buffer.AsMemory(..FileTextOutput.MaxLength),
                 cancellation
             );
             return new string(buffer, 0, count);
@@ -201,7 +201,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
             start.Environment.Remove(name);
         }
 
-        start.Environment["DOTNET_GCHeapHardLimit"] = MostMemory.ToString("x", CultureInfo.InvariantCulture);
+        start.Environment["DOTNET_GCHeapHardLimit"] = MaxMemoryBytes.ToString("x", CultureInfo.InvariantCulture);
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
         start.Environment["DOTNET_TieredPGO"] = "0";
         return start;

@@ -32,9 +32,9 @@ internal static class AtomFeed
         WriteSelfAndAlternateLinks(output, xml);
         WritePagingLinks(output, xml);
         xml.AddElementIfNotBlank("generator", output.IsNews ? "Network backend" : null);
-        foreach (var gone in output.Gone)
+        foreach (var tombstone in output.Gone)
         {
-            Write(gone, request, xml);
+            Write(tombstone, request, xml);
         }
 
         foreach (var entry in output.Entries)
@@ -99,16 +99,16 @@ internal static class AtomFeed
     private static string ArchiveUrlOf(ArchiveLink archive, FeedRequest request) =>
         request.Addresses.UrlOf(request.List.Feed!.Value, archive, request.Page.Query);
 
-    private static void Write(Tombstone gone, FeedRequest request, FeedXmlWriter xml)
+    private static void Write(Tombstone tombstone, FeedRequest request, FeedXmlWriter xml)
     {
         xml.StartElement(
             "at:deleted-entry",
-            ("ref", FeedAddresses.IdOf(gone.Update)),
-            ("when", FeedXmlWriter.FormatRfc3339(gone.When))
+            ("ref", FeedAddresses.IdOf(tombstone.Update)),
+            ("when", FeedXmlWriter.FormatRfc3339(tombstone.When))
         );
-        if (gone.Owner is { } owner)
+        if (tombstone.Owner is { } owner)
         {
-            WriteSourceIfOtherFeed(owner, gone.When, request, xml);
+            WriteSourceIfOtherFeed(owner, tombstone.When, request, xml);
         }
 
         xml.EndElement();
@@ -117,7 +117,7 @@ internal static class AtomFeed
     private static void Write(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
     {
         xml.StartElement("entry", ("xml:lang", entry.Language)).Add("id", entry.Id);
-        if (entry.News is { } news)
+        if (entry.News is { } syndicated)
         {
             WriteText("title", entry.Title, xml);
             WriteDate("published", entry.Published, xml);
@@ -125,7 +125,7 @@ internal static class AtomFeed
             WriteEntryLinks(entry, xml);
             WriteAuthorsAndCategories(entry, xml);
             WriteContent(entry, xml);
-            WriteSourceIfOtherFeed(news.Centres[0], entry.Updated, request, xml);
+            WriteSourceIfOtherFeed(syndicated.Centres[0], entry.Updated, request, xml);
         }
         else
         {

@@ -53,10 +53,10 @@ internal static class FeedHtmlPages
         var alternates = RenderAutodiscoveryLinks(words.All, format =>
             addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, format)
         );
-        var site = SiteWords.ForLanguage(words.Language);
-        SiteLinks links = new(site.Prefix);
-        var calendar = $"/calendars/all.ics{links.LanguageQueryString}";
-        var subscription = HtmlEncode($"webcal://{addresses.Site.Split("://")[^1]}{calendar}");
+        var siteWords = SiteWords.ForLanguage(words.Language);
+        SiteLinks links = new(siteWords.Prefix);
+        var calendarPath = $"/calendars/all.ics{links.LanguageQueryString}";
+        var subscription = HtmlEncode($"webcal://{addresses.Site.Split("://")[^1]}{calendarPath}");
         var address = HtmlEncode(
             addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQueryString
         );
@@ -95,10 +95,12 @@ internal static class FeedHtmlPages
             </ol>
             <h2>{followingWords.Calendar}</h2>
             <p>{followingWords.CalendarText}</p>
-            <p><a class="button quiet" href="{subscription}">{site.Subscribe}</a></p>
-            <p class="small">{site.SubscriptionMeans}
-            <a type="text/calendar" href="{calendar}">{site.DownloadCalendarFile}</a>. {site.FileIsNotUpdated}</p>
-            <p class="small">{site.SubscribeOnComputer} <code>{HtmlEncode(addresses.Site + calendar)}</code></p>
+            <p><a class="button quiet" href="{subscription}">{siteWords.Subscribe}</a></p>
+            <p class="small">{siteWords.SubscriptionMeans}
+            <a type="text/calendar" href="{calendarPath}">{siteWords.DownloadCalendarFile}</a>. {siteWords.FileIsNotUpdated}</p>
+            <p class="small">{siteWords.SubscribeOnComputer} <code>{HtmlEncode(
+                addresses.Site + calendarPath
+            )}</code></p>
             <h2>{followingWords.Email}</h2>
             <p>{followingWords.EmailText} <a href="{links.Centres}">{followingWords.EmailLink}</a></p>
             <details><summary>{followingWords.Less}</summary>

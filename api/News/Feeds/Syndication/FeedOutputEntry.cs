@@ -15,7 +15,7 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 internal sealed record FeedOutputEntry(string Id, string Title, string Summary, string Url, DateTimeOffset Updated)
 {
     /// <summary>RSS has no finer times, and publishing itself takes a moment.</summary>
-    private static readonly TimeSpan shortestNoticeableDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan minNoticeableDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>Its <c>guid</c> in RSS, if that is not its id.</summary>
     public string? RssId { get; init; }
@@ -57,9 +57,7 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
         var addresses = request.Addresses;
         var text = Languages.Choose(entry.Texts, request.Selection.Language, it => it.Language)!;
         var appeared =
-            entry.Joined is { } joined && joined - entry.Published >= shortestNoticeableDelay
-                ? joined
-                : entry.Published;
+            entry.Joined is { } joined && joined - entry.Published >= minNoticeableDelay ? joined : entry.Published;
 
         // An entry that has returned is later than its tombstone, or readers would ignore it (RFC 6721, section 3).
         var updated = new[] { appeared, entry.Revised ?? default, entry.Returned ?? default }.Max();

@@ -9,12 +9,12 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <summary>Writes XML 1.0 in UTF-8. Characters that XML does not allow are left out.</summary>
 internal sealed class FeedXmlWriter : IDisposable
 {
-    private readonly MemoryStream written = new();
-    private readonly XmlWriter xml;
+    private readonly MemoryStream _written = new();
+    private readonly XmlWriter _xml;
 
     public FeedXmlWriter() =>
-        xml = XmlWriter.Create(
-            written,
+        _xml = XmlWriter.Create(
+            _written,
             new XmlWriterSettings()
             {
                 Encoding = new UTF8Encoding(false),
@@ -45,14 +45,14 @@ internal sealed class FeedXmlWriter : IDisposable
     {
         foreach (var (prefix, namespaceUri) in prefixes)
         {
-            spaces[prefix] = namespaceUri;
+            _spaces[prefix] = namespaceUri;
         }
 
-        spaces[""] = space ?? "";
+        _spaces[""] = space ?? "";
         WriteStartTag(name);
         foreach (var (prefix, namespaceUri) in prefixes)
         {
-            xml.WriteAttributeString("xmlns", prefix, null, namespaceUri);
+            _xml.WriteAttributeString("xmlns", prefix, null, namespaceUri);
         }
 
         foreach (var (attribute, value) in attributes)
@@ -69,7 +69,7 @@ internal sealed class FeedXmlWriter : IDisposable
         StartElement(name, attributes);
         if (text is not null)
         {
-            xml.WriteString(RemoveInvalidCharacters(text));
+            _xml.WriteString(RemoveInvalidCharacters(text));
         }
 
         return EndElement();
@@ -81,7 +81,7 @@ internal sealed class FeedXmlWriter : IDisposable
     /// <summary>Writes a picture as Media RSS, which readers of both RSS and Atom support.</summary>
     public FeedXmlWriter AddPicture(Figure figure, string site)
     {
-        spaces.TryAdd("media", "http://search.yahoo.com/mrss/");
+        _spaces.TryAdd("media", "http://search.yahoo.com/mrss/");
         StartElement(
             "media:content",
             ("url", site + PictureUrls.PathOf(figure.Picture)),
@@ -95,24 +95,24 @@ internal sealed class FeedXmlWriter : IDisposable
     /// <summary>Writes the length of a podcast, as all apps for podcasts read it.</summary>
     public FeedXmlWriter AddPodcastDuration(int? seconds)
     {
-        spaces.TryAdd("itunes", "http://www.itunes.com/dtds/podcast-1.0.dtd");
+        _spaces.TryAdd("itunes", "http://www.itunes.com/dtds/podcast-1.0.dtd");
         return AddElementIfNotBlank("itunes:duration", seconds?.ToString(CultureInfo.InvariantCulture));
     }
 
     public FeedXmlWriter EndElement()
     {
-        xml.WriteEndElement();
+        _xml.WriteEndElement();
         return this;
     }
 
     public byte[] FinishAndGetBytes()
     {
-        xml.WriteEndDocument();
-        xml.Flush();
-        return written.ToArray();
+        _xml.WriteEndDocument();
+        _xml.Flush();
+        return _written.ToArray();
     }
 
-    public void Dispose() => xml.Dispose();
+    public void Dispose() => _xml.Dispose();
 
     /// <summary>Escapes plain text as HTML.</summary>
     public static string EscapeHtml(string text) =>
@@ -128,7 +128,7 @@ internal sealed class FeedXmlWriter : IDisposable
     public static string FormatRfc822(DateTimeOffset at) =>
         at.UtcDateTime.ToString("ddd, dd MMM yyyy HH:mm:ss '+0000'", CultureInfo.InvariantCulture);
 
-    private readonly Dictionary<string, string> spaces = new(StringComparer.Ordinal)
+    private readonly Dictionary<string, string> _spaces = new(StringComparer.Ordinal)
     {
         ["xml"] = "http://www.w3.org/XML/1998/namespace",
     };
@@ -158,7 +158,7 @@ internal sealed class FeedXmlWriter : IDisposable
     private void WriteStartTag(string name)
     {
         var (prefix, local) = SplitQualifiedName(name);
-        xml.WriteStartElement(prefix, local, spaces[prefix]);
+        _xml.WriteStartElement(prefix, local, _spaces[prefix]);
     }
 
     private void WriteAttribute(string name, string? value)
@@ -166,10 +166,10 @@ internal sealed class FeedXmlWriter : IDisposable
         if (value is not null)
         {
             var (prefix, local) = SplitQualifiedName(name);
-            xml.WriteAttributeString(
+            _xml.WriteAttributeString(
                 prefix,
                 local,
-                prefix.Length == 0 ? null : spaces[prefix],
+                prefix.Length == 0 ? null : _spaces[prefix],
                 RemoveInvalidCharacters(value)
             );
         }

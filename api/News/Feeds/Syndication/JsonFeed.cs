@@ -56,22 +56,24 @@ internal static class JsonFeed
             Tags: entry is { News: null, Categories: [] } ? null : entry.Categories,
             Language: entry.Language,
             Attachments: entry.Enclosures.IsEmpty ? null : [.. entry.Enclosures.Select(AttachmentOf)],
-            Network: entry.News is { } news ? NetworkExtensionOf(news) : null
+            Network: entry.News is { } syndicated ? NetworkExtensionOf(syndicated) : null
         );
 
     private static Attachment AttachmentOf(Enclosure file) =>
         new(file.Url, file.MediaType, file.Title, file.Length, file.Seconds);
 
-    private static ItemExtension NetworkExtensionOf(SyndicatedEntry news) =>
+    private static ItemExtension NetworkExtensionOf(SyndicatedEntry entry) =>
         new(
-            news.Update,
-            news.Revision,
-            [.. news.Centres.Where(it => !it.IsMember).Select(it => it.Id)],
-            news.Topics,
-            news.IsImported ? Origin.Imported : Origin.Native,
-            news.Centres.Any(it => it.IsMember) ? [.. news.Centres.Where(it => it.IsMember).Select(it => it.Id)] : null,
-            news.Announces?.Activity,
-            news.Announces?.Consultation
+            entry.Update,
+            entry.Revision,
+            [.. entry.Centres.Where(it => !it.IsMember).Select(it => it.Id)],
+            entry.Topics,
+            entry.IsImported ? Origin.Imported : Origin.Native,
+            entry.Centres.Any(it => it.IsMember)
+                ? [.. entry.Centres.Where(it => it.IsMember).Select(it => it.Id)]
+                : null,
+            entry.Announces?.Activity,
+            entry.Announces?.Consultation
         );
 
     private sealed record Document(

@@ -57,7 +57,7 @@ internal static class RssFeed
     {
         xml.StartElement("item").Add("title", entry.Title).Add("link", entry.Url);
         var description = FeedXmlWriter.EscapeHtml(entry.Summary);
-        if (entry.News is { } news)
+        if (entry.News is { } syndicated)
         {
             xml.Add("description", description);
             WriteEnclosureAuthorsAndCategories(entry, xml);
@@ -66,7 +66,7 @@ internal static class RssFeed
                 "atom:updated",
                 entry.Modified is { } modified ? FeedXmlWriter.FormatRfc3339(modified) : null
             );
-            WriteViaAndSource(news, request, xml);
+            WriteViaAndSource(syndicated, request, xml);
             WriteLink("related", entry.Related, type: null, xml);
             xml.Add("dc:language", entry.Language).Add("content:encoded", entry.Html);
         }
@@ -118,10 +118,10 @@ internal static class RssFeed
         }
     }
 
-    private static void WriteViaAndSource(SyndicatedEntry news, FeedRequest request, FeedXmlWriter xml)
+    private static void WriteViaAndSource(SyndicatedEntry entry, FeedRequest request, FeedXmlWriter xml)
     {
-        WriteLink("via", news.Via, null, xml);
-        var owner = news.Centres[0];
+        WriteLink("via", entry.Via, null, xml);
+        var owner = entry.Centres[0];
         var origin = owner.Feed;
         if (origin != request.List.Feed)
         {

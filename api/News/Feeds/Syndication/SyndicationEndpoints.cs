@@ -286,7 +286,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        List<NamedFeed> all =
+        List<NamedFeed> allFeeds =
         [
             new(FeedId.Joint, null),
             new(FeedId.All, null),
@@ -296,10 +296,10 @@ internal sealed class SyndicationEndpoints : IEndpoints
         while (true)
         {
             var page = await grains.SyndicationQueries.Named(after, PageSize, cancellation);
-            all.AddRange(page);
+            allFeeds.AddRange(page);
             if (page.Length < PageSize)
             {
-                return all;
+                return allFeeds;
             }
 
             after = page[^1].Feed;

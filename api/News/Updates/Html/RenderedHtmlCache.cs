@@ -11,10 +11,10 @@ namespace NetworkBackend.Api.Updates.Html;
 /// </summary>
 internal static class RenderedHtmlCache
 {
-    private const long MostCharacters = 16_000_000;
+    private const long MaxCharacters = 16_000_000;
     private static readonly TimeSpan idle = TimeSpan.FromMinutes(2);
     private static readonly MemoryCache kept = new(
-        new MemoryCacheOptions { SizeLimit = MostCharacters, ExpirationScanFrequency = TimeSpan.FromMinutes(1) }
+        new MemoryCacheOptions { SizeLimit = MaxCharacters, ExpirationScanFrequency = TimeSpan.FromMinutes(1) }
     );
 
     public static string GetOrRender(string markdown)

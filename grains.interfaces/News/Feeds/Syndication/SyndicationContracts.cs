@@ -69,7 +69,8 @@ public sealed partial record SyndicatedEntry(
     public string? Byline { get; init; }
 
     /// <summary>All its pictures, the lead picture first.</summary>
-    public ImmutableArray<Figure> Figures() => Gallery.IsEmpty && Picture is { } only ? [new(only)] : Gallery;
+    public ImmutableArray<Figure> Figures() =>
+        Gallery.IsEmpty && Picture is { } onlyPicture ? [new(onlyPicture)] : Gallery;
 
     /// <summary>Its files.</summary>
     [Id(0)]

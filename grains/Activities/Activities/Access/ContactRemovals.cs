@@ -20,16 +20,16 @@ internal static class ContactRemovals
     /// <summary>The steps of a correction that has ended the links.</summary>
     public static IEnumerable<Removal> ForCorrection(
         RegistrationId id,
-        RegistrantDetails was,
+        RegistrantDetails previousDetails,
         RegistrantDetails corrected
     )
     {
-        if (was.Email is not null && ContactComparison.HasOtherEmail(was, corrected))
+        if (previousDetails.Email is not null && ContactComparison.HasOtherEmail(previousDetails, corrected))
         {
             yield return new(EmailCorrected, id.Value);
         }
 
-        if (ContactComparison.HasOtherPhone(was, corrected))
+        if (ContactComparison.HasOtherPhone(previousDetails, corrected))
         {
             yield return new(PhoneCorrected, id.Value);
         }
@@ -47,8 +47,8 @@ internal static class ContactRemovals
             return Decision.AlreadySo;
         }
 
-        var told = seat.IsNeitherCancelledNorAttended ? activity.OwnerAndAcceptedCentres : [];
-        var tasks = told.Select(it =>
+        var notifiedIds = seat.IsNeitherCancelledNorAttended ? activity.OwnerAndAcceptedCentres : [];
+        var tasks = notifiedIds.Select(it =>
             RemovalRows.StaffTaskStatement(it, RestoreTaskTypes.Contacts, context.Stream, removal.AffectedIdsOrDates)
         );
         Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id);

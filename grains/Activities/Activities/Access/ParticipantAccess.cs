@@ -122,14 +122,14 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
     }
 
     /// <summary>False for partners, keys that only write and seat links. They know only what was sent.</summary>
-    public bool SeesCorrectedDetails(Registrant who) =>
-        CanReadParticipants || who.LinkKindHeldBy(by) == PrivateLinkKind.Own;
+    public bool SeesCorrectedDetails(Registrant registrant) =>
+        CanReadParticipants || registrant.LinkKindHeldBy(by) == PrivateLinkKind.Own;
 
-    /// <summary>A registration with nothing about the person but <paramref name="sent"/>.</summary>
-    public RegistrationView WithOnlySentDetails(RegistrantDetails? sent, RegistrationView view) =>
+    /// <summary>A registration with nothing about the person but <paramref name="sentDetails"/>.</summary>
+    public RegistrationView WithOnlySentDetails(RegistrantDetails? sentDetails, RegistrationView view) =>
         view with
         {
-            Details = sent,
+            Details = sentDetails,
             Organisation = by.MayReadRegistrations() ? view.Organisation : null,
         };
 

@@ -50,8 +50,8 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
     public string InitialCode(RegistrationId id, PrivateLinkKind kind) => DeriveCode(id, kind, "");
 
     /// <summary>The code that works now.</summary>
-    public string CurrentCode(Registrant who, PrivateLinkKind kind) =>
-        DeriveCode(who.Registration, kind, who.Links[kind].Salt);
+    public string CurrentCode(Registrant registrant, PrivateLinkKind kind) =>
+        DeriveCode(registrant.Registration, kind, registrant.Links[kind].Salt);
 
     /// <summary>The code of the link that a command makes.</summary>
     public string CodeCreatedByCommand(RegistrationId id, PrivateLinkKind kind, Command command) =>
@@ -79,11 +79,11 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
     /// Makes the current code of a link work, if an earlier release stored none or had another secret; nothing if it
     /// works.
     /// </summary>
-    public Statement[] StatementsToActivateCode(Registrant who, PrivateLinkKind kind)
+    public Statement[] StatementsToActivateCode(Registrant registrant, PrivateLinkKind kind)
     {
-        var id = who.Registration.Value;
-        var link = CreateStoredLink(who.Registration, kind, who.Links[kind].Salt);
-        if (link == who.Links[kind])
+        var id = registrant.Registration.Value;
+        var link = CreateStoredLink(registrant.Registration, kind, registrant.Links[kind].Salt);
+        if (link == registrant.Links[kind])
         {
             return [];
         }
@@ -107,15 +107,15 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
     }
 
     /// <summary>
-    /// Stores other links. Fails if they were replaced since <paramref name="who"/> was read: the caller may have lost
-    /// its access.
+    /// Stores other links. Fails if they were replaced since <paramref name="registrant"/> was read: the caller may
+    /// have lost its access.
     /// </summary>
-    public static Statement ReplaceLinksStatement(Registrant who, StoredLinks to) =>
+    public static Statement ReplaceLinksStatement(Registrant registrant, StoredLinks to) =>
         Statement.Of(
             $"""
             UPDATE registrant SET link = {to.OwnLink.LinkPersonId?.Value}, link_salt = {to.OwnLink.Salt}, seat_link = {to.SeatLink.LinkPersonId?.Value}, seat_salt = {to.SeatLink.Salt},
               mails_seat_link = {to.LinkKindSentByMail == PrivateLinkKind.Seat}
-            WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.OwnLink.Salt} AND seat_salt = {who.Links.SeatLink.Salt}
+            WHERE registration = {registrant.Registration.Value} AND link_salt = {registrant.Links.OwnLink.Salt} AND seat_salt = {registrant.Links.SeatLink.Salt}
             """,
             ActivityRefusals.ComingMeanwhile.Code
         );

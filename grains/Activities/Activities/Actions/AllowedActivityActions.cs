@@ -17,7 +17,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
 
     /// <summary>An operator has no organisation, and can answer for any.</summary>
     private IEnumerable<OrganisationId> OwnOrganisations =>
-        By.Organisation is { } own ? [own] : activity.OrganisersAndInvitees;
+        By.Organisation is { } ownOrganisation ? [ownOrganisation] : activity.OrganisersAndInvitees;
 
     public ImmutableArray<ActivityAction> List() => [.. Enum.GetValues<ActivityAction>().Where(Allows)];
 
@@ -82,7 +82,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
             Unanswered.Keep,
             AnyText
         );
-        var decision = activity.ChangeFormatOrSchedule(By, basedOn: null, change, AnyText, now, checks.Venues);
+        var decision = activity.Reshape(By, basedOn: null, change, AnyText, now, checks.Venues);
         return decision.RefuseIfCentreClosed(checks.ClosedCentreIds, activity.OrganisationsJoining).Refusal is null;
     }
 

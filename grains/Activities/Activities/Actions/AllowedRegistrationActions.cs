@@ -10,25 +10,27 @@ internal sealed class AllowedRegistrationActions(Activity activity, Caller by, D
         activity.CheckTakesAttendance(day, now) is null && !activity.Schedule.IsBetweenDays(now);
 
     public ImmutableArray<RegistrationAction> For(RegistrationId id, bool isOwn = false, bool isUnreached = false) =>
-        activity.Seats.FindRegistration(id) is { } who
-            ? [.. Enum.GetValues<RegistrationAction>().Where(it => Allows(it, who, isOwn, isUnreached))]
+        activity.Seats.FindRegistration(id) is { } registration
+            ? [.. Enum.GetValues<RegistrationAction>().Where(it => Allows(it, registration, isOwn, isUnreached))]
             : [];
 
-    private bool Allows(RegistrationAction action, Registration who, bool isOwn, bool isUnreached) =>
+    private bool Allows(RegistrationAction action, Registration registration, bool isOwn, bool isUnreached) =>
         action switch
         {
-            RegistrationAction.AcceptOffer => HasEffect(activity.AcceptSeatOffer(who.Id, now, isUnreached)),
+            RegistrationAction.AcceptOffer => HasEffect(activity.AcceptSeatOffer(registration.Id, now, isUnreached)),
 
             // Confirming would not take an offered seat, while accepting answers both questions.
-            RegistrationAction.Confirm => who.State != RegistrationState.Offered
-                && HasEffect(activity.ChooseAttendanceMode(who.Id, who.Mode, now)),
+            RegistrationAction.Confirm => registration.State != RegistrationState.Offered
+                && HasEffect(activity.ChooseAttendanceMode(registration.Id, registration.Mode, now)),
             RegistrationAction.SwitchMode => CanAskForSeats(
-                activity.ChooseAttendanceMode(who.Id, Activity.OppositeMode(who.Mode), now)
+                activity.ChooseAttendanceMode(registration.Id, Activity.OppositeMode(registration.Mode), now)
             ),
-            RegistrationAction.Resize => CanAskForSeats(activity.ResizeParty(who.Id, who.Party + 1, now)),
-            RegistrationAction.Cancel => HasEffect(activity.CancelOrUndoRegistration(who.Id, isOwn, now)),
-            RegistrationAction.CheckIn => HasEffect(activity.RecordAttendance(by, who.Id, now, day)),
-            RegistrationAction.UndoCheckIn => HasEffect(activity.TakeBackAttendance(by, who.Id, day)),
+            RegistrationAction.Resize => CanAskForSeats(
+                activity.ResizeParty(registration.Id, registration.Party + 1, now)
+            ),
+            RegistrationAction.Cancel => HasEffect(activity.CancelOrUndoRegistration(registration.Id, isOwn, now)),
+            RegistrationAction.CheckIn => HasEffect(activity.RecordAttendance(by, registration.Id, now, day)),
+            RegistrationAction.UndoCheckIn => HasEffect(activity.TakeBackAttendance(by, registration.Id, day)),
             _ => false,
         };
 

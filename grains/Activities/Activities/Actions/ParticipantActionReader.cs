@@ -15,10 +15,10 @@ internal sealed class ParticipantActionReader(
         List<(RegistrationId Id, bool IsOwn)> managed = [];
         foreach (var id in query.Registrations)
         {
-            var (who, refusal) = managesAll ? default : await lookup.FindForSeatAccess(by, id, cancellation);
+            var (registrant, refusal) = managesAll ? default : await lookup.FindForSeatAccess(by, id, cancellation);
             if (refusal is null)
             {
-                managed.Add((id, who is not null && Registrar.IsOwn(by, who)));
+                managed.Add((id, registrant is not null && Registrar.IsOwn(by, registrant)));
             }
         }
 

@@ -35,27 +35,31 @@ internal sealed class CertificateIssuer(
         CancellationToken cancellation
     )
     {
-        var (who, hidden) = await lookup.FindForSeatAccess(by, id, cancellation);
+        var (registrant, visibilityRefusal) = await lookup.FindForSeatAccess(by, id, cancellation);
         var state = activity.State;
-        var refusal = hidden ?? state.CheckCanCertify(id);
+        var refusal = visibilityRefusal ?? state.CheckCanCertify(id);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        if (who is null || (await lookup.WithAccountName(by, who, cancellation)).Details?.Name is not { } name)
+        if (
+            registrant is null
+            || (await lookup.WithAccountName(by, registrant, cancellation)).Details?.Name is not { } name
+        )
         {
             return ActivityRefusals.HolderErased;
         }
 
         var registration = state.Seats.FindRegistration(id)!;
-        var isRenamed = who.LastSentDigests is { } sent && sent.Name != pseudonyms.NameDigest(name);
+        var isRenamed =
+            registrant.LastSentDigests is { } sentDigests && sentDigests.Name != pseudonyms.NameDigest(name);
         if (companion is not null && registration.Party > 1)
         {
             registration = registration with { Party = 1 };
             name = companion;
         }
-        else if (isRenamed && !activity.ParticipantAccessFor(by).SeesCorrectedDetails(who))
+        else if (isRenamed && !activity.ParticipantAccessFor(by).SeesCorrectedDetails(registrant))
         {
             return ActivityRefusals.SeatOnly;
         }
@@ -63,7 +67,7 @@ internal sealed class CertificateIssuer(
         var organisers = await grains.NamesOf(state.PubliclyShownOrganisers, cancellation);
         AttendanceCertificate certificate = new(state.Facts!, registration, name, organisers)
         {
-            Language = who.SignUpLanguage,
+            Language = registrant.SignUpLanguage,
         };
         return await ActivityFiles.Render(certificate.Document, format, cancellation);
     }

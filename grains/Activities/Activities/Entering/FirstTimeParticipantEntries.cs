@@ -23,29 +23,31 @@ internal sealed class FirstTimeParticipantEntries(
     public Task<Outcome<RegistrationView>> RegisterOrKeepExistingSeat(
         Command command,
         PersonId person,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         CancellationToken cancellation
     )
     {
-        if (sent.Details is { Email: null, Phone: null })
+        if (sentRegistration.Details is { Email: null, Phone: null })
         {
             return EnterOnce();
         }
 
         // Somebody else can register the same person at this moment, or they sign up on the site.
-        return registrar.RunOneAtATime(registrants.Pseudonyms.DeriveContactId(sent.Details!), EnterOnce);
+        return registrar.RunOneAtATime(registrants.Pseudonyms.DeriveContactId(sentRegistration.Details!), EnterOnce);
 
         async Task<Outcome<RegistrationView>> EnterOnce()
         {
-            var same = sent.IsNamesake ? [] : await FindSamePerson(command.By, sent, cancellation);
+            var same = sentRegistration.IsNamesake
+                ? []
+                : await FindSamePerson(command.By, sentRegistration, cancellation);
             var visibleIds = await lookup.FilterByKeyScopes(
                 command.By,
                 same.Select(it => it.Registration),
                 cancellation
             );
             Registrant[] visible = [.. same.Where(it => visibleIds.Contains(it.Registration))];
-            var known = AnswerIfSentUnderOtherId(command.By, sent, visible)
-                ?? await ReuseRegistrationKnownToOrganiser(command, person, sent, visible, cancellation);
+            var known = AnswerIfSentUnderOtherId(command.By, sentRegistration, visible)
+                ?? await ReuseRegistrationKnownToOrganiser(command, person, sentRegistration, visible, cancellation);
             if (known is not null)
             {
                 return known;
@@ -56,36 +58,40 @@ internal sealed class FirstTimeParticipantEntries(
                 command.By,
                 cancellation
             );
-            var getsMail = sent.Details!.Email is not null && first is not { IsKnownToCaller: true };
+            var getsMail = sentRegistration.Details!.Email is not null && first is not { IsKnownToCaller: true };
             return await registrar.Add(
                 command,
-                new NewParticipant(person, sent, IsRegisteredByOther: true, first, getsMail),
+                new NewParticipant(person, sentRegistration, IsRegisteredByOther: true, first, getsMail),
                 cancellation
             );
         }
     }
 
     /// <summary>The answer if the caller's organisation has sent the person under another id; else null.</summary>
-    private Outcome<RegistrationView>? AnswerIfSentUnderOtherId(Caller by, NewRegistration sent, Registrant[] same)
+    private Outcome<RegistrationView>? AnswerIfSentUnderOtherId(
+        Caller by,
+        NewRegistration sentRegistration,
+        Registrant[] same
+    )
     {
         var durable = activity.CommittedStateWithVersion;
         var seats = durable.State.Seats;
-        Registrant[] own = [.. same.Where(it => registrants.Pseudonyms.IsSentByCaller(by, it))];
-        if (sent.Details!.ExternalId is null)
+        Registrant[] ownRegistrants = [.. same.Where(it => registrants.Pseudonyms.IsSentByCaller(by, it))];
+        if (sentRegistration.Details!.ExternalId is null)
         {
-            var active = own.FirstOrDefault(it => IsNotCancelled(seats, it));
+            var active = ownRegistrants.FirstOrDefault(it => IsNotCancelled(seats, it));
             return active is null
                 ? null
                 : durable.AlreadyRegisteredOutcome(seats.FindRegistration(active.Registration)!, active);
         }
 
-        var found = FindRegistrationToKeep(seats, own, sent);
-        return found is null
+        var registrant = FindRegistrationToKeep(seats, ownRegistrants, sentRegistration);
+        return registrant is null
             ? null
             : durable.RefusalWithExistingRegistration(
                 ActivityRefusals.OtherId,
-                seats.FindRegistration(found.Registration)!,
-                found
+                seats.FindRegistration(registrant.Registration)!,
+                registrant
             );
     }
 
@@ -93,7 +99,7 @@ internal sealed class FirstTimeParticipantEntries(
     private async Task<Outcome<RegistrationView>?> ReuseRegistrationKnownToOrganiser(
         Command command,
         PersonId person,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         Registrant[] same,
         CancellationToken cancellation
     )
@@ -107,80 +113,88 @@ internal sealed class FirstTimeParticipantEntries(
         var seats = activity.State.Seats;
         var hidden = await lookup.RegistrationsBeforeJoining(command.By, cancellation);
         var seesRepeats = activity.ParticipantAccessFor(command.By).CanReadParticipants;
-        Registrant[] seen =
+        Registrant[] seenRegistrants =
         [
-            .. from who in same
-            let registration = seats.FindRegistration(who.Registration)
+            .. from registrant in same
+            let registration = seats.FindRegistration(registrant.Registration)
             where registration is not null && !hidden.Contains(registration.Id)
             where !seesRepeats || registration.RepeatOf is null
-            select who,
+            select registrant,
         ];
-        if (sent.Details!.ExternalId is not null)
+        if (sentRegistration.Details!.ExternalId is not null)
         {
-            var withoutId = seen.FirstOrDefault(it => it.Details!.ExternalId is null && IsNotCancelled(seats, it));
-            return withoutId is null ? null : await AssignExternalId(command, withoutId, person, sent, cancellation);
+            var withoutId = seenRegistrants.FirstOrDefault(it =>
+                it.Details!.ExternalId is null && IsNotCancelled(seats, it)
+            );
+            return withoutId is null
+                ? null
+                : await AssignExternalId(command, withoutId, person, sentRegistration, cancellation);
         }
 
-        var found = FindRegistrationToKeep(seats, seen, sent);
-        return found is null
+        var foundRegistrant = FindRegistrationToKeep(seats, seenRegistrants, sentRegistration);
+        return foundRegistrant is null
             ? null
             : activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(
-                seats.FindRegistration(found.Registration)!,
-                found
+                seats.FindRegistration(foundRegistrant.Registration)!,
+                foundRegistrant
             );
     }
 
     /// <summary>The registration that stays instead of a new one. A list brings back nobody who cancelled.</summary>
-    private static Registrant? FindRegistrationToKeep(Seats seats, Registrant[] same, NewRegistration sent)
+    private static Registrant? FindRegistrationToKeep(Seats seats, Registrant[] same, NewRegistration sentRegistration)
     {
-        var cancelled = sent is { IsListed: true, Again: false } ? same.LastOrDefault() : null;
+        var cancelled = sentRegistration is { IsListed: true, Again: false } ? same.LastOrDefault() : null;
         return same.FirstOrDefault(it => IsNotCancelled(seats, it)) ?? cancelled;
     }
 
-    private static bool IsNotCancelled(Seats seats, Registrant who) =>
-        seats.FindRegistration(who.Registration) is { State: not RegistrationState.Cancelled };
+    private static bool IsNotCancelled(Seats seats, Registrant registrant) =>
+        seats.FindRegistration(registrant.Registration) is { State: not RegistrationState.Cancelled };
 
     /// <summary>Gives an external id to somebody who has none. What they wrote stays.</summary>
     private async Task<Outcome<RegistrationView>> AssignExternalId(
         Command command,
-        Registrant who,
+        Registrant registrant,
         PersonId person,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         CancellationToken cancellation
     )
     {
-        var registration = activity.State.Seats.FindRegistration(who.Registration)!;
-        if (sent.IdsMoved)
+        var registration = activity.State.Seats.FindRegistration(registrant.Registration)!;
+        if (sentRegistration.IdsMoved)
         {
             // The id can be somebody else's.
-            return activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, who);
+            return activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, registrant);
         }
 
-        var stored = who.Details!;
-        var added = sent.Details!;
-        var details = stored with
+        var storedDetails = registrant.Details!;
+        var added = sentRegistration.Details!;
+        var details = storedDetails with
         {
-            Phone = stored.Phone ?? added.Phone,
-            Note = stored.Note ?? added.Note,
-            Answers = stored.Answers ?? added.Answers,
+            Phone = storedDetails.Phone ?? added.Phone,
+            Note = storedDetails.Note ?? added.Note,
+            Answers = storedDetails.Answers ?? added.Answers,
             ExternalId = added.ExternalId,
         };
-        var corrected = who with { Details = details, Organisation = who.Organisation ?? sent.Organisation };
+        var corrected = registrant with
+        {
+            Details = details,
+            Organisation = registrant.Organisation ?? sentRegistration.Organisation,
+        };
         var remember = RegistrantRows.UpdateLastSentStatement(
-            who.Registration,
+            registrant.Registration,
             corrected.Organisation,
-            registrants.Pseudonyms.DigestSentFields(sent)
+            registrants.Pseudonyms.DigestSentFields(sentRegistration)
         );
         var identify = RegistrantRows.AssignExternalIdStatements(
             registrants.LinkCodes,
-            who,
+            registrant,
             person,
             added.ExternalId!,
             isMerged: registration.EnteredWith is null
         );
         var outcome = await links.StoreCorrectionAndRenewLinks(
             command,
-            new RegistrantCorrection(who, corrected, [remember, .. identify]),
+            new RegistrantCorrection(registrant, corrected, [remember, .. identify]),
             cancellation
         );
         return outcome.Select(it => it with { WasThere = true });
@@ -190,26 +204,30 @@ internal sealed class FirstTimeParticipantEntries(
     /// The registrations of the same name, and with the same e-mail address, telephone number or id. If ids in the
     /// list have moved, the name is enough among the caller's own, unless the address or number is another.
     /// </summary>
-    private async Task<Registrant[]> FindSamePerson(Caller by, NewRegistration sent, CancellationToken cancellation)
+    private async Task<Registrant[]> FindSamePerson(
+        Caller by,
+        NewRegistration sentRegistration,
+        CancellationToken cancellation
+    )
     {
-        var details = sent.Details!;
+        var details = sentRegistration.Details!;
         var matchesAnybody = details.ExternalId is null && activity.ParticipantAccessFor(by).IsOrganiser;
         var namesakes = await registrants.FindByName(activity.Id, details.Name!, cancellation);
         return [.. namesakes.Where(IsSame)];
 
-        bool IsSame(Registrant who)
+        bool IsSame(Registrant registrant)
         {
-            var email = AreEqualIfBothGiven(who.Details!.Email, details.Email, ContactComparison.NormaliseEmail);
-            var phone = AreEqualIfBothGiven(who.Details.Phone, details.Phone, ContactComparison.NormalisePhone);
-            if (email == true || phone == true || IsSameId(who.Details.ExternalId, details.ExternalId))
+            var email = AreEqualIfBothGiven(registrant.Details!.Email, details.Email, ContactComparison.NormaliseEmail);
+            var phone = AreEqualIfBothGiven(registrant.Details.Phone, details.Phone, ContactComparison.NormalisePhone);
+            if (email == true || phone == true || IsSameId(registrant.Details.ExternalId, details.ExternalId))
             {
                 return true;
             }
 
-            return sent.IdsMoved
+            return sentRegistration.IdsMoved
                 && email is null
                 && phone is null
-                && (matchesAnybody || registrants.Pseudonyms.IsSentByCaller(by, who));
+                && (matchesAnybody || registrants.Pseudonyms.IsSentByCaller(by, registrant));
         }
     }
 

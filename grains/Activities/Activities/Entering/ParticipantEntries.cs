@@ -35,15 +35,15 @@ internal sealed class ParticipantEntries(
             return ActivityRefusals.NoExternalId;
         }
 
-        var sent = registration with { Person = null, Details = details };
-        var withoutEmpty = sent with { Details = RegistrantDetailsEdits.WithoutEmptyFields(details) };
+        var sentRegistration = registration with { Person = null, Details = details };
+        var withoutEmpty = sentRegistration with { Details = RegistrantDetailsEdits.WithoutEmptyFields(details) };
         var person = pseudonyms.DerivePersonId(command, details.ExternalId);
         var outcome = await registrar.RunOneAtATime(person, async () =>
             await resent.ReplayEarlierResult(command, cancellation)
-            ?? await resent.FindAndCorrectByExternalId(command, person, sent, cancellation)
+            ?? await resent.FindAndCorrectByExternalId(command, person, sentRegistration, cancellation)
             ?? await first.RegisterOrKeepExistingSeat(command, person, withoutEmpty, cancellation)
         );
-        return await views.ViewOfEnteredRegistration(command.By, sent, outcome, cancellation);
+        return await views.ViewOfEnteredRegistration(command.By, sentRegistration, outcome, cancellation);
     }
 
     /// <inheritdoc cref="IActivityGrain.Admit"/>
@@ -68,9 +68,9 @@ internal sealed class ParticipantEntries(
 
         // They are registered also if their day has not come. After a refusal, staff would add them a second time.
         var id = entered.Value.Id;
-        var step = pseudonyms.WithDigestedFingerprint(command).Step("attend");
+        var stepCommand = pseudonyms.WithDigestedFingerprint(command).Step("attend");
         var attended = await activity.RecordDecision(
-            step,
+            stepCommand,
             it => it.RecordAttendance(command.By, id, activity.Now, day),
             AppendExtras.None,
             CancellationToken.None

@@ -20,7 +20,10 @@ internal sealed class ResentParticipantEntries(
     /// <summary>The answer to a request that was carried out before; null if it was not.</summary>
     public async Task<Outcome<RegistrationView>?> ReplayEarlierResult(Command command, CancellationToken cancellation)
     {
-        if (activity.State.Seats.FindRegistration(registrants.Pseudonyms.DeriveRegistrationId(command)) is not { } made)
+        if (
+            activity.State.Seats.FindRegistration(registrants.Pseudonyms.DeriveRegistrationId(command))
+            is not { } newRegistration
+        )
         {
             return null;
         }
@@ -32,17 +35,18 @@ internal sealed class ResentParticipantEntries(
         }
 
         // An earlier release can have carried it out, without a seat link.
-        var who = await registrants.Find(made.Id, cancellation);
+        var registrant = await registrants.Find(newRegistration.Id, cancellation);
         if (
-            who is not null
-            && registrants.LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Seat) is { Length: > 0 } activation
+            registrant is not null
+            && registrants.LinkCodes.StatementsToActivateCode(registrant, PrivateLinkKind.Seat)
+                is { Length: > 0 } activation
         )
         {
             await store.Write([.. activation], activity.Now, cancellation);
         }
 
-        var code = registrants.LinkCodes.InitialCode(made.Id, PrivateLinkKind.Seat);
-        var view = activity.CommittedStateWithVersion.ToView(made, who) with { PrivateCode = code };
+        var code = registrants.LinkCodes.InitialCode(newRegistration.Id, PrivateLinkKind.Seat);
+        var view = activity.CommittedStateWithVersion.ToView(newRegistration, registrant) with { PrivateCode = code };
         return new(view, Refusal: null, Position: 0, Replayed: true);
     }
 
@@ -50,22 +54,22 @@ internal sealed class ResentParticipantEntries(
     public async Task<Outcome<RegistrationView>?> FindAndCorrectByExternalId(
         Command command,
         PersonId person,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         CancellationToken cancellation
     )
     {
-        if (sent.Details!.ExternalId is null)
+        if (sentRegistration.Details!.ExternalId is null)
         {
             return null;
         }
 
         var seats = activity.State.Seats;
         var ofPerson = await registrants.Find(activity.Id, person, cancellation);
-        var known = await registrants.Find(
+        var registrantsById = await registrants.Find(
             await lookup.FilterByKeyScopes(command.By, ofPerson, cancellation),
             cancellation
         );
-        var earlier = known
+        var earlier = registrantsById
             .Keys.Select(seats.FindRegistration)
             .OfType<Registration>()
             .OrderByDescending(it => it.Order)
@@ -74,11 +78,11 @@ internal sealed class ResentParticipantEntries(
         // A key that only writes can have used the same id again, because it must not learn of the first use.
         var active = earlier
             .Where(it => it.State != RegistrationState.Cancelled)
-            .OrderByDescending(it => IsSamePerson(known[it.Id], sent))
+            .OrderByDescending(it => IsSamePerson(registrantsById[it.Id], sentRegistration))
             .ThenBy(it => it.RepeatOf is not null)
             .ThenBy(it => it.DuplicateOf is not null)
             .FirstOrDefault();
-        if (active is null && sent.Again)
+        if (active is null && sentRegistration.Again)
         {
             return null;
         }
@@ -86,64 +90,76 @@ internal sealed class ResentParticipantEntries(
         var registration = active ?? earlier.FirstOrDefault();
         if (registration is null)
         {
-            return await AnswerIfParticipantWasErased(command.By, person, sent, seats, cancellation);
+            return await AnswerIfParticipantWasErased(command.By, person, sentRegistration, seats, cancellation);
         }
 
-        var who = known[registration.Id];
-        if (!IsSamePerson(who, sent))
+        var registrant = registrantsById[registration.Id];
+        if (!IsSamePerson(registrant, sentRegistration))
         {
-            return RefuseOtherName(registration, who, sent);
+            return RefuseOtherName(registration, registrant, sentRegistration);
         }
 
         return active is null
-            ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, who)
-            : await ApplyResentChanges(command, active, who, sent, cancellation);
+            ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, registrant)
+            : await ApplyResentChanges(command, active, registrant, sentRegistration, cancellation);
     }
 
     private async Task<Outcome<RegistrationView>?> AnswerIfParticipantWasErased(
         Caller by,
         PersonId person,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         Seats seats,
         CancellationToken cancellation
     )
     {
-        var all = await registrants.FindErased(activity.Id, person, cancellation);
-        var visible = await lookup.FilterByKeyScopes(by, all.Select(it => it.Registration), cancellation);
-        var last = all.Where(it => visible.Contains(it.Registration))
+        var allParticipants = await registrants.FindErased(activity.Id, person, cancellation);
+        var visible = await lookup.FilterByKeyScopes(by, allParticipants.Select(it => it.Registration), cancellation);
+        var last = allParticipants
+            .Where(it => visible.Contains(it.Registration))
             .MaxBy(it => seats.FindRegistration(it.Registration)?.Order);
         if (last is null || seats.FindRegistration(last.Registration) is not { } erased)
         {
             return null;
         }
 
-        return last.NameDigest is null || last.NameDigest == registrants.Pseudonyms.NameDigest(sent.Details!.Name!)
-            ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(erased, who: null)
+        return
+            last.NameDigest is null
+            || last.NameDigest == registrants.Pseudonyms.NameDigest(sentRegistration.Details!.Name!)
+            ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(erased, registrant: null)
             : activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
                 ActivityRefusals.OtherName,
                 erased,
-                who: null
+                registrant: null
             );
     }
 
     /// <summary>A corrected spelling needs the same e-mail address or telephone number as before.</summary>
-    private bool IsSamePerson(Registrant who, NewRegistration sent) =>
-        registrants.Pseudonyms.HasOrHadName(who, sent.Details!.Name!)
-        || (HasSameContact(who, sent) && ContactComparison.AreSpellingVariants(who.Details!.Name!, sent.Details.Name!));
+    private bool IsSamePerson(Registrant registrant, NewRegistration sentRegistration) =>
+        registrants.Pseudonyms.HasOrHadName(registrant, sentRegistration.Details!.Name!)
+        || (
+            HasSameContact(registrant, sentRegistration)
+            && ContactComparison.AreSpellingVariants(registrant.Details!.Name!, sentRegistration.Details.Name!)
+        );
 
-    private bool HasSameContact(Registrant who, NewRegistration sent) =>
-        who.LastSentDigests is { } before && registrants.Pseudonyms.DigestSentFields(sent).HasSameEmailOrPhone(before);
+    private bool HasSameContact(Registrant registrant, NewRegistration sentRegistration) =>
+        registrant.LastSentDigests is { } before
+        && registrants.Pseudonyms.DigestSentFields(sentRegistration).HasSameEmailOrPhone(before);
 
     /// <summary>Refuses another name. A new surname alone is no sign that the ids of other rows have moved.</summary>
-    private Outcome<RegistrationView> RefuseOtherName(Registration registration, Registrant who, NewRegistration sent)
+    private Outcome<RegistrationView> RefuseOtherName(
+        Registration registration,
+        Registrant registrant,
+        NewRegistration sentRegistration
+    )
     {
         var refused = activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
             ActivityRefusals.OtherName,
             registration,
-            who
+            registrant
         );
         var isRenamed =
-            HasSameContact(who, sent) && ContactComparison.HasSameFirstName(who.Details!.Name!, sent.Details!.Name!);
+            HasSameContact(registrant, sentRegistration)
+            && ContactComparison.HasSameFirstName(registrant.Details!.Name!, sentRegistration.Details!.Name!);
         return refused with { Value = refused.Value! with { HasOtherId = !isRenamed } };
     }
 
@@ -151,50 +167,53 @@ internal sealed class ResentParticipantEntries(
     private async Task<Outcome<RegistrationView>> ApplyResentChanges(
         Command command,
         Registration registration,
-        Registrant who,
-        NewRegistration sent,
+        Registrant registrant,
+        NewRegistration sentRegistration,
         CancellationToken cancellation
     )
     {
-        var before = who.LastSentDigests;
-        var after = registrants.Pseudonyms.DigestSentFields(sent).FillOmittedFrom(before, sent);
+        var before = registrant.LastSentDigests;
+        var after = registrants.Pseudonyms.DigestSentFields(sentRegistration).FillOmittedFrom(before, sentRegistration);
         if (before == after)
         {
-            return activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, who);
+            return activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(registration, registrant);
         }
 
-        if (sent.IdsMoved)
+        if (sentRegistration.IdsMoved)
         {
             return activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
                 ActivityRefusals.IdsMoved,
                 registration,
-                who
+                registrant
             );
         }
 
         // The seats first: if they are refused, the same row is corrected next time.
-        if (await CorrectModeAndPartySize(command, registration, before, after, sent, cancellation) is { } refusal)
+        if (
+            await CorrectModeAndPartySize(command, registration, before, after, sentRegistration, cancellation) is
+            { } refusal
+        )
         {
             return activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
                 refusal,
                 activity.State.Seats.FindRegistration(registration.Id)!,
-                who
+                registrant
             );
         }
 
-        var newOrganisation = before?.Organisation == after.Organisation ? null : sent.Organisation;
-        var corrected = who with
+        var newOrganisation = before?.Organisation == after.Organisation ? null : sentRegistration.Organisation;
+        var corrected = registrant with
         {
             Details = RegistrantDetailsEdits.MergeSentIntoStored(
-                who.Details!,
-                RegistrantDetailsEdits.FieldsChangedSince(before, after, sent.Details!)
+                registrant.Details!,
+                RegistrantDetailsEdits.FieldsChangedSince(before, after, sentRegistration.Details!)
             ),
-            Organisation = newOrganisation ?? who.Organisation,
+            Organisation = newOrganisation ?? registrant.Organisation,
         };
         var remember = RegistrantRows.UpdateLastSentStatement(registration.Id, corrected.Organisation, after);
         var outcome = await links.StoreCorrectionAndRenewLinks(
             command,
-            new RegistrantCorrection(who, corrected, [remember]),
+            new RegistrantCorrection(registrant, corrected, [remember]),
             cancellation
         );
         return outcome.Select(it => it with { WasThere = true });
@@ -205,7 +224,7 @@ internal sealed class ResentParticipantEntries(
         Registration registration,
         SentParticipantDigests? before,
         SentParticipantDigests after,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         CancellationToken cancellation
     )
     {
@@ -215,7 +234,7 @@ internal sealed class ResentParticipantEntries(
             return null;
         }
 
-        if (before.ShareOf != after.ShareOf && registration.ShareOf != sent.ShareOf)
+        if (before.ShareOf != after.ShareOf && registration.ShareOf != sentRegistration.ShareOf)
         {
             return ActivityRefusals.AlreadyRegistered;
         }
@@ -223,20 +242,27 @@ internal sealed class ResentParticipantEntries(
         Refusal? refusal = null;
         if (before.Mode != after.Mode)
         {
-            refusal = await RecordStep("mode", it => it.ChooseAttendanceMode(registration.Id, sent.Mode, activity.Now));
+            refusal = await RecordStep("mode", it =>
+                it.ChooseAttendanceMode(registration.Id, sentRegistration.Mode, activity.Now)
+            );
         }
 
         if (refusal is null && before.Party != after.Party)
         {
-            refusal = await RecordStep("party", it => it.ResizeParty(registration.Id, sent.Party, activity.Now));
+            refusal = await RecordStep("party", it =>
+                it.ResizeParty(registration.Id, sentRegistration.Party, activity.Now)
+            );
         }
 
         return refusal;
 
         async Task<Refusal?> RecordStep(string name, Func<Activity, Decision<ActivityEvent>> decide)
         {
-            var step = registrants.Pseudonyms.WithDigestedFingerprint(command) with { Id = $"{command.Id}/{name}" };
-            return (await activity.RecordDecision(step, decide, AppendExtras.None, cancellation)).Refusal;
+            var stepCommand = registrants.Pseudonyms.WithDigestedFingerprint(command) with
+            {
+                Id = $"{command.Id}/{name}",
+            };
+            return (await activity.RecordDecision(stepCommand, decide, AppendExtras.None, cancellation)).Refusal;
         }
     }
 }

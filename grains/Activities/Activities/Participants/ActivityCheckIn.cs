@@ -74,9 +74,10 @@ internal sealed class ActivityCheckIn(
         var mode = view.Format == ActivityFormat.Digital ? AttendanceMode.Digital : AttendanceMode.Physical;
         var registrations = await LoadRegistrations(door.MakerAsCaller, only, cancellation);
         var people =
-            from who in registrations
-            where who is { State: not RegistrationState.Cancelled, IsMuted: false } && who.Mode == mode
-            select new DoorPerson(who.Id, who.Details?.Name, who.Party, who.State);
+            from registration in registrations
+            where
+                registration is { State: not RegistrationState.Cancelled, IsMuted: false } && registration.Mode == mode
+            select new DoorPerson(registration.Id, registration.Details?.Name, registration.Party, registration.State);
         var expected = activity
             .State.Seats.All.Values.Where(it => it.BlocksSeatsForOthers && it.Mode == mode)
             .ToArray();
@@ -167,15 +168,21 @@ internal sealed class ActivityCheckIn(
             return found.Succeeded ? [found.Value] : [];
         }
 
-        List<RegistrationView> all = [];
+        List<RegistrationView> allRegistrations = [];
         ImmutableArray<RegistrationView> page;
         do
         {
-            var next = await views.List(organiser, state: null, all.LastOrDefault()?.Id, PageSize, cancellation);
+            var next = await views.List(
+                organiser,
+                state: null,
+                allRegistrations.LastOrDefault()?.Id,
+                PageSize,
+                cancellation
+            );
             page = next.Succeeded ? next.Value : [];
-            all.AddRange(page);
+            allRegistrations.AddRange(page);
         } while (page.Length == PageSize);
 
-        return all;
+        return allRegistrations;
     }
 }

@@ -14,43 +14,46 @@ internal sealed class ParticipantCorrections(
     public async Task<Outcome<RegistrationView>> CorrectDetailsAndPartySize(
         Command command,
         RegistrationId id,
-        RegistrantDetails sent,
+        RegistrantDetails sentDetails,
         int? party,
         CancellationToken cancellation
     )
     {
-        var (who, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
-        if (who is not { IsEnteredByName: true })
+        var (registrant, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
+        if (registrant is not { IsEnteredByName: true })
         {
             return refusal ?? ActivityRefusals.NotEntered;
         }
 
-        if (who.LinkKindHeldBy(command.By) == PrivateLinkKind.Seat)
+        if (registrant.LinkKindHeldBy(command.By) == PrivateLinkKind.Seat)
         {
             return ActivityRefusals.SeatOnly;
         }
 
         if (isOwn)
         {
-            sent = RegistrantDetailsEdits.IgnoreBlanksForUnseenFields(
-                sent,
-                pseudonyms.WithoutOrganiserListDetails(who).Details!
+            sentDetails = RegistrantDetailsEdits.IgnoreBlanksForUnseenFields(
+                sentDetails,
+                pseudonyms.WithoutOrganiserListDetails(registrant).Details!
             );
         }
 
-        var corrected = who with { Details = RegistrantDetailsEdits.MergeSentIntoStored(who.Details!, sent) };
-        if (RegistrantDetailsEdits.CheckCorrection(who.Details!, corrected.Details, isOwn) is { } invalid)
+        var corrected = registrant with
+        {
+            Details = RegistrantDetailsEdits.MergeSentIntoStored(registrant.Details!, sentDetails),
+        };
+        if (RegistrantDetailsEdits.CheckCorrection(registrant.Details!, corrected.Details, isOwn) is { } invalid)
         {
             return invalid;
         }
 
         var outcome = await links.StoreCorrectionAndRenewLinks(
             command,
-            new RegistrantCorrection(who, corrected, ExtraStatements: [], party),
+            new RegistrantCorrection(registrant, corrected, ExtraStatements: [], party),
             cancellation
         );
         var access = activity.ParticipantAccessFor(command.By);
-        return access.CanReadParticipants ? outcome : outcome.Select(it => access.WithOnlySentDetails(sent, it));
+        return access.CanReadParticipants ? outcome : outcome.Select(it => access.WithOnlySentDetails(sentDetails, it));
     }
 
     public async Task<Outcome<RegistrationView>> EraseDetails(
@@ -59,8 +62,8 @@ internal sealed class ParticipantCorrections(
         CancellationToken cancellation
     )
     {
-        var (who, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
-        if (refusal is not null || (!isOwn && who is { IsEnteredByName: false }))
+        var (registrant, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
+        if (refusal is not null || (!isOwn && registrant is { IsEnteredByName: false }))
         {
             return refusal ?? ActivityRefusals.NotEntered;
         }

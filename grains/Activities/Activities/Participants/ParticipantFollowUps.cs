@@ -10,9 +10,9 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
             return [];
         }
 
-        var stored = await rows.Of(activity.Id, hasMail, cancellation);
+        var storedSignUps = await rows.Of(activity.Id, hasMail, cancellation);
         var hidden = await lookup.RegistrationsBeforeJoining(by, cancellation);
-        return activity.State.FilterOpenFollowUps(stored.Where(it => !hidden.Contains(it.Id)), activity.Now);
+        return activity.State.FilterOpenFollowUps(storedSignUps.Where(it => !hidden.Contains(it.Id)), activity.Now);
     }
 
     public async Task<Refusal?> MarkAsDone(

@@ -31,20 +31,20 @@ internal sealed class ParticipantLinks(
         CancellationToken cancellation
     )
     {
-        var (who, _, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
-        if (who is not { IsEnteredByName: true })
+        var (registrant, _, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
+        if (registrant is not { IsEnteredByName: true })
         {
             return refusal ?? ActivityRefusals.NotEntered;
         }
 
-        AppendExtras extras = new([], [.. LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Seat)]);
+        AppendExtras extras = new([], [.. LinkCodes.StatementsToActivateCode(registrant, PrivateLinkKind.Seat)]);
         var shown = await activity.RecordDecision(
             command,
             it => it.RecordSeatLinkShown(command.By, id),
             extras,
             cancellation
         );
-        return shown.Select(_ => LinkCodes.CurrentCode(who, PrivateLinkKind.Seat));
+        return shown.Select(_ => LinkCodes.CurrentCode(registrant, PrivateLinkKind.Seat));
     }
 
     public async Task<Outcome<RegistrationView>> ReplaceLinks(
@@ -53,27 +53,27 @@ internal sealed class ParticipantLinks(
         CancellationToken cancellation
     )
     {
-        var (who, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
-        if (who is null)
+        var (registrant, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
+        if (registrant is null)
         {
             return refusal ?? ActivityRefusals.NoRegistration;
         }
 
         // Whoever has only the seat link must neither get the participant's own link, nor end it.
-        var isSeatOnly = who.LinkKindHeldBy(command.By) == PrivateLinkKind.Seat;
-        var links = CreateReplacementLinks(command, who);
+        var isSeatOnly = registrant.LinkKindHeldBy(command.By) == PrivateLinkKind.Seat;
+        var links = CreateReplacementLinks(command, registrant);
         if (isSeatOnly)
         {
-            links = links with { OwnLink = who.Links.OwnLink };
+            links = links with { OwnLink = registrant.Links.OwnLink };
         }
 
         var mail =
-            links[links.LinkKindSentByMail] == who.Links[links.LinkKindSentByMail]
+            links[links.LinkKindSentByMail] == registrant.Links[links.LinkKindSentByMail]
                 ? []
-                : QueueMailStatements(id, who.Details, ParticipantMail.NewLink);
+                : QueueMailStatements(id, registrant.Details, ParticipantMail.NewLink);
         ImmutableArray<Statement> statements =
         [
-            PrivateLinkCodes.ReplaceLinksStatement(who, links),
+            PrivateLinkCodes.ReplaceLinksStatement(registrant, links),
             RemovalLogStatement(ContactRemovals.ForEndedLinks(id, isSeatOnly)),
             .. mail,
         ];
@@ -97,22 +97,22 @@ internal sealed class ParticipantLinks(
     {
         if (
             command.By.Key is not null
-            || await registrants.FindByLinkCommand(activity.Id, command, cancellation) is not { } who
+            || await registrants.FindByLinkCommand(activity.Id, command, cancellation) is not { } registrant
         )
         {
             return null;
         }
 
         return LinkCodes.CurrentCode(
-            who,
-            who.Links.OwnLink.Salt == who.Links.SeatLink.Salt ? PrivateLinkKind.Own : PrivateLinkKind.Seat
+            registrant,
+            registrant.Links.OwnLink.Salt == registrant.Links.SeatLink.Salt ? PrivateLinkKind.Own : PrivateLinkKind.Seat
         );
     }
 
     /// <summary>Queues one e-mail with the links of a mailbox, if it has any.</summary>
     public async Task QueueMailWithLinks(string email, CancellationToken cancellation)
     {
-        var found = await registrants.FindByContact(
+        var foundRegistrants = await registrants.FindByContact(
             activity.Id,
             RegistrantDetailsEdits.Empty with
             {
@@ -122,8 +122,8 @@ internal sealed class ParticipantLinks(
         );
         RegistrationId[] signUps =
         [
-            .. from who in found
-            let registration = activity.State.Seats.FindRegistration(who.Registration)
+            .. from registrant in foundRegistrants
+            let registration = activity.State.Seats.FindRegistration(registrant.Registration)
             where registration is { GetsChangeNotices: true }
             orderby registration.IsSeatedOrWaiting descending, registration.Order
             select registration.Id,
@@ -145,17 +145,17 @@ internal sealed class ParticipantLinks(
         CancellationToken cancellation
     )
     {
-        var (who, corrected, further, party) = correction;
-        var id = who.Registration;
-        var before = who.Details!;
+        var (registrant, corrected, further, party) = correction;
+        var id = registrant.Registration;
+        var before = registrant.Details!;
         var after = corrected.Details!;
-        var isOwn = who.LinkKindHeldBy(command.By) is not null;
+        var isOwn = registrant.LinkKindHeldBy(command.By) is not null;
         var code = LinkCodes.CodeCreatedByCommand(id, isOwn ? PrivateLinkKind.Own : PrivateLinkKind.Seat, command);
-        ImmutableArray<Statement> statements = [RegistrantRows.ReplaceDetailsStatement(who, after), .. further];
+        ImmutableArray<Statement> statements = [RegistrantRows.ReplaceDetailsStatement(registrant, after), .. further];
         if (ContactComparison.HasOtherEmail(before, after) || ContactComparison.HasOtherPhone(before, after))
         {
             var removals = ContactRemovals.ForCorrection(id, before, after).Select(RemovalLogStatement);
-            statements = [.. statements, .. StatementsForNewContact(command, who, after), .. removals];
+            statements = [.. statements, .. StatementsForNewContact(command, registrant, after), .. removals];
             var replaced = await RecordAnonymously(
                 command,
                 isOwn,
@@ -177,7 +177,7 @@ internal sealed class ParticipantLinks(
             return ActivityRefusals.ComingMeanwhile;
         }
 
-        var isRepeatedRequest = who.Links.SeatLink.Salt == LinkCodes.SaltOf(command);
+        var isRepeatedRequest = registrant.Links.SeatLink.Salt == LinkCodes.SaltOf(command);
         return activity.CommittedStateWithVersion.ToView(id, corrected) with
         {
             PrivateCode = isRepeatedRequest ? code : null,
@@ -193,22 +193,22 @@ internal sealed class ParticipantLinks(
     /// </summary>
     private ImmutableArray<Statement> StatementsForNewContact(
         Command command,
-        Registrant who,
+        Registrant registrant,
         RegistrantDetails corrected
     )
     {
-        var id = who.Registration;
-        var links = CreateReplacementLinks(command, who);
-        if (!ContactComparison.HasOtherEmail(who.Details!, corrected))
+        var id = registrant.Registration;
+        var links = CreateReplacementLinks(command, registrant);
+        if (!ContactComparison.HasOtherEmail(registrant.Details!, corrected))
         {
             return
             [
-                PrivateLinkCodes.ReplaceLinksStatement(who, links),
+                PrivateLinkCodes.ReplaceLinksStatement(registrant, links),
                 .. QueueMailStatements(id, corrected, ParticipantMail.NewLink),
             ];
         }
 
-        var mailed = activity.ParticipantAccessFor(command.By).SeesCorrectedDetails(who)
+        var mailed = activity.ParticipantAccessFor(command.By).SeesCorrectedDetails(registrant)
             ? PrivateLinkKind.Own
             : PrivateLinkKind.Seat;
         var state = activity.State;
@@ -217,7 +217,7 @@ internal sealed class ParticipantLinks(
             && state.Schedule.NextDayStart(activity.Now) is not null;
         return
         [
-            PrivateLinkCodes.ReplaceLinksStatement(who, links with { LinkKindSentByMail = mailed }),
+            PrivateLinkCodes.ReplaceLinksStatement(registrant, links with { LinkKindSentByMail = mailed }),
             ParticipantMail.DeleteQueuedMailStatement(id),
             .. QueueMailStatements(id, corrected, isToCome ? ParticipantMail.SignedUp : ParticipantMail.NewLink),
         ];
@@ -229,11 +229,11 @@ internal sealed class ParticipantLinks(
     private Statement RemovalLogStatement(Removal removal) =>
         RemovalRows.LogRemovalStatement(activity.StreamName, removal, activity.Now);
 
-    private StoredLinks CreateReplacementLinks(Command command, Registrant who) =>
-        who.Links with
+    private StoredLinks CreateReplacementLinks(Command command, Registrant registrant) =>
+        registrant.Links with
         {
-            OwnLink = LinkCodes.CreateLink(who.Registration, PrivateLinkKind.Own, command),
-            SeatLink = LinkCodes.CreateLink(who.Registration, PrivateLinkKind.Seat, command),
+            OwnLink = LinkCodes.CreateLink(registrant.Registration, PrivateLinkKind.Own, command),
+            SeatLink = LinkCodes.CreateLink(registrant.Registration, PrivateLinkKind.Seat, command),
         };
 
     /// <summary>Records a decision together with changes to a registrant, without a trace of who that is.</summary>
@@ -245,14 +245,14 @@ internal sealed class ParticipantLinks(
         CancellationToken cancellation
     )
     {
-        var step = registrants.Pseudonyms.WithDigestedFingerprint(command) with
+        var stepCommand = registrants.Pseudonyms.WithDigestedFingerprint(command) with
         {
             Id = $"{command.Id}/link",
             Expected = null,
         };
         AppendExtras extras = new([], statements) { RepeatMayReturnCurrentState = true };
         var outcome = await activity.RecordDecision(
-            isOwn ? registrants.Pseudonyms.AnonymiseCommand(step) : step,
+            isOwn ? registrants.Pseudonyms.AnonymiseCommand(stepCommand) : stepCommand,
             decide,
             extras,
             cancellation

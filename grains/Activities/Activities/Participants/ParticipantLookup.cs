@@ -19,20 +19,22 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         CancellationToken cancellation
     )
     {
-        if (activity.ParticipantAccessFor(by).SeeNamesRefusal is { } hidden)
+        if (activity.ParticipantAccessFor(by).SeeNamesRefusal is { } refusal)
         {
-            return (null, hidden);
+            return (null, refusal);
         }
 
-        var who = await registrants.Find(id, cancellation);
-        var relation = await LoadCallerRelation(by, id, who, cancellation);
+        var registrant = await registrants.Find(id, cancellation);
+        var relation = await LoadCallerRelation(by, id, registrant, cancellation);
         if (activity.ParticipantAccessFor(by).CanManageSeat(relation))
         {
-            return (who, null);
+            return (registrant, null);
         }
 
-        var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
-        return own.Contains(id) && who is not null ? (who, null) : (null, ActivityRefusals.NoRegistration);
+        var ownRegistrations = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
+        return ownRegistrations.Contains(id) && registrant is not null
+            ? (registrant, null)
+            : (null, ActivityRefusals.NoRegistration);
     }
 
     /// <summary>The registrant, for the person and for others who may correct and erase the details.</summary>
@@ -42,27 +44,27 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         CancellationToken cancellation
     )
     {
-        if (activity.ParticipantAccessFor(by).SeeNamesRefusal is { } hidden)
+        if (activity.ParticipantAccessFor(by).SeeNamesRefusal is { } visibilityRefusal)
         {
-            return (null, false, hidden);
+            return (null, false, visibilityRefusal);
         }
 
-        var who = await registrants.Find(id, cancellation);
-        var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
-        if (own.Contains(id))
+        var registrant = await registrants.Find(id, cancellation);
+        var ownRegistrations = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
+        if (ownRegistrations.Contains(id))
         {
-            return (who, true, null);
+            return (registrant, true, null);
         }
 
-        var relation = await LoadCallerRelation(by, id, who, cancellation);
+        var relation = await LoadCallerRelation(by, id, registrant, cancellation);
         var refusal = activity.ParticipantAccessFor(by).CheckCanEditDetails(id, relation);
-        return (refusal is null ? who : null, false, refusal);
+        return (refusal is null ? registrant : null, false, refusal);
     }
 
     public async Task<CallerRelationToRegistration> LoadCallerRelation(
         Caller by,
         RegistrationId id,
-        Registrant? who,
+        Registrant? registrant,
         CancellationToken cancellation
     )
     {
@@ -72,7 +74,7 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
             : [];
         return new(
             IsWithinScopes: !visible.IsEmpty,
-            IsSentByCaller: who is not null && registrants.Pseudonyms.IsSentByCaller(by, who),
+            IsSentByCaller: registrant is not null && registrants.Pseudonyms.IsSentByCaller(by, registrant),
             RegisteredBeforeCallerJoined: earlier.Contains(id)
         );
     }
@@ -144,29 +146,31 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
     /// </summary>
     public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithAccountNames(
         Caller by,
-        ImmutableDictionary<RegistrationId, Registrant> known,
+        ImmutableDictionary<RegistrationId, Registrant> registrantsById,
         CancellationToken cancellation
     )
     {
-        known = await registrants.WithNamesOfSelfRegistered(known, cancellation);
+        registrantsById = await registrants.WithNamesOfSelfRegistered(registrantsById, cancellation);
         var leader = by.IsOperator ? by : new Caller(Person: null, by.Organisation, Role.Leader, Scopes: [], Key: null);
-        foreach (var ofPerson in known.Values.Where(it => it.Details is null).GroupBy(it => it.Person).ToArray())
+        foreach (
+            var ofPerson in registrantsById.Values.Where(it => it.Details is null).GroupBy(it => it.Person).ToArray()
+        )
         {
             if ((await grains.Person(ofPerson.Key).Get(leader, cancellation)).Value?.Details is { } person)
             {
                 RegistrantDetails details = new(person.Name, person.Email, Phone: null, Note: null, ExternalId: null);
                 var named = ofPerson.Select(it => KeyValuePair.Create(it.Registration, it with { Details = details }));
-                known = known.SetItems(named);
+                registrantsById = registrantsById.SetItems(named);
             }
         }
 
-        return known;
+        return registrantsById;
     }
 
-    public async Task<Registrant> WithAccountName(Caller by, Registrant who, CancellationToken cancellation)
+    public async Task<Registrant> WithAccountName(Caller by, Registrant registrant, CancellationToken cancellation)
     {
-        var one = ImmutableDictionary<RegistrationId, Registrant>.Empty.Add(who.Registration, who);
-        return (await WithAccountNames(by, one, cancellation))[who.Registration];
+        var one = ImmutableDictionary<RegistrationId, Registrant>.Empty.Add(registrant.Registration, registrant);
+        return (await WithAccountNames(by, one, cancellation))[registrant.Registration];
     }
 
     /// <summary>The registrations from before a centre joined, and the organisers for which they were read.</summary>

@@ -9,28 +9,28 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 {
     public async Task<Outcome<RegistrationView>> Get(Caller by, RegistrationId id, CancellationToken cancellation)
     {
-        var (who, refusal) = await lookup.FindForSeatAccess(by, id, cancellation);
+        var (registrant, refusal) = await lookup.FindForSeatAccess(by, id, cancellation);
         var durable = activity.CommittedStateWithVersion;
         if (refusal is not null || durable.State.Seats.FindRegistration(id) is not { } registration)
         {
             return refusal ?? ActivityRefusals.NoRegistration;
         }
 
-        if (who is null)
+        if (registrant is null)
         {
             return durable.ToView(registration);
         }
 
-        var relation = await lookup.LoadCallerRelation(by, id, who, cancellation);
+        var relation = await lookup.LoadCallerRelation(by, id, registrant, cancellation);
         var access = activity.ParticipantAccessFor(by);
         var visible = access.VisibleDetailsFor(relation, activity.Now);
         if (!access.CanReadParticipants)
         {
-            return ViewWithVisibleDetails(durable, registration, who, visible);
+            return ViewWithVisibleDetails(durable, registration, registrant, visible);
         }
 
-        var named = await lookup.WithAccountName(by, who, cancellation);
-        var view = ViewWithVisibleDetails(durable, registration, named, visible) with
+        var namedRegistrant = await lookup.WithAccountName(by, registrant, cancellation);
+        var view = ViewWithVisibleDetails(durable, registration, namedRegistrant, visible) with
         {
             IsFromBefore = relation.RegisteredBeforeCallerJoined,
         };
@@ -59,19 +59,23 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             .Take(limit)
             .ToArray();
         RegistrationId[] ids = [.. page.Select(it => it.Id)];
-        var known = await lookup.WithAccountNames(by, await registrants.Find(ids, cancellation), cancellation);
+        var registrantsById = await lookup.WithAccountNames(
+            by,
+            await registrants.Find(ids, cancellation),
+            cancellation
+        );
         var earlier = await lookup.RegistrationsBeforeJoining(by, cancellation);
         var repeats = await LoadRepeatedSignUps(by, ids, cancellation);
         return page.Select(Row).ToImmutableArray();
 
         RegistrationView Row(Registration registration)
         {
-            var who = known.GetValueOrDefault(registration.Id);
-            var isFromBefore = who is not null && earlier.Contains(registration.Id);
+            var registrant = registrantsById.GetValueOrDefault(registration.Id);
+            var isFromBefore = registrant is not null && earlier.Contains(registration.Id);
             var view = ViewWithVisibleDetails(
                 durable,
                 registration,
-                who,
+                registrant,
                 access.VisibleDetailsInList(isFromBefore, activity.Now)
             );
             return WithRepeatedSignUps(view with { IsFromBefore = isFromBefore }, repeats);
@@ -115,9 +119,10 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return refusal;
         }
 
-        var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
+        var ownRegistrations = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
         var durable = activity.CommittedStateWithVersion;
-        var found = own.Select(durable.State.Seats.FindRegistration)
+        var found = ownRegistrations
+            .Select(durable.State.Seats.FindRegistration)
             .OfType<Registration>()
             .OrderByDescending(it => it.Order);
         if (by.Key is not null)
@@ -126,22 +131,22 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return found.Select(it => durable.ToView(it)).ToImmutableArray();
         }
 
-        var stored = await registrants.Find(own, cancellation);
-        var known = await registrants.WithNamesOfSelfRegistered(stored, cancellation);
+        var stored = await registrants.Find(ownRegistrations, cancellation);
+        var registrantsById = await registrants.WithNamesOfSelfRegistered(stored, cancellation);
         return found.Select(ForLink).ToImmutableArray();
 
         RegistrationView ForLink(Registration registration)
         {
-            var who = known.GetValueOrDefault(registration.Id);
+            var registrant = registrantsById.GetValueOrDefault(registration.Id);
             var hasAddress = stored.GetValueOrDefault(registration.Id)?.Details?.Email is not null;
-            if (who?.LinkKindHeldBy(by) != PrivateLinkKind.Own)
+            if (registrant?.LinkKindHeldBy(by) != PrivateLinkKind.Own)
             {
-                var mailsSeatLink = hasAddress && who?.Links.LinkKindSentByMail == PrivateLinkKind.Seat;
+                var mailsSeatLink = hasAddress && registrant?.Links.LinkKindSentByMail == PrivateLinkKind.Seat;
                 return durable.ToView(registration) with { IsSeatOnly = true, MailsNewLink = mailsSeatLink };
             }
 
             // An address from an organiser's list stays hidden: it would reveal to a stranger that the person comes.
-            var visible = registrants.Pseudonyms.WithoutOrganiserListDetails(who);
+            var visible = registrants.Pseudonyms.WithoutOrganiserListDetails(registrant);
             var knowsAddress = hasAddress && visible.Details?.Email is not null;
             return durable.ToView(registration, visible) with { MailsNewLink = knowsAddress };
         }
@@ -186,14 +191,14 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             ))
             .ToImmutableArray();
 
-        static int People(IEnumerable<Registration> all, params RegistrationState[] states) =>
-            all.Where(it => states.Contains(it.State)).Sum(it => it.Party);
+        static int People(IEnumerable<Registration> allRegistrations, params RegistrationState[] states) =>
+            allRegistrations.Where(it => states.Contains(it.State)).Sum(it => it.Party);
     }
 
     /// <summary>The result of entering somebody. Organisers see the first registration, which has the seat.</summary>
     public async Task<Outcome<RegistrationView>> ViewOfEnteredRegistration(
         Caller by,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         Outcome<RegistrationView> outcome,
         CancellationToken cancellation
     )
@@ -205,7 +210,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
         if (!activity.ParticipantAccessFor(by).CanReadParticipants)
         {
-            var details = await DetailsKnownToSender(by, sent, outcome, cancellation);
+            var details = await DetailsKnownToSender(by, sentRegistration, outcome, cancellation);
             return outcome with { Value = activity.ParticipantAccessFor(by).WithOnlySentDetails(details, entered) };
         }
 
@@ -228,7 +233,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
     private async Task<RegistrantDetails?> DetailsKnownToSender(
         Caller by,
-        NewRegistration sent,
+        NewRegistration sentRegistration,
         Outcome<RegistrationView> outcome,
         CancellationToken cancellation
     )
@@ -240,7 +245,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
         if (outcome.Succeeded)
         {
-            return sent.Details;
+            return sentRegistration.Details;
         }
 
         return by.MayReadRegistrations() ? DetailsAsSent(await registrants.Find(entered.Id, cancellation)) : null;
@@ -252,23 +257,28 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     private RegistrationView ViewWithVisibleDetails(
         Versioned<Activity> durable,
         Registration registration,
-        Registrant? who,
+        Registrant? registrant,
         ParticipantDetailVisibility visible
     ) =>
         visible switch
         {
-            ParticipantDetailVisibility.All => durable.ToView(registration, who),
-            ParticipantDetailVisibility.AsSent => durable.ToView(registration) with { Details = DetailsAsSent(who) },
-            ParticipantDetailVisibility.Name when who?.Details?.Name is { } name => durable.ToView(registration) with
+            ParticipantDetailVisibility.All => durable.ToView(registration, registrant),
+            ParticipantDetailVisibility.AsSent => durable.ToView(registration) with
+            {
+                Details = DetailsAsSent(registrant),
+            },
+            ParticipantDetailVisibility.Name when registrant?.Details?.Name is { } name => durable.ToView(
+                registration
+            ) with
             {
                 Details = RegistrantDetailsEdits.Empty with { Name = name },
             },
             _ => durable.ToView(registration),
         };
 
-    private RegistrantDetails? DetailsAsSent(Registrant? who)
+    private RegistrantDetails? DetailsAsSent(Registrant? registrant)
     {
-        if (who?.Details is not { } details)
+        if (registrant?.Details is not { } details)
         {
             return null;
         }
@@ -281,7 +291,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             Person: null,
             details
         );
-        return who.LastSentDigests?.DetailsStillAsSent(details, registrants.Pseudonyms.DigestSentFields(current))
+        return registrant.LastSentDigests?.DetailsStillAsSent(details, registrants.Pseudonyms.DigestSentFields(current))
             ?? RegistrantDetailsEdits.Empty with
             {
                 ExternalId = details.ExternalId,
@@ -304,10 +314,10 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         var seats = activity.State.Seats;
         var hidden = await lookup.RegistrationsBeforeJoining(by, cancellation);
         var again = firsts.SelectMany(seats.LaterSignUps).Where(it => !hidden.Contains(it.Id)).ToArray();
-        var known = await registrants.Find([.. again.Select(it => it.Id)], cancellation);
+        var registrantsById = await registrants.Find([.. again.Select(it => it.Id)], cancellation);
         return again.ToLookup(
             it => First(it).Id,
-            it => ToRepeatedSignUp(it, First(it), known.GetValueOrDefault(it.Id)?.Details)
+            it => ToRepeatedSignUp(it, First(it), registrantsById.GetValueOrDefault(it.Id)?.Details)
         );
 
         Registration First(Registration later) => seats.FindRegistration((later.RepeatOf ?? later.DuplicateOf)!.Value)!;

@@ -7,7 +7,7 @@ namespace NetworkBackend.Activities.Participants;
 internal static class RegistrantDetailsEdits
 {
     /// <summary>The minimum number of digits: some public services have five-digit numbers.</summary>
-    private const int ShortestNumber = 5;
+    private const int MinNumberLength = 5;
 
     public static RegistrantDetails Empty { get; } =
         new(Name: null, Email: null, Phone: null, Note: null, ExternalId: null);
@@ -16,51 +16,57 @@ internal static class RegistrantDetailsEdits
     public static bool HasUsableEmailOrPhone(RegistrantDetails details) =>
         details.Email is { } email
             ? EmailAddress.IsPossible(email)
-            : details.Phone?.Count(char.IsAsciiDigit) >= ShortestNumber;
+            : details.Phone?.Count(char.IsAsciiDigit) >= MinNumberLength;
 
-    public static RegistrantDetails MergeSentIntoStored(RegistrantDetails stored, RegistrantDetails sent) =>
-        stored with
+    public static RegistrantDetails MergeSentIntoStored(
+        RegistrantDetails storedDetails,
+        RegistrantDetails sentDetails
+    ) =>
+        storedDetails with
         {
-            Name = sent.Name ?? stored.Name,
-            Email = MergeSentIntoStored(stored.Email, sent.Email),
-            Phone = MergeSentIntoStored(stored.Phone, sent.Phone),
-            Note = MergeSentIntoStored(stored.Note, sent.Note),
-            Answers = MergeSentIntoStored(stored.Answers, sent.Answers),
+            Name = sentDetails.Name ?? storedDetails.Name,
+            Email = MergeSentIntoStored(storedDetails.Email, sentDetails.Email),
+            Phone = MergeSentIntoStored(storedDetails.Phone, sentDetails.Phone),
+            Note = MergeSentIntoStored(storedDetails.Note, sentDetails.Note),
+            Answers = MergeSentIntoStored(storedDetails.Answers, sentDetails.Answers),
         };
 
     /// <summary>Why a correction is refused; null if it is not. Only staff can make somebody unreachable.</summary>
-    public static Refusal? CheckCorrection(RegistrantDetails stored, RegistrantDetails corrected, bool isOwn)
+    public static Refusal? CheckCorrection(RegistrantDetails storedDetails, RegistrantDetails corrected, bool isOwn)
     {
         if (string.IsNullOrWhiteSpace(corrected.Name))
         {
             return ActivityRefusals.NoName;
         }
 
-        if (isOwn && !HasUsableEmailOrPhone(corrected) && HasUsableEmailOrPhone(stored))
+        if (isOwn && !HasUsableEmailOrPhone(corrected) && HasUsableEmailOrPhone(storedDetails))
         {
             return ActivityRefusals.NoContact;
         }
 
-        return RegistrantDetailsFields.All.Check(corrected, stored);
+        return RegistrantDetailsFields.All.Check(corrected, storedDetails);
     }
 
     /// <summary>Without the empty cells of a spreadsheet.</summary>
-    public static RegistrantDetails WithoutEmptyFields(RegistrantDetails sent) =>
-        MergeSentIntoStored(Empty with { ExternalId = sent.ExternalId }, sent);
+    public static RegistrantDetails WithoutEmptyFields(RegistrantDetails sentDetails) =>
+        MergeSentIntoStored(Empty with { ExternalId = sentDetails.ExternalId }, sentDetails);
 
     /// <summary>A field that was shown empty and comes back empty has not been cleared.</summary>
-    public static RegistrantDetails IgnoreBlanksForUnseenFields(RegistrantDetails sent, RegistrantDetails shown)
+    public static RegistrantDetails IgnoreBlanksForUnseenFields(
+        RegistrantDetails sentDetails,
+        RegistrantDetails shownDetails
+    )
     {
-        return sent with
+        return sentDetails with
         {
-            Phone = Changed(sent.Phone, shown.Phone),
-            Note = Changed(sent.Note, shown.Note),
-            Answers = sent.Answers is not { } answers
+            Phone = Changed(sentDetails.Phone, shownDetails.Phone),
+            Note = Changed(sentDetails.Note, shownDetails.Note),
+            Answers = sentDetails.Answers is not { } answers
                 ? null
                 : answers with
                 {
-                    Food = Changed(answers.Food, shown.Answers?.Food),
-                    Transport = Changed(answers.Transport, shown.Answers?.Transport),
+                    Food = Changed(answers.Food, shownDetails.Answers?.Food),
+                    Transport = Changed(answers.Transport, shownDetails.Answers?.Transport),
                 },
         };
 
@@ -71,21 +77,21 @@ internal static class RegistrantDetailsEdits
     public static RegistrantDetails FieldsChangedSince(
         SentParticipantDigests? before,
         SentParticipantDigests current,
-        RegistrantDetails sent
+        RegistrantDetails sentDetails
     )
     {
         if (before is null)
         {
-            return sent with { Name = null };
+            return sentDetails with { Name = null };
         }
 
-        return sent with
+        return sentDetails with
         {
-            Name = IfChanged(it => it.Name, sent.Name),
-            Email = IfChanged(it => it.Email, sent.Email),
-            Phone = IfChanged(it => it.Phone, sent.Phone),
-            Note = IfChanged(it => it.Note, sent.Note),
-            Answers = sent.Answers is not { } answers
+            Name = IfChanged(it => it.Name, sentDetails.Name),
+            Email = IfChanged(it => it.Email, sentDetails.Email),
+            Phone = IfChanged(it => it.Phone, sentDetails.Phone),
+            Note = IfChanged(it => it.Note, sentDetails.Note),
+            Answers = sentDetails.Answers is not { } answers
                 ? null
                 : new(
                     IfChanged(it => it.Food, answers.Food),
@@ -106,12 +112,12 @@ internal static class RegistrantDetailsEdits
             _ => sent,
         };
 
-    private static SignUpAnswers? MergeSentIntoStored(SignUpAnswers? stored, SignUpAnswers? sent) =>
-        sent is null
-            ? stored
+    private static SignUpAnswers? MergeSentIntoStored(SignUpAnswers? storedAnswers, SignUpAnswers? sentAnswers) =>
+        sentAnswers is null
+            ? storedAnswers
             : new(
-                MergeSentIntoStored(stored?.Food, sent.Food),
-                sent.Overnight ?? stored?.Overnight,
-                MergeSentIntoStored(stored?.Transport, sent.Transport)
+                MergeSentIntoStored(storedAnswers?.Food, sentAnswers.Food),
+                sentAnswers.Overnight ?? storedAnswers?.Overnight,
+                MergeSentIntoStored(storedAnswers?.Transport, sentAnswers.Transport)
             );
 }

@@ -98,7 +98,7 @@ internal sealed class Registrar(
             return activity.State.CheckVisible(Caller.Public) ?? ActivityRefusals.NoContact;
         }
 
-        var sent = registration with
+        var sentRegistration = registration with
         {
             Person = null,
             ShareOf = null,
@@ -121,7 +121,7 @@ internal sealed class Registrar(
             );
             NewParticipant participant = new(
                 PrivateLink.PersonOf(code),
-                sent,
+                sentRegistration,
                 IsRegisteredByOther: false,
                 first,
                 GetsLinkByMail: details.Email is not null
@@ -188,24 +188,27 @@ internal sealed class Registrar(
     {
         var (person, registration, isForOther, first, getsMail) = participant;
         var id = registrants.Pseudonyms.DeriveRegistrationId(command);
-        var who = CreateRegistrant(command.By, id, participant);
+        var registrant = CreateRegistrant(command.By, id, participant);
         var requested = registration with { Person = isForOther ? person : null };
         var code = registrants.LinkCodes.InitialCode(id, isForOther ? PrivateLinkKind.Seat : PrivateLinkKind.Own);
         var registered = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
-            var all = (await registrants.Find(activity.Id, person, cancellation)).Remove(id);
+            var allRegistrations = (await registrants.Find(activity.Id, person, cancellation)).Remove(id);
 
             // A credential that somebody else made for the person must not reveal that they are registered, so only its
             // own registrations count.
             var earlier = isForOther
-                ? await lookup.FilterByKeyScopes(command.By, all, cancellation)
+                ? await lookup.FilterByKeyScopes(command.By, allRegistrations, cancellation)
                 : (await registrants.FindOwnRegistrations(activity.Id, command.By, cancellation)).Remove(id);
             var confirmsSeat = getsMail && !activity.State.IsOver(activity.Now);
             Statement[] mail = confirmsSeat ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first, command.IsFromDesk),
-                new AppendExtras([], [RegistrantRows.InsertStatement(activity.Id, who, all.Length), .. mail])
+                new AppendExtras(
+                    [],
+                    [RegistrantRows.InsertStatement(activity.Id, registrant, allRegistrations.Length), .. mail]
+                )
                 {
                     RepeatMayReturnCurrentState = true,
                 },
@@ -215,7 +218,12 @@ internal sealed class Registrar(
             // Another activation may have registered the same person after the look-up.
             return outcome.ToAttemptOutdatedOnConflict(ActivityRefusals.ComingMeanwhile);
         });
-        return registered.Select(it => it.ToView(id, who.IsEnteredByName ? who : null) with { PrivateCode = code });
+        return registered.Select(it =>
+            it.ToView(id, registrant.IsEnteredByName ? registrant : null) with
+            {
+                PrivateCode = code,
+            }
+        );
     }
 
     /// <summary>
@@ -245,8 +253,8 @@ internal sealed class Registrar(
         }
     }
 
-    public static bool IsOwn(Caller by, Registrant who) =>
-        who.Person == by.Person || who.LinkKindHeldBy(by) is not null;
+    public static bool IsOwn(Caller by, Registrant registrant) =>
+        registrant.Person == by.Person || registrant.LinkKindHeldBy(by) is not null;
 
     private Command AnonymiseCommand(Command command, NewParticipant participant) =>
         participant switch
@@ -283,13 +291,13 @@ internal sealed class Registrar(
         CancellationToken cancellation
     )
     {
-        var (who, refusal) = await lookup.FindForSeatAccess(command.By, id, cancellation);
+        var (registrant, refusal) = await lookup.FindForSeatAccess(command.By, id, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var isOwn = who is not null && IsOwn(command.By, who);
+        var isOwn = registrant is not null && IsOwn(command.By, registrant);
         var recorded = isOwn ? registrants.Pseudonyms.AnonymiseCommand(command) : command;
         var outcome = await activity.RecordDecision(recorded, it => decide(it, isOwn), extras, cancellation);
 

@@ -7,20 +7,20 @@ internal static class RegistrationViews
 {
     extension(Versioned<Activity> activity)
     {
-        public RegistrationView ToView(Registration registration, Registrant? who = null) =>
-            ActivityViews.Of(activity, registration, who) with
+        public RegistrationView ToView(Registration registration, Registrant? registrant = null) =>
+            ActivityViews.Of(activity, registration, registrant) with
             {
                 DetailsUntil = activity.State.ErasureTimeOf(registration),
                 IsAddedLate = registration.IsAddedLate,
                 IsFromForm = registration.IsFromForm,
             };
 
-        public RegistrationView ToView(RegistrationId id, Registrant? who = null) =>
-            activity.ToView(activity.State.Seats.FindRegistration(id)!, who);
+        public RegistrationView ToView(RegistrationId id, Registrant? registrant = null) =>
+            activity.ToView(activity.State.Seats.FindRegistration(id)!, registrant);
 
         /// <summary>The answer to entering somebody who is registered already.</summary>
-        public Outcome<RegistrationView> AlreadyRegisteredOutcome(Registration registration, Registrant? who) =>
-            activity.ToView(registration, who) with
+        public Outcome<RegistrationView> AlreadyRegisteredOutcome(Registration registration, Registrant? registrant) =>
+            activity.ToView(registration, registrant) with
             {
                 WasThere = true,
             };
@@ -29,11 +29,11 @@ internal static class RegistrationViews
         public Outcome<RegistrationView> RefusalWithExistingRegistration(
             Refusal refusal,
             Registration registration,
-            Registrant? who
+            Registrant? registrant
         )
         {
             Refusal[] aboutIds = [ActivityRefusals.OtherName, ActivityRefusals.OtherId, ActivityRefusals.IdsMoved];
-            var view = activity.ToView(registration, who) with { HasOtherId = aboutIds.Contains(refusal) };
+            var view = activity.ToView(registration, registrant) with { HasOtherId = aboutIds.Contains(refusal) };
             return new(view, refusal, Position: 0, Replayed: false);
         }
     }

@@ -50,14 +50,21 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
                 Entry(0, registered.Registration, InitialStateOf(registered), registered.Mode, registered.Party),
             ],
             RepeatsConverted converted => from repeat in converted.Repeats.Index()
-            let who = Seats.FindRegistration(repeat.Item.Registration)!
-            select Entry(repeat.Index, who.Id, repeat.Item.State, who.Mode, who.Party),
+            let registration = Seats.FindRegistration(repeat.Item.Registration)!
+            select Entry(repeat.Index, registration.Id, repeat.Item.State, registration.Mode, registration.Party),
 
             // A further day of attendance is no decision about seats.
             SeatsChanged changed => from change in changed.Changes.Index()
-            let who = Seats.FindRegistration(change.Item.Registration)!
-            where change.Item.Days is not { Length: > 1 } && who.RepeatOf is null
-            select Entry(change.Index, who.Id, change.Item.State, change.Item.Mode, who.Party, change.Item.Cause),
+            let registration = Seats.FindRegistration(change.Item.Registration)!
+            where change.Item.Days is not { Length: > 1 } && registration.RepeatOf is null
+            select Entry(
+                change.Index,
+                registration.Id,
+                change.Item.State,
+                change.Item.Mode,
+                registration.Party,
+                change.Item.Cause
+            ),
             _ => [],
         };
 

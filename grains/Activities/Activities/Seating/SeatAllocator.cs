@@ -21,20 +21,20 @@ internal sealed record SeatAllocation(Seats ResultingSeats, ImmutableArray<Regis
 internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresAt)
 {
     /// <summary>Gives free seats in both modes.</summary>
-    public SeatAllocation FillFreeSeats(SeatAllocation given, SeatCause cause) =>
-        FillFreeSeats(FillFreeSeats(given, AttendanceMode.Physical, cause), AttendanceMode.Digital, cause);
+    public SeatAllocation FillFreeSeats(SeatAllocation allocation, SeatCause cause) =>
+        FillFreeSeats(FillFreeSeats(allocation, AttendanceMode.Physical, cause), AttendanceMode.Digital, cause);
 
     /// <summary>
     /// Moves a registration in from the other mode at its position in the order of arrival: earlier ones that wait here
     /// are seated first.
     /// </summary>
-    public SeatAllocation MoveInFromOtherMode(SeatAllocation given, Registration who)
+    public SeatAllocation MoveInFromOtherMode(SeatAllocation allocation, Registration registration)
     {
-        given = FillFreeSeats(given, who.Mode, who.Cause, who.Order);
-        return given.WithChangedRegistration(
-            who with
+        allocation = FillFreeSeats(allocation, registration.Mode, registration.Cause, registration.Order);
+        return allocation.WithChangedRegistration(
+            registration with
             {
-                State = given.ResultingSeats.Of(who.Mode)!.HasRoomFor(who, MaxSkips)
+                State = allocation.ResultingSeats.Of(registration.Mode)!.HasRoomFor(registration, MaxSkips)
                     ? RegistrationState.Registered
                     : RegistrationState.Waitlisted,
             }
@@ -45,31 +45,35 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
     /// Takes back seats while the pool is overbooked, from the last to arrive. They keep their position on the waiting
     /// list.
     /// </summary>
-    public static SeatAllocation TakeBackOverbookedSeats(SeatAllocation given, AttendanceMode mode, SeatCause cause)
+    public static SeatAllocation TakeBackOverbookedSeats(
+        SeatAllocation allocation,
+        AttendanceMode mode,
+        SeatCause cause
+    )
     {
-        if (given.ResultingSeats.Of(mode) is not { IsOverfull: true })
+        if (allocation.ResultingSeats.Of(mode) is not { IsOverfull: true })
         {
-            return given;
+            return allocation;
         }
 
         foreach (
-            var who in given
+            var registration in allocation
                 .ResultingSeats.All.Values.Reverse()
                 .Where(it =>
                     it.Mode == mode && it is { BlocksSeatsForOthers: true, IsNeitherCancelledNorAttended: true }
                 )
         )
         {
-            var pool = given.ResultingSeats.Of(mode)!;
+            var pool = allocation.ResultingSeats.Of(mode)!;
             if (!pool.IsOverfull)
             {
                 break;
             }
 
-            if (pool.HoldsCommonSeats(who))
+            if (pool.HoldsCommonSeats(registration))
             {
-                given = given.WithChangedRegistration(
-                    who with
+                allocation = allocation.WithChangedRegistration(
+                    registration with
                     {
                         State = RegistrationState.Waitlisted,
                         OfferUntil = null,
@@ -79,21 +83,21 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
             }
         }
 
-        return given;
+        return allocation;
     }
 
     private SeatAllocation FillFreeSeats(
-        SeatAllocation given,
+        SeatAllocation allocation,
         AttendanceMode mode,
         SeatCause cause,
         long before = long.MaxValue
     )
     {
-        while (given.ResultingSeats.Of(mode)?.NextArrivalNumberToSeat(MaxSkips) is { } order && order < before)
+        while (allocation.ResultingSeats.Of(mode)?.NextArrivalNumberToSeat(MaxSkips) is { } order && order < before)
         {
             var state = OfferExpiresAt is null ? RegistrationState.Registered : RegistrationState.Offered;
-            given = given.WithChangedRegistration(
-                given.ResultingSeats.All[order] with
+            allocation = allocation.WithChangedRegistration(
+                allocation.ResultingSeats.All[order] with
                 {
                     State = state,
                     OfferUntil = OfferExpiresAt,
@@ -102,6 +106,6 @@ internal sealed record SeatAllocator(int MaxSkips, DateTimeOffset? OfferExpiresA
             );
         }
 
-        return given;
+        return allocation;
     }
 }

@@ -94,66 +94,66 @@ internal sealed record SeatPool
         ) + 1;
 
     /// <summary>The number of seats available to a registration. Less than zero if the pool is overbooked.</summary>
-    public int FreeSeatsFor(Registration who) => FreeSeatsInShare(ShareKeyOf(who));
+    public int FreeSeatsFor(Registration registration) => FreeSeatsInShare(ShareKeyOf(registration));
 
     /// <summary>True if more seats are held than exist.</summary>
     public bool IsOverfull => FreeSeatsInShare(Everybody) < 0;
 
     /// <summary>True if the registration holds common seats, so that taking them back makes room for others.</summary>
-    public bool HoldsCommonSeats(Registration who)
+    public bool HoldsCommonSeats(Registration registration)
     {
-        var share = ShareKeyOf(who);
+        var share = ShareKeyOf(registration);
         return HeldSeatsByShare.GetValueOrDefault(share) > ReservedSeatsByShare.GetValueOrDefault(share);
     }
 
     /// <summary>Adds a registration that waits or holds seats. Others do not change the pool.</summary>
-    public SeatPool Add(Registration who)
+    public SeatPool Add(Registration registration)
     {
-        if (who.BlocksSeatsForOthers)
+        if (registration.BlocksSeatsForOthers)
         {
-            return AddHeldSeats(who, who.Party);
+            return AddHeldSeats(registration, registration.Party);
         }
 
-        if (!who.IsWaiting)
+        if (!registration.IsWaiting)
         {
-            return who.LeftAfterAttending ? this with { Attended = Attended + who.Party } : this;
+            return registration.LeftAfterAttending ? this with { Attended = Attended + registration.Party } : this;
         }
 
-        var queue = WaitlistQueueOf(who);
+        var queue = WaitlistQueueOf(registration);
         return this with
         {
-            Waiting = Waiting + who.Party,
-            WaitingArrivalNumbers = WaitingArrivalNumbers.Add(who.Order),
+            Waiting = Waiting + registration.Party,
+            WaitingArrivalNumbers = WaitingArrivalNumbers.Add(registration.Order),
             WaitingArrivalNumbersByQueue = WaitingArrivalNumbersByQueue.SetItem(
                 queue,
-                (WaitingArrivalNumbersByQueue.GetValueOrDefault(queue) ?? []).Add(who.Order)
+                (WaitingArrivalNumbersByQueue.GetValueOrDefault(queue) ?? []).Add(registration.Order)
             ),
         };
     }
 
     /// <summary>Reverts <see cref="Add"/>.</summary>
-    public SeatPool Remove(Registration who)
+    public SeatPool Remove(Registration registration)
     {
-        if (who.BlocksSeatsForOthers)
+        if (registration.BlocksSeatsForOthers)
         {
-            return AddHeldSeats(who, -who.Party);
+            return AddHeldSeats(registration, -registration.Party);
         }
 
-        if (!who.IsWaiting)
+        if (!registration.IsWaiting)
         {
-            return who.LeftAfterAttending ? this with { Attended = Attended - who.Party } : this;
+            return registration.LeftAfterAttending ? this with { Attended = Attended - registration.Party } : this;
         }
 
-        var queue = WaitlistQueueOf(who);
-        var rest = WaitingArrivalNumbersByQueue[queue].Remove(who.Order);
+        var queue = WaitlistQueueOf(registration);
+        var rest = WaitingArrivalNumbersByQueue[queue].Remove(registration.Order);
         var queues = rest.IsEmpty
             ? WaitingArrivalNumbersByQueue.Remove(queue)
             : WaitingArrivalNumbersByQueue.SetItem(queue, rest);
         return (
             this with
             {
-                Waiting = Waiting - who.Party,
-                WaitingArrivalNumbers = WaitingArrivalNumbers.Remove(who.Order),
+                Waiting = Waiting - registration.Party,
+                WaitingArrivalNumbers = WaitingArrivalNumbers.Remove(registration.Order),
                 WaitingArrivalNumbersByQueue = queues,
             }
         ).DropObsoleteSkips();
@@ -163,14 +163,14 @@ internal sealed record SeatPool
     /// Records which waiting registrations were skipped when this one was given seats. <paramref name="before"/> is the
     /// pool before that.
     /// </summary>
-    public SeatPool RecordSkips(Registration who, SeatPool before) =>
+    public SeatPool RecordSkips(Registration registration, SeatPool before) =>
         this with
         {
             SkipsByShare = before
-                .SharesReducedBy(who)
-                .Where(share => FirstWaitingArrivalNumber(share) < who.Order)
+                .SharesReducedBy(registration)
+                .Where(share => FirstWaitingArrivalNumber(share) < registration.Order)
                 .Aggregate(SkipsByShare, (passes, share) =>
-                    passes.SetItem(share, (passes.GetValueOrDefault(share) ?? []).Add(who.Order))
+                    passes.SetItem(share, (passes.GetValueOrDefault(share) ?? []).Add(registration.Order))
                 ),
         };
 
@@ -197,11 +197,13 @@ internal sealed record SeatPool
     }
 
     /// <summary>True if a new registration gets seats immediately.</summary>
-    public bool HasRoomFor(Registration who, int mostPasses) =>
-        who.Party <= FreeSeatsFor(who) && MaySkipEarlierWaiters(ShareKeyOf(who), who.Party, who.Order, mostPasses);
+    public bool HasRoomFor(Registration registration, int mostPasses) =>
+        registration.Party <= FreeSeatsFor(registration)
+        && MaySkipEarlierWaiters(ShareKeyOf(registration), registration.Party, registration.Order, mostPasses);
 
     /// <summary>True if the pool, when empty, has enough seats for the party.</summary>
-    public bool CanEverFit(Registration who) => who.Party <= MaxSeatsForShare(ShareKeyOf(who));
+    public bool CanEverFit(Registration registration) =>
+        registration.Party <= MaxSeatsForShare(ShareKeyOf(registration));
 
     private bool MaySkipEarlierWaiters(string share, int party, long order, int mostPasses) =>
         SharesReducedByParty(share, party)
@@ -222,7 +224,8 @@ internal sealed record SeatPool
             .Select(it => (long?)it.Value[0])
             .Min();
 
-    private IEnumerable<string> SharesReducedBy(Registration who) => SharesReducedByParty(ShareKeyOf(who), who.Party);
+    private IEnumerable<string> SharesReducedBy(Registration registration) =>
+        SharesReducedByParty(ShareKeyOf(registration), registration.Party);
 
     /// <summary>
     /// The shares that have fewer free seats once this party is seated: its own, or all of them if it uses common
@@ -256,16 +259,16 @@ internal sealed record SeatPool
             ? capacity - ReservedSeatsByShare.Values.Sum() + ReservedSeatsByShare.GetValueOrDefault(share)
             : int.MaxValue;
 
-    private SeatPool AddHeldSeats(Registration who, int seats) =>
+    private SeatPool AddHeldSeats(Registration registration, int seats) =>
         this with
         {
             HeldSeatsByShare = HeldSeatsByShare.SetItem(
-                ShareKeyOf(who),
-                HeldSeatsByShare.GetValueOrDefault(ShareKeyOf(who)) + seats
+                ShareKeyOf(registration),
+                HeldSeatsByShare.GetValueOrDefault(ShareKeyOf(registration)) + seats
             ),
-            Taken = who.State == RegistrationState.Offered ? Taken : Taken + seats,
-            Offered = who.State == RegistrationState.Offered ? Offered + seats : Offered,
-            Attended = who.State == RegistrationState.Attended ? Attended + seats : Attended,
+            Taken = registration.State == RegistrationState.Offered ? Taken : Taken + seats,
+            Offered = registration.State == RegistrationState.Offered ? Offered + seats : Offered,
+            Attended = registration.State == RegistrationState.Attended ? Attended + seats : Attended,
         };
 
     /// <summary>
@@ -288,11 +291,12 @@ internal sealed record SeatPool
             first is null ? [] : orders.Where(order => order > first).ToImmutableSortedSet();
     }
 
-    private WaitlistQueueKey WaitlistQueueOf(Registration who) => new(ShareKeyOf(who), who.Party);
+    private WaitlistQueueKey WaitlistQueueOf(Registration registration) =>
+        new(ShareKeyOf(registration), registration.Party);
 
     /// <summary>A share that does not exist, or no longer does, counts as none.</summary>
-    private string ShareKeyOf(Registration who) =>
-        who.ShareOf is { } centre && ReservedSeatsByShare.ContainsKey(centre.Value) ? centre.Value : Everybody;
+    private string ShareKeyOf(Registration registration) =>
+        registration.ShareOf is { } centre && ReservedSeatsByShare.ContainsKey(centre.Value) ? centre.Value : Everybody;
 
     private readonly record struct WaitlistQueueKey(string ShareKey, int PartySize) : IComparable<WaitlistQueueKey>
     {

@@ -50,9 +50,9 @@ internal sealed record Seats
     {
         while (++order < NextOrder)
         {
-            if (All.TryGetValue(order, out var found))
+            if (All.TryGetValue(order, out var registration))
             {
-                yield return found;
+                yield return registration;
             }
         }
     }
@@ -60,8 +60,10 @@ internal sealed record Seats
     public SeatPool? Of(AttendanceMode mode) => mode == AttendanceMode.Physical ? Physical : Digital;
 
     /// <summary>The position on the waiting list, starting at 1; null if the registration does not wait.</summary>
-    public int? WaitlistPosition(Registration who) =>
-        who.State == RegistrationState.Waitlisted ? Of(who.Mode)?.WaitlistPosition(who.Order) : null;
+    public int? WaitlistPosition(Registration registration) =>
+        registration.State == RegistrationState.Waitlisted
+            ? Of(registration.Mode)?.WaitlistPosition(registration.Order)
+            : null;
 
     /// <summary>The later sign-ups that are the same person's or seem to be, with or without seats.</summary>
     public IEnumerable<Registration> LaterSignUps(RegistrationId first) =>
@@ -182,9 +184,9 @@ internal sealed record Seats
     private Seats UpdatePools(Registration? before, Registration updated)
     {
         var without = before is null ? this : InMode(before.Mode, pool => pool.Remove(before));
-        var there = without.Of(updated.Mode);
+        var existingPool = without.Of(updated.Mode);
         return without.InMode(updated.Mode, pool =>
-            TakesNewSeat(before, updated) ? pool.Add(updated).RecordSkips(updated, there!) : pool.Add(updated)
+            TakesNewSeat(before, updated) ? pool.Add(updated).RecordSkips(updated, existingPool!) : pool.Add(updated)
         );
     }
 

@@ -10,9 +10,9 @@ internal sealed class SeatsJson : JsonConverter<Seats>
 {
     public override Seats Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        var kept = JsonSerializer.Deserialize<StoredSeats>(ref reader, options)
+        var keptSeats = JsonSerializer.Deserialize<StoredSeats>(ref reader, options)
             ?? throw new JsonException("no seats in the JSON");
-        return Seats.Of(kept.Plan, kept.Registrations);
+        return Seats.Of(keptSeats.Plan, keptSeats.Registrations);
     }
 
     public override void Write(Utf8JsonWriter writer, Seats value, JsonSerializerOptions options) =>

@@ -54,22 +54,22 @@ internal static class ActivityHits
     private static async Task<List<TextHit>> FindInActivity(
         TextSearch search,
         ActivityView activity,
-        StoredText[] stored
+        StoredText[] storedTexts
     )
     {
         var seen = await search.Grains.Activity(activity.Id).Get(Caller.Public, search.Cancellation);
-        TextHit place = new(TextHitKind.Activity, activity.Id.Value, activity.Profile.Title, Excerpts: []);
+        TextHit hit = new(TextHitKind.Activity, activity.Id.Value, activity.Profile.Title, Excerpts: []);
         Passages descriptions = new(PassagesIn(activity))
         {
-            EarlierTexts = Passages.ExtractFromEventTexts(stored),
+            EarlierTexts = Passages.ExtractFromEventTexts(storedTexts),
             PublicTexts = seen.Succeeded ? PassagesIn(seen.Value) : [],
         };
-        StoredText[] messages = [.. stored.Where(it => it.Title.Length == 0 && it.Body != activity.Reason)];
+        StoredText[] messages = [.. storedTexts.Where(it => it.Title.Length == 0 && it.Body != activity.Reason)];
         return
         [
-            .. search.HitsIn(place, descriptions),
+            .. search.HitsIn(hit, descriptions),
             .. await FindInMessagesAndReasons(search, activity, messages),
-            .. OrganisationHits.FindInItemRemovalReasons(search, place.Item, place.Title, activity.Removals),
+            .. OrganisationHits.FindInItemRemovalReasons(search, hit.Item, hit.Title, activity.Removals),
         ];
     }
 
@@ -104,9 +104,9 @@ internal static class ActivityHits
             }
         }
 
-        TextHit place = new(TextHitKind.ActivityMessage, activity.Id.Value, activity.Profile.Title, Excerpts: []);
+        TextHit hit = new(TextHitKind.ActivityMessage, activity.Id.Value, activity.Profile.Title, Excerpts: []);
         Passages passages = new(readable.Intersect(messages.Select(it => it.Body))) { PublicTexts = publicReasons };
-        return search.HitsIn(place, passages).DefaultIfEmpty(place);
+        return search.HitsIn(hit, passages).DefaultIfEmpty(hit);
     }
 
     private static async Task<string[]> ReadReasonsInPublicReport(TextSearch search, ActivityView activity)

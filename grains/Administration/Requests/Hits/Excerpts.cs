@@ -10,7 +10,7 @@ internal static class Excerpts
     private const int Margin = 70;
 
     /// <summary>Matches are joined into one excerpt up to this length.</summary>
-    private const int Longest = 400;
+    private const int MaxLength = 400;
 
     public static IEnumerable<MarkedText> CutAroundMatches(TextSearchTerm term, string passage)
     {
@@ -37,7 +37,7 @@ internal static class Excerpts
     }
 
     private static bool IsNearEnoughToJoin(List<TextMark> together, TextMark next) =>
-        next.Start - EndOf(together[^1]) <= 2 * Margin && next.Start - together[0].Start <= Longest;
+        next.Start - EndOf(together[^1]) <= 2 * Margin && next.Start - together[0].Start <= MaxLength;
 
     /// <summary>Cuts at spaces. Without one in the margin, it cuts at the match, which splits no character.</summary>
     private static MarkedText CutExcerpt(string text, List<TextMark> marks)

@@ -29,8 +29,8 @@ internal static class JointTextHits
     {
         var grain = search.Grains.Consultation(id);
         var parts = await grain.SearchableParts(search.By, search.Cancellation);
-        var found = parts.RemoveAll(it => !it.Texts.Any(search.Term.OccursIn));
-        if (found.IsEmpty || (await grain.Get(search.By, search.Cancellation)).Value is not { } consultation)
+        var foundParts = parts.RemoveAll(it => !it.Texts.Any(search.Term.OccursIn));
+        if (foundParts.IsEmpty || (await grain.Get(search.By, search.Cancellation)).Value is not { } consultation)
         {
             return [];
         }
@@ -38,16 +38,16 @@ internal static class JointTextHits
         var lead = (await grain.Response(search.By, search.Cancellation)).Value?.Lead ?? consultation.Owner;
         var isListed = (await grain.Get(Caller.Public, search.Cancellation)).Succeeded;
         var submission = (await grain.Submission(Caller.Public, search.Cancellation)).Value;
-        return found.SelectMany(part =>
+        return foundParts.SelectMany(part =>
         {
             var author = part.Part.Kind == TextPartKind.Description ? consultation.Owner : lead;
-            TextHit place = new(TextHitKind.JointText, id.Value, consultation.Profile.Title, Excerpts: [])
+            TextHit hit = new(TextHitKind.JointText, id.Value, consultation.Profile.Title, Excerpts: [])
             {
                 JointTextPart = part.Part,
                 OrganisationToAsk = author == search.Organisation ? null : author,
             };
             return search.HitsIn(
-                place,
+                hit,
                 new Passages(part.Texts) { PublicTexts = PublicTextsOf(part, isListed, submission) }
             );
         });

@@ -26,9 +26,9 @@ internal static class OrganisationHits
         };
         var hours = await search.Grains.Hours(id).Get(search.Cancellation);
         var textsOfHours = hours.Succeeded ? CentreHoursFields.All.Values(hours.Value.Hours) : [];
-        TextHit place = new(TextHitKind.CentreProfile, id.Value, centre.Profile.Name, Excerpts: []);
-        var hitsInHours = search.HitsInPublicPassages(place with { Kind = TextHitKind.OpeningHours }, textsOfHours);
-        foreach (var hit in search.HitsIn(place, profile).Concat(hitsInHours))
+        TextHit baseHit = new(TextHitKind.CentreProfile, id.Value, centre.Profile.Name, Excerpts: []);
+        var hitsInHours = search.HitsInPublicPassages(baseHit with { Kind = TextHitKind.OpeningHours }, textsOfHours);
+        foreach (var hit in search.HitsIn(baseHit, profile).Concat(hitsInHours))
         {
             yield return hit;
         }
@@ -41,8 +41,8 @@ internal static class OrganisationHits
             yield break;
         }
 
-        TextHit place = new(TextHitKind.MemberProfile, member.Id.Value, member.Profile.Name, Excerpts: []);
-        foreach (var hit in search.HitsInPublicPassages(place, MemberProfileFields.All.Values(member.Profile)))
+        TextHit baseHit = new(TextHitKind.MemberProfile, member.Id.Value, member.Profile.Name, Excerpts: []);
+        foreach (var hit in search.HitsInPublicPassages(baseHit, MemberProfileFields.All.Values(member.Profile)))
         {
             yield return hit;
         }
@@ -59,8 +59,8 @@ internal static class OrganisationHits
                 continue;
             }
 
-            TextHit place = new(TextHitKind.Network, id.Value, network.Profile.Name, Excerpts: []);
-            foreach (var hit in search.HitsInPublicPassages(place, NetworkProfileFields.All.Values(network.Profile)))
+            TextHit baseHit = new(TextHitKind.Network, id.Value, network.Profile.Name, Excerpts: []);
+            foreach (var hit in search.HitsInPublicPassages(baseHit, NetworkProfileFields.All.Values(network.Profile)))
             {
                 yield return hit;
             }
@@ -75,8 +75,8 @@ internal static class OrganisationHits
         ImmutableArray<NetworkRemoval> removals
     )
     {
-        TextHit place = new(TextHitKind.RemovalReason, item, title, Excerpts: []);
-        return search.HitsIn(place, new Passages(removals.Select(it => it.Reason).OfType<string>()));
+        TextHit hit = new(TextHitKind.RemovalReason, item, title, Excerpts: []);
+        return search.HitsIn(hit, new Passages(removals.Select(it => it.Reason).OfType<string>()));
     }
 
     /// <summary>The same for offerings and joint texts, which keep a reason only as long as its task.</summary>
@@ -93,8 +93,8 @@ internal static class OrganisationHits
         );
         foreach (var texts in reasons.GroupBy(it => it.Item, it => it.Text))
         {
-            TextHit place = new(TextHitKind.RemovalReason, texts.Key, Title: "", Excerpts: []);
-            foreach (var hit in search.HitsIn(place, new Passages(texts)))
+            TextHit baseHit = new(TextHitKind.RemovalReason, texts.Key, Title: "", Excerpts: []);
+            foreach (var hit in search.HitsIn(baseHit, new Passages(texts)))
             {
                 yield return hit;
             }

@@ -52,8 +52,8 @@ internal static class ProceedingsHits
 
             var results = await search.Grains.Evaluation(activity.Id).Results(search.By, search.Cancellation);
             var answers = (results.Value?.Questions ?? []).SelectMany(it => it.Texts);
-            TextHit place = new(TextHitKind.EvaluationAnswer, rows.Key, activity.Profile.Title, Excerpts: []);
-            foreach (var hit in search.HitsIn(place, new Passages(answers)))
+            TextHit baseHit = new(TextHitKind.EvaluationAnswer, rows.Key, activity.Profile.Title, Excerpts: []);
+            foreach (var hit in search.HitsIn(baseHit, new Passages(answers)))
             {
                 yield return hit;
             }
@@ -72,11 +72,11 @@ internal static class ProceedingsHits
             EarlierTexts = await Read(search.By, matchingVersions),
             PublicTexts = await Read(Caller.Public, matchingVersions),
         };
-        TextHit place = new(TextHitKind.Proceedings, activity.Id.Value, activity.Profile.Title, Excerpts: [])
+        TextHit hit = new(TextHitKind.Proceedings, activity.Id.Value, activity.Profile.Title, Excerpts: [])
         {
             ProceedingsPart = part,
         };
-        return search.HitsIn(place, passages);
+        return search.HitsIn(hit, passages);
 
         async Task<List<string>> Read(Caller by, int?[] versions)
         {

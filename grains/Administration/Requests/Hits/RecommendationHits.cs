@@ -33,16 +33,16 @@ internal static class RecommendationHits
 
         var seen = await grain.Get(Caller.Public, search.Cancellation);
         var update = await search.Grains.Update(id).Get(search.By, search.Cancellation);
-        TextHit place = new(TextHitKind.Recommendation, id.Value, UpdateHits.TitleOf(update.Value), Excerpts: []);
+        TextHit baseHit = new(TextHitKind.Recommendation, id.Value, UpdateHits.TitleOf(update.Value), Excerpts: []);
         var publicTexts = seen.Succeeded ? TextsByAuthor(seen.Value).SelectMany(it => it) : [];
         return from texts in TextsByAuthor(report)
             let isOwn = texts.Key == search.Organisation
             where isOwn || report.Owner == search.Organisation
-            let placeOfAuthor = place with
+            let authorHit = baseHit with
             {
                 OrganisationToAsk = isOwn ? null : texts.Key,
             }
-            from hit in search.HitsIn(placeOfAuthor, new Passages(texts) { PublicTexts = publicTexts })
+            from hit in search.HitsIn(authorHit, new Passages(texts) { PublicTexts = publicTexts })
             select hit;
     }
 

@@ -51,13 +51,13 @@ internal static class SiteHits
                 continue;
             }
 
-            TextHit place = new(TextHitKind.Page, rows.Key, page.Texts.FirstOrDefault()?.Title ?? "", Excerpts: []);
+            TextHit baseHit = new(TextHitKind.Page, rows.Key, page.Texts.FirstOrDefault()?.Title ?? "", Excerpts: []);
             Passages passages = new(Passages.ExtractFromUpdateTexts(page.Texts))
             {
                 EarlierTexts = rows.Select(it => Passages.JoinTitleAndBody(it.Title, it.Body)),
                 PublicTexts = Passages.ExtractFromUpdateTexts(page.Texts),
             };
-            foreach (var hit in search.HitsIn(place, passages))
+            foreach (var hit in search.HitsIn(baseHit, passages))
             {
                 yield return hit;
             }

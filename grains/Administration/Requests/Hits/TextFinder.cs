@@ -50,9 +50,9 @@ internal sealed class TextFinder(IGrainFactory grains, IReadModel readModel) : I
         var hasMore = false;
         foreach (var findHits in kinds)
         {
-            var found = await findHits(search).Take(TextSearch.MostHitsOfAKind + 1).ToListAsync(cancellation);
-            hits.AddRange(found.Take(TextSearch.MostHitsOfAKind));
-            hasMore |= found.Count > TextSearch.MostHitsOfAKind;
+            var foundHits = await findHits(search).Take(TextSearch.MaxHitsPerKind + 1).ToListAsync(cancellation);
+            hits.AddRange(foundHits.Take(TextSearch.MaxHitsPerKind));
+            hasMore |= foundHits.Count > TextSearch.MaxHitsPerKind;
         }
 
         return new([.. hits.OrderByDescending(it => it.IsPublic)], hasMore);

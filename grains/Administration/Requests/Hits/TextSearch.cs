@@ -13,7 +13,7 @@ internal sealed record TextSearch(
 )
 {
     /// <summary>The most hits of one kind, so that many updates do not crowd out the minutes.</summary>
-    public const int MostHitsOfAKind = 100;
+    public const int MaxHitsPerKind = 100;
 
     private const int StreamsAtOnce = 200;
 
@@ -64,30 +64,30 @@ internal sealed record TextSearch(
     }
 
     /// <summary>A hit for the current passages that have the term, and another for the earlier ones.</summary>
-    /// <param name="place">The hit without what follows from the passages.</param>
-    public IEnumerable<TextHit> HitsIn(TextHit place, Passages passages)
+    /// <param name="hit">The hit without what follows from the passages.</param>
+    public IEnumerable<TextHit> HitsIn(TextHit hit, Passages passages)
     {
         string[] current = [.. passages.CurrentTexts.Distinct().Where(Term.OccursIn)];
         if (current.Length > 0)
         {
-            yield return WithExcerpts(place, current, passages);
+            yield return WithExcerpts(hit, current, passages);
         }
 
         string[] earlier = [.. passages.EarlierTexts.Except(current).Where(Term.OccursIn)];
         if (earlier.Length > 0)
         {
-            yield return WithExcerpts(place with { IsEarlierVersion = true }, earlier, passages);
+            yield return WithExcerpts(hit with { IsEarlierVersion = true }, earlier, passages);
         }
     }
 
     /// <summary>The same for an item whose current passages everybody can read.</summary>
-    public IEnumerable<TextHit> HitsInPublicPassages(TextHit place, IEnumerable<string> current) =>
-        HitsIn(place, new Passages(current) { PublicTexts = current });
+    public IEnumerable<TextHit> HitsInPublicPassages(TextHit hit, IEnumerable<string> current) =>
+        HitsIn(hit, new Passages(current) { PublicTexts = current });
 
-    private TextHit WithExcerpts(TextHit place, string[] found, Passages passages)
+    private TextHit WithExcerpts(TextHit hit, string[] found, Passages passages)
     {
         string[] publicOnes = [.. passages.PublicTexts.Intersect(found)];
         var excerpts = publicOnes.Union(found).SelectMany(it => Excerpts.CutAroundMatches(Term, it));
-        return place with { Excerpts = [.. excerpts.DistinctBy(it => it.Text)], IsPublic = publicOnes.Length > 0 };
+        return hit with { Excerpts = [.. excerpts.DistinctBy(it => it.Text)], IsPublic = publicOnes.Length > 0 };
     }
 }

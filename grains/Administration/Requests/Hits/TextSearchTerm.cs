@@ -13,10 +13,10 @@ namespace NetworkBackend.Requests.Hits;
 internal sealed class TextSearchTerm
 {
     /// <summary>Shorter beginnings of words would match too much.</summary>
-    private const int ShortestBeginning = 3;
+    private const int MinPrefixLength = 3;
 
     /// <summary>As in the search of news. A longer text is no name.</summary>
-    private const int MostWords = 10;
+    private const int MaxWords = 10;
 
     private const string BetweenDigits = @"[\s().\-\u2010-\u2013]{0,3}";
 
@@ -38,9 +38,9 @@ internal sealed class TextSearchTerm
         else
         {
             var singleWords = SearchWords.Split(trimmed).Where(it => it.Parts == 0).Select(it => it.Word);
-            string[] typedWords = [.. singleWords.Distinct().Take(MostWords)];
+            string[] typedWords = [.. singleWords.Distinct().Take(MaxWords)];
             _words = [.. typedWords.Select(WithoutAccents).Distinct()];
-            WordsForNewsSearch = typedWords.All(it => it.Length >= ShortestBeginning)
+            WordsForNewsSearch = typedWords.All(it => it.Length >= MinPrefixLength)
                 ? string.Join(' ', typedWords)
                 : null;
         }
@@ -63,9 +63,9 @@ internal sealed class TextSearchTerm
         }
 
         List<string> missing = [.. _words];
-        foreach (var found in SearchWords.Split(text))
+        foreach (var foundWord in SearchWords.Split(text))
         {
-            var word = WithoutAccents(found.Word);
+            var word = WithoutAccents(foundWord.Word);
             missing.RemoveAll(wanted => MatchesSearchedWord(word, wanted));
             if (missing.Count == 0)
             {
@@ -85,14 +85,14 @@ internal sealed class TextSearchTerm
         }
 
         List<TextMark> marks = [];
-        foreach (var found in SearchWords.Split(text))
+        foreach (var foundWord in SearchWords.Split(text))
         {
             // A word with hyphens comes after its parts, which may have matched already.
-            var overlaps = marks is [.., var last] && found.Start < last.Start + last.Length;
-            var word = WithoutAccents(found.Word);
+            var overlaps = marks is [.., var last] && foundWord.Start < last.Start + last.Length;
+            var word = WithoutAccents(foundWord.Word);
             if (!overlaps && _words.Any(wanted => MatchesSearchedWord(word, wanted)))
             {
-                marks.Add(new TextMark(found.Start, found.Length));
+                marks.Add(new TextMark(foundWord.Start, foundWord.Length));
             }
         }
 
@@ -100,7 +100,7 @@ internal sealed class TextSearchTerm
     }
 
     private static bool MatchesSearchedWord(string word, string wanted) =>
-        wanted.Length >= ShortestBeginning
+        wanted.Length >= MinPrefixLength
             ? word.StartsWith(wanted, StringComparison.Ordinal)
             : word == wanted || word == $"{wanted}s";
 

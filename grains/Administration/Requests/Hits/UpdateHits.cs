@@ -164,8 +164,8 @@ internal static class UpdateHits
     private static IEnumerable<TextHit> FindInInvitationAnswers(TextSearch search, UpdateView update)
     {
         var comments = update.Centres.Select(it => it.Comment).OfType<string>();
-        TextHit place = new(TextHitKind.InvitationAnswer, update.Id.Value, TitleOf(update), Excerpts: []);
-        return search.HitsIn(place, new Passages(comments));
+        TextHit hit = new(TextHitKind.InvitationAnswer, update.Id.Value, TitleOf(update), Excerpts: []);
+        return search.HitsIn(hit, new Passages(comments));
     }
 
     public static string TitleOf(UpdateView? update) => update?.Content.Texts.FirstOrDefault()?.Title ?? "";

@@ -6,12 +6,12 @@ namespace NetworkBackend.Attention.SignInByMail;
 /// <summary>Says whether the installation mails sign-in links, and which addresses get them.</summary>
 internal sealed partial class MailSignInPolicy(
     MailSignInOption option,
-    IMailSender post,
+    IMailSender mailSender,
     SignInMailboxes mailboxes,
     IGrainFactory grains
 ) : ISingleton
 {
-    public bool IsEnabled => post.IsConfigured && option.IsOn;
+    public bool IsEnabled => mailSender.IsConfigured && option.IsOn;
 
     /// <summary>The addresses on an organisation's public page. A member has them in a free text.</summary>
     public async Task<ImmutableArray<string>> AddressesPublishedBy(

@@ -96,13 +96,13 @@ internal sealed class SignInAddressesGrain(
     public async Task<OwnSignInAddress> Own(Caller by, CancellationToken cancellation)
     {
         var session = await SessionOf(by, cancellation);
-        var own = await OwnMailboxes(by, cancellation);
-        var current = own.FirstOrDefault(it => it.IsConfirmed);
+        var ownMailboxes = await OwnMailboxes(by, cancellation);
+        var current = ownMailboxes.FirstOrDefault(it => it.IsConfirmed);
         var published = current is null ? [] : await policy.AddressesPublishedBy(current.Organisation, cancellation);
         return new(
             IsOffered: policy.IsEnabled && session?.Request is { Person: not null, Organisation: not null },
             Current: current?.ToView(published),
-            Pending: own.FirstOrDefault(it => it.AwaitsConfirmation(clock.Now()))?.Address,
+            Pending: ownMailboxes.FirstOrDefault(it => it.AwaitsConfirmation(clock.Now()))?.Address,
             RecentUntil: session?.Issued + ApiKey.RecentSession
         );
     }
@@ -118,9 +118,9 @@ internal sealed class SignInAddressesGrain(
             return [];
         }
 
-        var all = await mailboxes.ListByOrganisation(organisation, cancellation);
+        var allMailboxes = await mailboxes.ListByOrganisation(organisation, cancellation);
         var published = await policy.AddressesPublishedBy(organisation, cancellation);
-        return [.. all.Where(it => it.IsConfirmed).Select(it => it.ToView(published))];
+        return [.. allMailboxes.Where(it => it.IsConfirmed).Select(it => it.ToView(published))];
     }
 
     public async Task<Refusal?> CheckContact(
@@ -137,8 +137,8 @@ internal sealed class SignInAddressesGrain(
 
         var before = await policy.AddressesPublishedBy(organisation, cancellation);
         var after = MailSignInPolicy.AddressesIn(contact);
-        var all = await mailboxes.ListByOrganisation(organisation, cancellation);
-        return all.Any(it => it.WouldBecomePublic(before, after)) ? SignInMailRefusals.AddressSignsIn : null;
+        var allMailboxes = await mailboxes.ListByOrganisation(organisation, cancellation);
+        return allMailboxes.Any(it => it.WouldBecomePublic(before, after)) ? SignInMailRefusals.AddressSignsIn : null;
     }
 
     /// <summary>Null for other keys. They never count as old, so they say nothing about a recent sign-in.</summary>
@@ -150,10 +150,10 @@ internal sealed class SignInAddressesGrain(
 
     private async Task<ImmutableArray<SignInMailbox>> OwnMailboxes(Caller by, CancellationToken cancellation)
     {
-        var all = by.Organisation is { } organisation
+        var allMailboxes = by.Organisation is { } organisation
             ? await mailboxes.ListByOrganisation(organisation, cancellation)
             : [];
-        return all.RemoveAll(it => it.Person != by.Person);
+        return allMailboxes.RemoveAll(it => it.Person != by.Person);
     }
 
     private async Task<Outcome<SignInMailbox>> FindByConfirmationCode(
@@ -167,8 +167,8 @@ internal sealed class SignInAddressesGrain(
             return MailedLinkRefusals.OtherSession;
         }
 
-        var own = await OwnMailboxes(by, cancellation);
-        return own.FirstOrDefault(it => secrets.IsCodeFor(it, code)) is { } mailbox
+        var ownMailboxes = await OwnMailboxes(by, cancellation);
+        return ownMailboxes.FirstOrDefault(it => secrets.IsCodeFor(it, code)) is { } mailbox
             ? mailbox
             : MailedLinkRefusals.Ended;
     }

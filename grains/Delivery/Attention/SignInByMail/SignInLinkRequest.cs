@@ -10,7 +10,7 @@ namespace NetworkBackend.Attention.SignInByMail;
 internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession, DateTimeOffset At)
 {
     private const int MailsPerDay = 10;
-    private const int LongestPage = 500;
+    private const int MaxReturnPathLength = 500;
 
     private static readonly TimeSpan day = TimeSpan.FromHours(24);
 
@@ -59,7 +59,7 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
     /// Anybody can send a page, so only a plain path with its anchor counts: no query, and no dots that lead upwards.
     /// </summary>
     private bool IsValidReturnPathFor(OrganisationId organisation) =>
-        ReturnPath is { Length: <= LongestPage }
+        ReturnPath is { Length: <= MaxReturnPathLength }
         && $"{ReturnPath.Split('#')[0]}/".StartsWith($"/desk/{organisation}/", StringComparison.Ordinal)
         && ReturnPath.All(it => char.IsAsciiLetterOrDigit(it) || it is '/' or '-' or '_' or '.' or '#')
         && !ReturnPath.Contains("..", StringComparison.Ordinal);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Attention.SignInByMail;
 /// The wording of the e-mails to sign-in addresses. Links begin with the configured address, never with a request's
 /// host.
 /// </summary>
-internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : ISingleton
+internal sealed class SignInMailTexts(IMailSender mailSender, IKeySecrets secrets) : ISingleton
 {
     public static string SignInLinkKeyLabel(SignInMailbox mailbox) =>
         new PhraseSelector(mailbox.Language)["Innloggingslenke på e-post", "Sign-in link by e-mail"];
@@ -21,7 +21,8 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "Stadfest innloggingsadressa di",
             "Confirm your sign-in address"
         ];
-        var url = $"{post.SiteUrl}/desk/{mailbox.Organisation}/innlogging/bekreft?kode={secrets.CodeFor(mailbox)}";
+        var url =
+            $"{mailSender.SiteUrl}/desk/{mailbox.Organisation}/innlogging/bekreft?kode={secrets.CodeFor(mailbox)}";
         var limits = say[
             "Lenken virker én gang, i 15 minutter, og bare i nettleseren der du ba om den.",
             "Lenka verkar éin gong, i 15 minutt, og berre i nettlesaren der du bad om henne.",
@@ -85,7 +86,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "Var det ikkje deg? Be straks ein leiar eller den som driftar nettstaden, om å fjerne den nye adressa her:",
             "If this was not you, ask a leader or the site’s operator to remove the new address immediately:"
         ];
-        var url = $"{post.SiteUrl}/desk/{mailbox.Organisation}/kolleger";
+        var url = $"{mailSender.SiteUrl}/desk/{mailbox.Organisation}/kolleger";
         var text = $"{fact}\n\n{advice}\n{url}\n\n{DoNotReplyNotice(say)}\n";
         return new($"{mailbox.Id}/replacement", mailbox.Address, subject, text);
     }
@@ -100,7 +101,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
     private string LinkParagraph(string organisation, KeyView link, PhraseSelector say)
     {
         var heading = say[$"Logg inn hos {organisation}:", $"Sign in to {organisation}:"];
-        var url = $"{post.SiteUrl}/logg-inn?sprak={say.Language}&kode={link.Secret}";
+        var url = $"{mailSender.SiteUrl}/logg-inn?sprak={say.Language}&kode={link.Secret}";
         var end = MailDates.FormatTime(link.Request.Expires!.Value, say);
         var limit = say[
             $"Lenken virker til {end}.",

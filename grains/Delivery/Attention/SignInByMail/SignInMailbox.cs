@@ -90,7 +90,7 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
     )
     {
         var confirmed = ofOrganisation.Where(it => it.IsConfirmed).ToArray();
-        var own = confirmed.FirstOrDefault(it => it.Person == Person);
+        var ownMailbox = confirmed.FirstOrDefault(it => it.Person == Person);
         var ofColleagues = confirmed.Where(it => it.Person != Person).Select(it => it.Address);
         return by switch
         {
@@ -100,7 +100,7 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
             _ when !EmailAddress.IsPossible(Address) => AttentionRefusals.NoAddress,
             _ when SharesMailboxWith(shared.PublishedAddresses) => SignInMailRefusals.PublicAddress,
             _ when SharesMailboxWith(ofColleagues) => SignInMailRefusals.ColleaguesAddress,
-            _ when own?.Address == Address => SignInMailRefusals.Unchanged,
+            _ when ownMailbox?.Address == Address => SignInMailRefusals.Unchanged,
             _ when SharesMailboxWith(shared.ColleagueAddresses) => SignInMailRefusals.SharedAddress,
             _ => null,
         };

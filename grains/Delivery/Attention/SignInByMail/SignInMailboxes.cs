@@ -35,13 +35,13 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         ReadWhere("s.address = @p0 AND s.state = 'confirmed'", [SignInMailbox.NormaliseAddress(address)], cancellation);
 
     public Task<ImmutableArray<string>> ColleaguesNotificationAddresses(
-        SignInMailbox own,
+        SignInMailbox ownMailbox,
         CancellationToken cancellation
     ) =>
         readModel.Query(
             $"""
             SELECT n.address AS address FROM authority_row a JOIN attention n ON n.person = a.person AND n.organisation = a.organisation
-            WHERE a.organisation = {own.Organisation.Value} AND a.person <> {own.Person.Value} AND n.address IS NOT NULL
+            WHERE a.organisation = {ownMailbox.Organisation.Value} AND a.person <> {ownMailbox.Person.Value} AND n.address IS NOT NULL
             """,
             row => row.Text("address"),
             cancellation

@@ -26,7 +26,7 @@ namespace NetworkBackend.Feeds.Syndication;
 internal sealed class ArchivedEntries(
     IEventStore store,
     IReadModel readModel,
-    IAggregateDefinition<Update, UpdateEvent> concept,
+    IAggregateDefinition<Update, UpdateEvent> definition,
     SyndicatedEntries entries
 ) : ISingleton
 {
@@ -97,7 +97,7 @@ internal sealed class ArchivedEntries(
         CancellationToken cancellation
     )
     {
-        var stream = $"update/{GrainAccess.Key(concept.KeyPrefix, change.Update.Value)}";
+        var stream = $"update/{GrainAccess.Key(definition.KeyPrefix, change.Update.Value)}";
         var state = await UpdateStateAt(stream, change.UpdateVersion, cancellation);
         var latest =
             state.Revision == current.Revision ? state : await UpdateStateAt(stream, current.Version, cancellation);
@@ -146,7 +146,7 @@ internal sealed class ArchivedEntries(
 
     private async Task<Update> UpdateStateAt(string stream, long version, CancellationToken cancellation)
     {
-        var state = concept.InitialState;
+        var state = definition.InitialState;
         var known = 0L;
         while (known < version)
         {
@@ -157,7 +157,7 @@ internal sealed class ArchivedEntries(
             }
 
             state = events.Aggregate(state, (it, recorded) =>
-                concept.With(it, EventJson<UpdateEvent>.Read(recorded.Type, recorded.Payload))
+                definition.With(it, EventJson<UpdateEvent>.Read(recorded.Type, recorded.Payload))
             );
             known = events[^1].Version;
         }

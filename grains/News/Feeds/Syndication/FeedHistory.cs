@@ -94,14 +94,14 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
 
     private static ImmutableArray<EntryChange> LastChangePerUpdate(ImmutableArray<RecordedEvent> events)
     {
-        HashSet<UpdateId> seen = [];
+        HashSet<UpdateId> seenUpdates = [];
         return
         [
             .. events
                 .Reverse()
                 .Select(recorded => ChangeOf(EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload), recorded.At))
                 .OfType<EntryChange>()
-                .Where(change => seen.Add(change.Update)),
+                .Where(change => seenUpdates.Add(change.Update)),
         ];
     }
 

@@ -6,7 +6,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>Gives entries, tombstones and feeds the names that documents show.</summary>
-internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored, AnnouncementSources sources)
+internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries storedEntries, AnnouncementSources sources)
     : ISingleton
 {
     private const string Details = """
@@ -20,10 +20,10 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     public async Task<PublicUpdate?> FindPublicUpdate(UpdateId update, CancellationToken cancellation)
     {
         var reading = readModel.Query(new Statement(Details, [update.Value]), UpdateDetails.From, cancellation);
-        var rows = await stored.ListByUpdates(FeedId.All, [update], withBodies: true, cancellation);
+        var rows = await storedEntries.ListByUpdates(FeedId.All, [update], withBodies: true, cancellation);
         if (rows.IsEmpty)
         {
-            rows = await stored.ListByUpdates(FeedId.OwnedByMembers, [update], withBodies: true, cancellation);
+            rows = await storedEntries.ListByUpdates(FeedId.OwnedByMembers, [update], withBodies: true, cancellation);
         }
 
         if (await reading is not [var details] || rows is not [{ Entry.Texts.IsEmpty: false } row])
@@ -36,13 +36,13 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
                 ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
                 : await ReadOrganisationNames(row.Entry.Centres, cancellation);
         var isAnnouncement = row.Entry.Announces is not null;
-        PublicUpdate found = new(AddNames(row, names), details.Networks, details.IsMaterial, isAnnouncement);
+        PublicUpdate foundUpdate = new(AddNames(row, names), details.Networks, details.IsMaterial, isAnnouncement);
         if (details.QuotedMinutesSource is { } source && await sources.IsActivityListed(source.Activity, cancellation))
         {
-            return found with { MadeFrom = source.Activity };
+            return foundUpdate with { MadeFrom = source.Activity };
         }
 
-        return found;
+        return foundUpdate;
     }
 
     /// <summary>Entries that were read with bodies, without those whose texts are all redacted.</summary>
@@ -154,7 +154,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     /// <summary>The name of a feed's centre or network.</summary>
     public async Task<NamedFeed> ReadFeedNames(FeedId feed, CancellationToken cancellation)
     {
-        var named = (feed.Centre, feed.Network) switch
+        var namedFeeds = (feed.Centre, feed.Network) switch
         {
             ({ } centre, _) => await readModel.Query(
                 $"SELECT profile FROM centre_row WHERE id = {centre.Value}",
@@ -172,7 +172,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             ],
             _ => [],
         };
-        return named.FirstOrDefault() ?? new(feed, null);
+        return namedFeeds.FirstOrDefault() ?? new(feed, null);
     }
 
     private Task<ImmutableArray<NamedFeed>> ListCentreFeeds(string after, long limit, CancellationToken cancellation) =>

@@ -9,14 +9,14 @@ namespace NetworkBackend.Feeds.Syndication;
 [GrainType("syndication-queries"), StatelessWorker, Reentrant]
 internal sealed class SyndicationQueries(
     FeedHistory history,
-    FeedEntries stored,
+    FeedEntries storedEntries,
     FeedPager pager,
     SyndicatedEntries entries,
     ArchivedEntries archived,
     NewsSelector news
 ) : Grain, ISyndicationQueries
 {
-    private const int MostChanges = 100;
+    private const int MaxChanges = 100;
 
     public async Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation)
     {
@@ -28,10 +28,10 @@ internal sealed class SyndicationQueries(
             _ => await ChangesInSelection(query.Feed, query.Selection, extras, cancellation),
         };
         var (rows, next) = await pager.ReadPage(query, withBodies: true, cancellation);
-        var shown = await entries.AddNames([.. rows.UnionBy(recent.Rows, it => it.Entry.Update)], cancellation);
+        var shownEntries = await entries.AddNames([.. rows.UnionBy(recent.Rows, it => it.Entry.Update)], cancellation);
         return new(
             await entries.ReadFeedNames(query.Feed, cancellation),
-            shown,
+            shownEntries,
             recent.Tombstones,
             next,
             recent.ChangedAt,
@@ -63,11 +63,11 @@ internal sealed class SyndicationQueries(
         }
 
         var cleared = await history.LastRemovalVersion(feed, number, cancellation);
-        var (shown, gone) = await archived.ReadEntriesAndTombstones(feed, part.Changes, cancellation);
+        var (shownEntries, gone) = await archived.ReadEntriesAndTombstones(feed, part.Changes, cancellation);
         return new(
             new ArchiveLink(number, cleared),
             part.At,
-            shown,
+            shownEntries,
             gone,
             await ArchiveLinkTo(feed, number - 1, cancellation)
         );
@@ -86,7 +86,7 @@ internal sealed class SyndicationQueries(
         CancellationToken cancellation
     ) =>
         await entries.AddNames(
-            await stored.ListOlderEntries(
+            await storedEntries.ListOlderEntries(
                 new FeedQuery(feed, Selection.All, new FeedCursor(before), limit),
                 withBodies: true,
                 cancellation
@@ -146,7 +146,7 @@ internal sealed class SyndicationQueries(
         var parts = FeedHistory.CountCompleteArchiveParts(await history.ReadVersion(feed, cancellation));
         var changes = (await history.ReadNextArchivePart(feed, parts, cancellation))?.Changes ?? [];
         var changed = extras.HasFlag(FeedExtras.ChangedSinceArchive) ? changes.Where(it => !it.HasLeftFeed) : [];
-        var rows = await stored.ListByUpdates(
+        var rows = await storedEntries.ListByUpdates(
             feed,
             [.. changed.Select(it => it.Update)],
             withBodies: true,
@@ -181,9 +181,9 @@ internal sealed class SyndicationQueries(
             ? inside.Where(it => it.Item.LastChangedOrLeftAt > it.At)
             : [];
         return new(
-            await pager.ReadRowsForArrivals(feed, [.. changed.Take(MostChanges)], withBodies: true, cancellation),
+            await pager.ReadRowsForArrivals(feed, [.. changed.Take(MaxChanges)], withBodies: true, cancellation),
             await entries.BuildTombstones(
-                [.. left.Take(MostChanges).Select(it => (it.Id, it.LastChangedOrLeftAt!.Value))],
+                [.. left.Take(MaxChanges).Select(it => (it.Id, it.LastChangedOrLeftAt!.Value))],
                 cancellation
             )
         );

@@ -14,22 +14,22 @@ internal sealed class ArrivalBlock
     private const int WordBits = 64;
     private const int Words = Capacity / WordBits;
 
-    private readonly Dictionary<(string Kind, string Value), ulong[]> bitmaps = [];
-    private readonly DateTimeOffset firstPublished;
-    private readonly DateTimeOffset lastPublished;
+    private readonly Dictionary<(string Kind, string Value), ulong[]> _bitmaps = [];
+    private readonly DateTimeOffset _firstPublished;
+    private readonly DateTimeOffset _lastPublished;
 
     /// <param name="arrivals">At least one, earliest first.</param>
     public ArrivalBlock(SelectionArrival[] arrivals)
     {
         Arrivals = [.. arrivals];
-        firstPublished = arrivals.Min(it => it.Item.FirstPublishedAt);
-        lastPublished = arrivals.Max(it => it.Item.FirstPublishedAt);
+        _firstPublished = arrivals.Min(it => it.Item.FirstPublishedAt);
+        _lastPublished = arrivals.Max(it => it.Item.FirstPublishedAt);
         foreach (var (number, arrival) in arrivals.Index())
         {
             foreach (var (label, _) in arrival.Item.Labels.Where(it => it.SinceTicks <= arrival.Ticks))
             {
                 ref var bitmap = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                    bitmaps,
+                    _bitmaps,
                     (label.Kind, label.Value),
                     out _
                 );
@@ -43,7 +43,7 @@ internal sealed class ArrivalBlock
 
     /// <summary>False if all its updates were published outside the period of a selection.</summary>
     public bool OverlapsPeriodOf(Selection selection) =>
-        !(lastPublished < selection.From || firstPublished >= selection.To);
+        !(_lastPublished < selection.From || _firstPublished >= selection.To);
 
     /// <summary>The arrivals whose updates met all criteria at that moment, latest first.</summary>
     public IEnumerable<SelectionArrival> ArrivalsMatching(ImmutableArray<LabelCriterion> criteria)
@@ -72,7 +72,7 @@ internal sealed class ArrivalBlock
             any.Clear();
             foreach (var value in criteria[i].LabelValues)
             {
-                var bitmap = bitmaps.GetValueOrDefault((criteria[i].LabelKind, value), []);
+                var bitmap = _bitmaps.GetValueOrDefault((criteria[i].LabelKind, value), []);
                 for (var word = 0; word < bitmap.Length; word++)
                 {
                     any[word] |= bitmap[word];

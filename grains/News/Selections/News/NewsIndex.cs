@@ -24,7 +24,7 @@ namespace NetworkBackend.Selections.News;
 /// </remarks>
 internal sealed record NewsIndex
 {
-    private const int MostRecent = 1000;
+    private const int MaxRecent = 1000;
 
     public static NewsIndex Empty { get; } = new();
 
@@ -78,7 +78,7 @@ internal sealed record NewsIndex
         {
             FeedVersion = version,
             Items = Items.SetItems(changed.Select(it => KeyValuePair.Create(it.Id, it))),
-            RecentlyChanged = [.. recent.OrderByDescending(it => it.LastChangedOrLeftAt).Take(MostRecent)],
+            RecentlyChanged = [.. recent.OrderByDescending(it => it.LastChangedOrLeftAt).Take(MaxRecent)],
             TagCounts = AdjustTagCounts(AdjustTagCounts(TagCounts, changed, sign: 1), replaced, sign: -1),
             Blocks = [.. RebuildBlocks(changed, replaced, ids)],
         };

@@ -31,8 +31,8 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         ORDER BY e.seq
         """;
 
-    private readonly ConcurrentDictionary<FeedId, NewsIndex> indexes = new();
-    private readonly SemaphoreSlim renewing = new(1);
+    private readonly ConcurrentDictionary<FeedId, NewsIndex> _indexes = new();
+    private readonly SemaphoreSlim _renewing = new(1);
 
     /// <summary>
     /// The index with the updates of a feed. A caller that gives up while it is first read leaves its progress to the
@@ -55,24 +55,24 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         return CachedIndexOf(indexed);
     }
 
-    public void Dispose() => renewing.Dispose();
+    public void Dispose() => _renewing.Dispose();
 
     private async Task AdvanceIndexToVersion(FeedId indexed, FeedId source, long needed, CancellationToken cancellation)
     {
         while (IndexedVersionOf(CachedIndexOf(indexed), source) < needed)
         {
-            await renewing.WaitAsync(cancellation);
+            await _renewing.WaitAsync(cancellation);
             try
             {
-                var known = CachedIndexOf(indexed);
-                indexes[indexed] =
-                    IndexedVersionOf(known, source) < needed
-                        ? await ApplyNextFeedChanges(known, source, needed, cancellation)
-                        : known;
+                var knownIndex = CachedIndexOf(indexed);
+                _indexes[indexed] =
+                    IndexedVersionOf(knownIndex, source) < needed
+                        ? await ApplyNextFeedChanges(knownIndex, source, needed, cancellation)
+                        : knownIndex;
             }
             finally
             {
-                renewing.Release();
+                _renewing.Release();
             }
         }
     }
@@ -80,10 +80,10 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
     private static long IndexedVersionOf(NewsIndex index, FeedId source) =>
         source == FeedId.OwnedByMembers ? index.MembersFeedVersion : index.FeedVersion;
 
-    private NewsIndex CachedIndexOf(FeedId feed) => indexes.GetValueOrDefault(feed, NewsIndex.Empty);
+    private NewsIndex CachedIndexOf(FeedId feed) => _indexes.GetValueOrDefault(feed, NewsIndex.Empty);
 
     private async Task<NewsIndex> ApplyNextFeedChanges(
-        NewsIndex known,
+        NewsIndex knownIndex,
         FeedId feed,
         long needed,
         CancellationToken cancellation
@@ -93,7 +93,13 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         var rows = await readModel.Query(
             new Statement(
                 Query,
-                [feed.Value, FeedEntries.StreamNameOf(feed), IndexedVersionOf(known, feed), EntriesAtOnce, Separator]
+                [
+                    feed.Value,
+                    FeedEntries.StreamNameOf(feed),
+                    IndexedVersionOf(knownIndex, feed),
+                    EntriesAtOnce,
+                    Separator,
+                ]
             ),
             row =>
                 (
@@ -113,11 +119,14 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                     IsOwnedByMember = true,
                 }
             );
-            return known.With([.. items], known.FeedVersion) with { MembersFeedVersion = version };
+            return knownIndex.With([.. items], knownIndex.FeedVersion) with { MembersFeedVersion = version };
         }
 
         // A member's update enters and leaves the feed of all with its centres. The second source always has it.
-        return known.With([.. rows.Where(it => feed != FeedId.All || !it.IsOfMember).Select(it => it.Item)], version);
+        return knownIndex.With(
+            [.. rows.Where(it => feed != FeedId.All || !it.IsOfMember).Select(it => it.Item)],
+            version
+        );
     }
 
     private static IndexedUpdate ReadNewsItem(IRow row, Dictionary<NewsLabel, NewsLabel> shared)

@@ -81,10 +81,10 @@ internal sealed class NewsQuery(
         var matches = words is null
             ? index.FindArrivals(criteria, selection, before)
             : await FindArrivalsWithSearchWords(before, limit + 1, cancellation);
-        ImmutableArray<SelectionArrival> found = [.. matches.Take(limit + 1)];
-        return found.Length > limit
-            ? (found[..limit], new(found[limit - 1].At, found[limit - 1].Item.Id))
-            : (found, null);
+        ImmutableArray<SelectionArrival> arrivals = [.. matches.Take(limit + 1)];
+        return arrivals.Length > limit
+            ? (arrivals[..limit], new(arrivals[limit - 1].At, arrivals[limit - 1].Item.Id))
+            : (arrivals, null);
     }
 
     /// <summary>The cursor after an update; null for an unknown one.</summary>
@@ -161,11 +161,11 @@ internal sealed class NewsQuery(
         [
             .. index.FindArrivals(criteria, selection, before).Take(wanted * CandidatesPerItem),
         ];
-        var found = await FilterBySearchWords(first, cancellation);
-        return found.Count >= wanted || first.Length < wanted * CandidatesPerItem
-            ? found
-            : found.Concat(
-                (await FindMatchesInWordIndex(first[^1], wanted - found.Count, cancellation)).OrderByDescending(it =>
+        var arrivals = await FilterBySearchWords(first, cancellation);
+        return arrivals.Count >= wanted || first.Length < wanted * CandidatesPerItem
+            ? arrivals
+            : arrivals.Concat(
+                (await FindMatchesInWordIndex(first[^1], wanted - arrivals.Count, cancellation)).OrderByDescending(it =>
                     it.SortKey
                 )
             );
@@ -180,7 +180,7 @@ internal sealed class NewsQuery(
         CancellationToken cancellation
     )
     {
-        List<SelectionArrival> found = [];
+        List<SelectionArrival> arrivals = [];
         var until = (selection.To < last.At ? selection.To.Value : last.At) + precisionOfSearch;
         await foreach (var (id, published) in words!.LatestMatches(criteria, selection.From, until, cancellation))
         {
@@ -190,22 +190,22 @@ internal sealed class NewsQuery(
                 && selection.Covers(arrival.Item.FirstPublishedAt)
             )
             {
-                found.Add(arrival);
+                arrivals.Add(arrival);
             }
 
-            if (found.Count == wanted)
+            if (arrivals.Count == wanted)
             {
                 // The index of words is ordered by publication. What was published earlier may have entered later.
-                var lowest = found.Min(it => it.SortKey);
+                var lowest = arrivals.Min(it => it.SortKey);
                 var unseen = index
                     .FindArrivals(criteria, selection, last.SortKey)
                     .TakeWhile(it => it.SortKey.CompareTo(lowest) > 0)
                     .Where(it => it.Item.FirstPublishedAt < published + precisionOfSearch);
-                return [.. found.UnionBy(await FilterBySearchWords([.. unseen], cancellation), it => it.Item.Id)];
+                return [.. arrivals.UnionBy(await FilterBySearchWords([.. unseen], cancellation), it => it.Item.Id)];
             }
         }
 
-        return found;
+        return arrivals;
     }
 
     private async Task<List<SelectionArrival>> FilterBySearchWords(

@@ -19,13 +19,13 @@ internal static class ContentDecoder
         };
 
     /// <summary>The whole content; null if it is larger than the limit.</summary>
-    public static async Task<byte[]?> ReadUpToLimit(Stream stream, long largest, CancellationToken cancellation)
+    public static async Task<byte[]?> ReadUpToLimit(Stream stream, long maxBytes, CancellationToken cancellation)
     {
         using MemoryStream body = new();
         var buffer = new byte[16 * 1024];
         while (await stream.ReadAsync(buffer, cancellation) is > 0 and var count)
         {
-            if (body.Length + count > largest)
+            if (body.Length + count > maxBytes)
             {
                 return null;
             }

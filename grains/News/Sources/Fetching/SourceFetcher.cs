@@ -13,7 +13,7 @@ namespace NetworkBackend.Sources.Fetching;
 internal sealed partial class SourceFetcher(
     OutboundOptions options,
     CheckedConnections connections,
-    HostLimiter gate,
+    HostLimiter limiter,
     TimeProvider clock
 ) : IDisposable, ISingleton
 {
@@ -30,9 +30,9 @@ internal sealed partial class SourceFetcher(
         var forGood = true;
         for (var i = 0; i <= options.MaxRedirects; i++)
         {
-            if (CheckAddress(address) is { } refused)
+            if (CheckAddress(address) is { } failure)
             {
-                return new FetchResult.Failed(refused);
+                return new FetchResult.Failed(failure);
             }
 
             var step = await SendOneRequest(request with { Address = address }, cancellation);
@@ -61,7 +61,7 @@ internal sealed partial class SourceFetcher(
         var isIn = false;
         try
         {
-            using var stay = await gate.WaitForSlot(request.Address.IdnHost, timeout.Token);
+            using var stay = await limiter.WaitForSlot(request.Address.IdnHost, timeout.Token);
             isIn = true;
             timeout.CancelAfter(options.Timeout);
             using var message = CreateRequest(request);
@@ -120,9 +120,9 @@ internal sealed partial class SourceFetcher(
         CancellationToken cancellation
     )
     {
-        var at = request.Address;
-        var largest = request.MaxBytes ?? options.MaxResponseBytes;
-        if (response.Content.Headers.ContentLength > largest)
+        var url = request.Address;
+        var maxBytes = request.MaxBytes ?? options.MaxResponseBytes;
+        if (response.Content.Headers.ContentLength > maxBytes)
         {
             return new FetchResult.Failed(FetchFailure.TooLarge);
         }
@@ -132,7 +132,7 @@ internal sealed partial class SourceFetcher(
             received,
             response.Content.Headers.ContentEncoding.LastOrDefault()
         );
-        if (await ContentDecoder.ReadUpToLimit(stream, largest, cancellation) is not { } body)
+        if (await ContentDecoder.ReadUpToLimit(stream, maxBytes, cancellation) is not { } body)
         {
             return new FetchResult.Failed(FetchFailure.TooLarge);
         }
@@ -143,8 +143,8 @@ internal sealed partial class SourceFetcher(
             HeaderValue(response, "Content-Type"),
             isKept ? HeaderValue(response, "ETag") : null,
             isKept ? HeaderValue(response, "Last-Modified") : null,
-            at,
-            ParseLinkHeaders(at, response),
+            url,
+            ParseLinkHeaders(url, response),
             null,
             RemainingFreshness(response)
         );
@@ -233,14 +233,15 @@ internal sealed partial class SourceFetcher(
             : null;
 
     private static ImmutableArray<(string Relation, string Address)> ParseLinkHeaders(
-        Uri at,
+        Uri url,
         HttpResponseMessage response
     ) =>
         [
             .. from match in LinkValuePattern().Matches(HeaderValue(response, "Link") ?? "").Take(20)
             from relation in match.Groups[2].Value.Split(' ')
-            let address = Uri.TryCreate(at, match.Groups[1].Value, out var whole) && FeedUrls.IsHttpOrHttps(whole)
-                ? whole.AbsoluteUri
+            let address = Uri.TryCreate(url, match.Groups[1].Value, out var absolute)
+            && FeedUrls.IsHttpOrHttps(absolute)
+                ? absolute.AbsoluteUri
                 : null
             where address is not null
             select (relation.ToLowerInvariant(), address),

@@ -12,7 +12,7 @@ internal static class HubDocument
     public static async Task<ReadOnlyMemory<byte>?> VerifyAndDecompress(
         HubDelivery delivery,
         string secret,
-        long largest,
+        long maxBytes,
         CancellationToken cancellation
     )
     {
@@ -27,7 +27,7 @@ internal static class HubDocument
             using MemoryStream sent = new([.. delivery.Body]);
             await using var decoded = ContentDecoder.Decompress(sent, delivery.Coding);
             return
-                await ContentDecoder.ReadUpToLimit(decoded, largest, cancellation) is { } document
+                await ContentDecoder.ReadUpToLimit(decoded, maxBytes, cancellation) is { } document
                 && (isSigned || PushSignature.IsValid(delivery.Signature, secret, document))
                 ? document
                 : null;

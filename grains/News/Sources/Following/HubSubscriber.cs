@@ -14,27 +14,27 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
 
     /// <summary>Sends the request, and repeats it at the new URL if the hub has moved.</summary>
     public async Task RequestSubscription(
-        AdvertisedHub offer,
+        AdvertisedHub advertisedHub,
         string callback,
         string secret,
         CancellationToken cancellation
     )
     {
-        if (!PublicAddresses.HasWebSchemeAndPort(new Uri(offer.Hub)))
+        if (!PublicAddresses.HasWebSchemeAndPort(new Uri(advertisedHub.Hub)))
         {
             return;
         }
 
-        using var within = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        within.CancelAfter(timeout);
+        using var timeLimit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeLimit.CancelAfter(timeout);
         try
         {
             using var response = await PostSubscriptionRequest(
-                new Uri(offer.Hub),
-                offer,
+                new Uri(advertisedHub.Hub),
+                advertisedHub,
                 callback,
                 secret,
-                within.Token
+                timeLimit.Token
             );
             var isRedirect =
                 response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect;
@@ -43,10 +43,10 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
                 return;
             }
 
-            Uri hub = new(new Uri(offer.Hub), location);
+            Uri hub = new(new Uri(advertisedHub.Hub), location);
             if (PublicAddresses.HasWebSchemeAndPort(hub))
             {
-                using var moved = await PostSubscriptionRequest(hub, offer, callback, secret, within.Token);
+                using var moved = await PostSubscriptionRequest(hub, advertisedHub, callback, secret, timeLimit.Token);
             }
         }
         catch (Exception e) when (HttpStatusMeaning.IsRemoteFailure(e, cancellation) || e is UriFormatException)
@@ -59,7 +59,7 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
 
     private async Task<HttpResponseMessage> PostSubscriptionRequest(
         Uri hub,
-        AdvertisedHub offer,
+        AdvertisedHub advertisedHub,
         string callback,
         string secret,
         CancellationToken cancellation
@@ -69,7 +69,7 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
         message.Headers.TryAddWithoutValidation("User-Agent", options.UserAgent);
         message.Content = new FormUrlEncodedContent([
             new("hub.mode", "subscribe"),
-            new("hub.topic", offer.Topic),
+            new("hub.topic", advertisedHub.Topic),
             new("hub.callback", callback),
             new("hub.secret", secret),
         ]);

@@ -14,30 +14,30 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     public static readonly TimeSpan Seldom = TimeSpan.FromHours(6);
 
     private const double ShareOfLease = 0.8;
-    private static readonly TimeSpan shortestLease = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan minLease = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan betweenAttempts = TimeSpan.FromHours(1);
     private static readonly TimeSpan afterRefusal = TimeSpan.FromDays(1);
 
     /// <summary>The subscription record after the next request; unchanged if none is due.</summary>
     /// <param name="before">The current record.</param>
-    /// <param name="offer">The hub that the source names now; null for none.</param>
+    /// <param name="advertisedHub">The hub that the source names now; null for none.</param>
     public HubSubscriptionRecord? SubscriptionForNextRequest(
         HubSubscriptionRecord? before,
-        AdvertisedHub? offer,
+        AdvertisedHub? advertisedHub,
         SourceId source,
         DateTimeOffset now
     )
     {
-        if (offer is null || options.InstallationUrl is null)
+        if (advertisedHub is null || options.InstallationUrl is null)
         {
             return null;
         }
 
-        if (before is null || before.Offer != offer || !CanUnseal(before))
+        if (before is null || before.Offer != advertisedHub || !CanUnseal(before))
         {
             var token = secrets.Encrypt(NewToken(), TokenEncryptionPurpose(source));
             var secret = secrets.Encrypt(NewToken(), SecretEncryptionPurpose(source));
-            return new(offer, token, secret, now) { Again = now + betweenAttempts };
+            return new(advertisedHub, token, secret, now) { Again = now + betweenAttempts };
         }
 
         var isFromWrongClock = before.Asked > now + ClockWatch.Tolerance;
@@ -62,12 +62,7 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         HubSubscriptionRecord record,
         TimeSpan lease,
         DateTimeOffset now
-    ) =>
-        record with
-        {
-            Until = now + lease,
-            Again = now + (lease > shortestLease ? lease * ShareOfLease : shortestLease),
-        };
+    ) => record with { Until = now + lease, Again = now + (lease > minLease ? lease * ShareOfLease : minLease) };
 
     /// <summary>The record after the hub has denied the subscription.</summary>
     public static HubSubscriptionRecord SubscriptionAfterDenial(HubSubscriptionRecord record, DateTimeOffset now) =>
@@ -82,16 +77,20 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// The time of the next poll: rarely if the hub has delivered before, and early enough to renew the subscription.
     /// </summary>
     /// <param name="usual">The time without a hub.</param>
-    /// <param name="push">The subscription.</param>
-    public static DateTimeOffset? NextPollTime(DateTimeOffset? usual, HubSubscriptionRecord? push, DateTimeOffset now)
+    /// <param name="subscription">The subscription.</param>
+    public static DateTimeOffset? NextPollTime(
+        DateTimeOffset? usual,
+        HubSubscriptionRecord? subscription,
+        DateTimeOffset now
+    )
     {
-        if (usual is not { } next || push is not { IsProven: true, Until: { } until } || until <= now)
+        if (usual is not { } next || subscription is not { IsProven: true, Until: { } until } || until <= now)
         {
             return usual;
         }
 
         var seldom = now + Seldom > next ? now + Seldom : next;
-        if (push.Again is { } renewal && renewal < seldom)
+        if (subscription.Again is { } renewal && renewal < seldom)
         {
             return renewal > now ? renewal : next;
         }
@@ -100,56 +99,63 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     }
 
     /// <summary>The callback URL for a source's hub.</summary>
-    public string CallbackUrlOf(SourceId source, HubSubscriptionRecord push) =>
-        new Uri(options.InstallationUrl!, $"/websub/callbacks/{source}/{DecryptToken(source, push)}").AbsoluteUri;
+    public string CallbackUrlOf(SourceId source, HubSubscriptionRecord subscription) =>
+        new Uri(
+            options.InstallationUrl!,
+            $"/websub/callbacks/{source}/{DecryptToken(source, subscription)}"
+        ).AbsoluteUri;
 
     /// <summary>
     /// The secret that deliveries are signed with; null if it cannot be decrypted any more and needs a new
     /// subscription.
     /// </summary>
-    public string? DecryptSecret(SourceId source, HubSubscriptionRecord push) =>
-        secrets.TryDecrypt(push.Secret, SecretEncryptionPurpose(source));
+    public string? DecryptSecret(SourceId source, HubSubscriptionRecord subscription) =>
+        secrets.TryDecrypt(subscription.Secret, SecretEncryptionPurpose(source));
 
     /// <summary>The delivered document; null if its signature is invalid or it cannot be read.</summary>
     public async Task<ReadOnlyMemory<byte>?> VerifyAndDecompress(
         SourceId source,
-        HubSubscriptionRecord push,
+        HubSubscriptionRecord subscription,
         HubDelivery delivery,
         CancellationToken cancellation
     ) =>
-        DecryptSecret(source, push) is { } secret
+        DecryptSecret(source, subscription) is { } secret
             ? await HubDocument.VerifyAndDecompress(delivery, secret, options.MaxResponseBytes, cancellation)
             : null;
 
     /// <summary>The record after a request of the hub; null if this server did not subscribe.</summary>
     public HubSubscriptionRecord? SubscriptionAfterHubCallback(
         SourceId source,
-        HubSubscriptionRecord? push,
+        HubSubscriptionRecord? subscription,
         HubQuestion question,
         DateTimeOffset now
     )
     {
-        if (push is null || !IsValidToken(source, push, question.Token) || push.Offer.Topic != question.Topic)
+        if (
+            subscription is null
+            || !IsValidToken(source, subscription, question.Token)
+            || subscription.Offer.Topic != question.Topic
+        )
         {
             return null;
         }
 
         return question.Mode switch
         {
-            "subscribe" => SubscriptionAfterConfirmation(push, question.Lease, now),
-            "denied" => SubscriptionAfterDenial(push, now),
+            "subscribe" => SubscriptionAfterConfirmation(subscription, question.Lease, now),
+            "denied" => SubscriptionAfterDenial(subscription, now),
             _ => null,
         };
     }
 
     /// <summary>True if the token is that of the subscription, compared in constant time.</summary>
-    public bool IsValidToken(SourceId source, HubSubscriptionRecord push, string token) =>
-        DecryptToken(source, push) is { } own
+    public bool IsValidToken(SourceId source, HubSubscriptionRecord subscription, string token) =>
+        DecryptToken(source, subscription) is { } own
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(own), Encoding.UTF8.GetBytes(token));
 
     /// <summary>The secret part of the callback URL; null if it cannot be decrypted any more.</summary>
-    private string? DecryptToken(SourceId source, HubSubscriptionRecord push) =>
-        secrets.TryDecrypt(push.Token, TokenEncryptionPurpose(source));
+    private string? DecryptToken(SourceId source, HubSubscriptionRecord subscription) =>
+        secrets.TryDecrypt(subscription.Token, TokenEncryptionPurpose(source));
 
     private static string NewToken() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
 

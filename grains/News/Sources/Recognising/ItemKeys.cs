@@ -38,7 +38,7 @@ internal enum KeyKind
 internal static partial class ItemKeys
 {
     /// <summary>In letters and digits. Shorter texts are repeated on other days.</summary>
-    private const int ShortestText = 25;
+    private const int MinTextLength = 25;
 
     /// <summary>The query parameters in which Facebook has the number of a post.</summary>
     private static readonly string[] numbers = ["story_fbid", "fbid", "v"];
@@ -105,7 +105,7 @@ internal static partial class ItemKeys
         var hasNoOtherKey = post is null && guid is null && address is null;
         var text = wording.Length switch
         {
-            >= ShortestText => wording,
+            >= MinTextLength => wording,
             _ when hasNoOtherKey => $"{wording}\n{item.Published:O}\n{string.Join('\n', item.PictureUrls)}",
             _ => null,
         };

@@ -12,10 +12,10 @@ internal static class TextSimilarity
     public const double Asked = 0.5;
 
     /// <summary>Shorter texts can be alike by accident.</summary>
-    private const int Shortest = 40;
+    private const int MinTextLength = 40;
 
     /// <summary>Fewer common words can be an accident.</summary>
-    private const int FewestInCommon = 3;
+    private const int MinCommonWords = 3;
 
     // csharpier-ignore
     /// <summary>Days and months. Texts that name different ones are different.</summary>
@@ -52,7 +52,10 @@ internal static class TextSimilarity
             return a.Length == 0 ? 0 : 1;
         }
 
-        if (Math.Min(a.Length, b.Length) < Shortest || !NumberAndDateWords(one).SetEquals(NumberAndDateWords(other)))
+        if (
+            Math.Min(a.Length, b.Length) < MinTextLength
+            || !NumberAndDateWords(one).SetEquals(NumberAndDateWords(other))
+        )
         {
             return 0;
         }
@@ -72,7 +75,7 @@ internal static class TextSimilarity
         var a = RareWords(one);
         var b = RareWords(other);
         var common = a.Count(b.Contains);
-        return common < FewestInCommon ? 0 : (double)common / Math.Min(a.Count, b.Count);
+        return common < MinCommonWords ? 0 : (double)common / Math.Min(a.Count, b.Count);
     }
 
     /// <summary>The numbers, days and months in a text.</summary>

@@ -23,8 +23,8 @@ internal sealed record PollContext(
 /// <summary>Computes the time of the next poll. Pure: the same facts give the same time.</summary>
 internal static class PollSchedule
 {
-    public static readonly TimeSpan Shortest = TimeSpan.FromMinutes(5);
-    public static readonly TimeSpan Longest = TimeSpan.FromDays(1);
+    public static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan MaxInterval = TimeSpan.FromDays(1);
 
     /// <summary>The interval for sources without a known usual one.</summary>
     private static readonly TimeSpan ordinary = TimeSpan.FromHours(1);
@@ -43,38 +43,40 @@ internal static class PollSchedule
     /// Between 5 minutes and a day from now: a quarter of the usual interval, but not before the feed, the response or
     /// the server allow it, with exponential backoff after failures. Jitter of a tenth spreads sources over time.
     /// </summary>
-    public static DateTimeOffset NextPollTime(PollContext facts, DateTimeOffset now)
+    public static DateTimeOffset NextPollTime(PollContext context, DateTimeOffset now)
     {
         var wait =
-            facts.ConsecutiveFailures > 0
-                ? BackoffDelay(facts.ConsecutiveFailures)
+            context.ConsecutiveFailures > 0
+                ? BackoffDelay(context.ConsecutiveFailures)
                 : Max(
-                    facts.UsualItemInterval / AsksPerItem ?? ordinary,
-                    Max(facts.FreshFor, facts.AllowedPollRhythm.AtMostEvery)
+                    context.UsualItemInterval / AsksPerItem ?? ordinary,
+                    Max(context.FreshFor, context.AllowedPollRhythm.AtMostEvery)
                 );
-        var retryAfter = facts.RetryAfter is { } retry && retry > TimeSpan.Zero ? Min(retry, Longest) : TimeSpan.Zero;
-        var spread = Min(Max(wait, Shortest), Longest) * (1 - (0.1 * JitterFraction(facts.JitterSeed, now.UtcTicks)));
+        var retryAfter =
+            context.RetryAfter is { } retry && retry > TimeSpan.Zero ? Min(retry, MaxInterval) : TimeSpan.Zero;
+        var spread =
+            Min(Max(wait, MinInterval), MaxInterval) * (1 - (0.1 * JitterFraction(context.JitterSeed, now.UtcTicks)));
         return NextTimeOutsideSkippedHours(
-            now + Min(Max(Max(spread, Shortest), retryAfter), Longest),
-            facts.AllowedPollRhythm,
+            now + Min(Max(Max(spread, MinInterval), retryAfter), MaxInterval),
+            context.AllowedPollRhythm,
             now
         );
     }
 
     private static TimeSpan BackoffDelay(int failures) =>
-        failures > 12 ? Longest : Min(Shortest * Math.Pow(2, failures - 1), Longest);
+        failures > 12 ? MaxInterval : Min(MinInterval * Math.Pow(2, failures - 1), MaxInterval);
 
     /// <summary>The next hour in which the feed changes, if there is one within a day.</summary>
     private static DateTimeOffset NextTimeOutsideSkippedHours(
         DateTimeOffset next,
-        FeedPollingLimits rhythm,
+        FeedPollingLimits limits,
         DateTimeOffset now
     )
     {
-        for (var at = next; at <= now + Longest; at = at.AddHours(1))
+        for (var at = next; at <= now + MaxInterval; at = at.AddHours(1))
         {
             var utc = at.UtcDateTime;
-            if (!rhythm.SkipHours.Contains(utc.Hour) && !rhythm.SkipDays.Contains(utc.DayOfWeek))
+            if (!limits.SkipHours.Contains(utc.Hour) && !limits.SkipDays.Contains(utc.DayOfWeek))
             {
                 return at;
             }

@@ -3,10 +3,10 @@ namespace NetworkBackend.Sources.Scheduling;
 /// <summary>Computes how often a source has news, and whether it is silent. Pure.</summary>
 internal static class PublishingInterval
 {
-    private const int FewestItems = 3;
+    private const int MinItems = 3;
 
     /// <summary>A source is never silent before this time.</summary>
-    private static readonly TimeSpan shortestSilence = TimeSpan.FromDays(7);
+    private static readonly TimeSpan minSilence = TimeSpan.FromDays(7);
 
     private const int TimesTheUsual = 3;
 
@@ -16,7 +16,7 @@ internal static class PublishingInterval
     public static TimeSpan? MedianIntervalBetween(IEnumerable<DateTimeOffset> times)
     {
         DateTimeOffset[] sorted = [.. times.Distinct().Order()];
-        if (sorted.Length < FewestItems)
+        if (sorted.Length < MinItems)
         {
             return null;
         }
@@ -31,7 +31,7 @@ internal static class PublishingInterval
     public static bool IsUnusuallySilent(DateTimeOffset last, TimeSpan? usual, DateTimeOffset now) =>
         usual is { } interval
         && TimeExcludingHolidays(last, now)
-            > Max(shortestSilence, interval < TimeSpan.FromDays(365) ? interval * TimesTheUsual : TimeSpan.MaxValue);
+            > Max(minSilence, interval < TimeSpan.FromDays(365) ? interval * TimesTheUsual : TimeSpan.MaxValue);
 
     /// <summary>The time between, without July and the days from 22 December to 2 January.</summary>
     private static TimeSpan TimeExcludingHolidays(DateTimeOffset from, DateTimeOffset to)

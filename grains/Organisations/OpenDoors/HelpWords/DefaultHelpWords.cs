@@ -110,11 +110,11 @@ internal static class DefaultHelpWords
     /// Adds the English texts to standard help that was stored without them. Help that a centre has reworded stays as
     /// it is.
     /// </summary>
-    public static HelpTarget WithEnglishTexts(HelpTarget stored)
+    public static HelpTarget WithEnglishTexts(HelpTarget storedTarget)
     {
-        var standard = All.SelectMany(it => it.LeadsTo).FirstOrDefault(it => (it.Title, it.Text) == (stored.Title, stored.Text));
-        return string.IsNullOrEmpty(stored.TitleInEnglish)
-            ? stored with { TitleInEnglish = standard?.TitleInEnglish, TextInEnglish = standard?.TextInEnglish }
-            : stored;
+        var standard = All.SelectMany(it => it.LeadsTo).FirstOrDefault(it => (it.Title, it.Text) == (storedTarget.Title, storedTarget.Text));
+        return string.IsNullOrEmpty(storedTarget.TitleInEnglish)
+            ? storedTarget with { TitleInEnglish = standard?.TitleInEnglish, TextInEnglish = standard?.TextInEnglish }
+            : storedTarget;
     }
 }

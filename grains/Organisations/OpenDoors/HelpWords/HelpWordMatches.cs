@@ -11,10 +11,10 @@ namespace NetworkBackend.OpenDoors.HelpWords;
 internal static class HelpWordMatches
 {
     /// <summary>In shorter words, one other letter is often another word.</summary>
-    private const int ShortestWithTypo = 6;
+    private const int MinLengthForTypo = 6;
 
     /// <summary>The most words of a search that are read.</summary>
-    private const int MostWords = 50;
+    private const int MaxWords = 50;
 
     /// <summary>
     /// The words of each help phrase with their forms, which every search needs, for as long as the phrase is in use.
@@ -26,10 +26,10 @@ internal static class HelpWordMatches
     /// </summary>
     public static ImmutableArray<HelpTarget> FindHelpForSearchText(string typed, ImmutableArray<HelpEntry> entries)
     {
-        FoundWord[] found = [.. SearchWords.Split(typed).Take(MostWords)];
-        var words = found
+        FoundWord[] foundWords = [.. SearchWords.Split(typed).Take(MaxWords)];
+        var words = foundWords
             .Select(it => it.Word)
-            .Append(string.Concat(found.Where(it => WordForms.HasNoLetters(it.Word)).Select(it => it.Word)))
+            .Append(string.Concat(foundWords.Where(it => WordForms.HasNoLetters(it.Word)).Select(it => it.Word)))
             .Where(it => it.Length > 0)
             .Distinct()
             .Select(it => new TypedWord(it, [.. WordForms.ForTextWord(it)]))
@@ -45,22 +45,22 @@ internal static class HelpWordMatches
     }
 
     /// <summary>True if all words of a phrase were typed, in any order.</summary>
-    private static bool ContainsAllWordsOfPhrase(TypedWord[] typed, string phrase)
+    private static bool ContainsAllWordsOfPhrase(TypedWord[] typedWords, string phrase)
     {
-        var wanted = phrases.GetValue(phrase, text =>
+        var wantedWords = phrases.GetValue(phrase, text =>
             [.. SearchWords.Split(text).Select(it => new HelpWord(it.Word, [.. WordForms.ForQueryWord(it.Word)]))]
         );
-        return wanted.Length > 0
-            && Array.TrueForAll(wanted, word => Array.Exists(typed, it => MatchesHelpWord(it, word)));
+        return wantedWords.Length > 0
+            && Array.TrueForAll(wantedWords, word => Array.Exists(typedWords, it => MatchesHelpWord(it, word)));
     }
 
-    private static bool MatchesHelpWord(TypedWord typed, HelpWord help) =>
-        typed.Word == help.Word
-        || help.Forms.Any(typed.Forms.Contains)
+    private static bool MatchesHelpWord(TypedWord typedWord, HelpWord help) =>
+        typedWord.Word == help.Word
+        || help.Forms.Any(typedWord.Forms.Contains)
         || (
-            help.Word.Length >= ShortestWithTypo
+            help.Word.Length >= MinLengthForTypo
             && !WordForms.HasNoLetters(help.Word)
-            && (typed.Word.StartsWith(help.Word, StringComparison.Ordinal) || IsTypo(typed.Word, help.Word))
+            && (typedWord.Word.StartsWith(help.Word, StringComparison.Ordinal) || IsTypo(typedWord.Word, help.Word))
         );
 
     /// <summary>True if one letter is wrong, missing, too many, or swapped with the next one.</summary>

@@ -16,28 +16,35 @@ internal sealed class AmendmentMerger(BlockText current)
             return new([amendment.Replacement], Conflict: null);
         }
 
-        var theirs = AlignWith(amendment.BasedOn);
-        if (ReplaceUntouchedExcerpt(amendment, theirs) is { } exact && !FindWrongSentences(amendment, [exact]).Any())
+        var baseToCurrent = AlignWith(amendment.BasedOn);
+        if (
+            ReplaceUntouchedExcerpt(amendment, baseToCurrent) is { } exact
+            && !FindWrongSentences(amendment, [exact]).Any()
+        )
         {
             return new([exact], Conflict: null);
         }
 
-        BlockMerge merge = new(amendment, theirs, ConflictPolicy.PreferAmendment);
-        var passages = merge.Edits.ToPassages();
-        var wrongSentences = FindWrongSentences(amendment, passages).ToList();
+        BlockMerge merge = new(amendment, baseToCurrent, ConflictPolicy.PreferAmendment);
+        var replacements = merge.Edits.ToPassages();
+        var wrongSentences = FindWrongSentences(amendment, replacements).ToList();
         List<AmendmentConflict> conflicts =
         [
             .. merge.Conflicts,
-            .. wrongSentences.Select(it => ConflictAbout(it, amendment, passages)),
-            .. passages.Select(it => FindListConflict(amendment, it)).OfType<AmendmentConflict>(),
+            .. wrongSentences.Select(it => ConflictAbout(it, amendment, replacements)),
+            .. replacements.Select(it => FindListConflict(amendment, it)).OfType<AmendmentConflict>(),
         ];
         if (conflicts is [])
         {
-            return new(passages, Conflict: null);
+            return new(replacements, Conflict: null);
         }
 
-        BlockMerge draft = new(amendment, theirs, new ConflictPolicy(PrefersAmendment: false, [.. wrongSentences]));
-        return new(passages, conflicts[0])
+        BlockMerge draft = new(
+            amendment,
+            baseToCurrent,
+            new ConflictPolicy(PrefersAmendment: false, [.. wrongSentences])
+        );
+        return new(replacements, conflicts[0])
         {
             Drafts = WriteDrafts(amendment, draft.Edits, conflicts),
             UnplacedTexts = [.. draft.UnplacedTexts],
@@ -56,16 +63,18 @@ internal sealed class AmendmentMerger(BlockText current)
     }
 
     /// <summary>Where nobody else has changed anything, the amendment applies to the letter, numbers and all.</summary>
-    private Replacement? ReplaceUntouchedExcerpt(AmendedExcerpt amendment, BlockAlignment theirs)
+    private Replacement? ReplaceUntouchedExcerpt(AmendedExcerpt amendment, BlockAlignment baseToCurrent)
     {
         var old = amendment.Range;
-        if (theirs.PairOfOld(old.Start) is not { IsMoved: false } first)
+        if (baseToCurrent.PairOfOld(old.Start) is not { IsMoved: false } first)
         {
             return null;
         }
 
         var range = old.ShiftedBy(first.New.Start - old.Start);
-        var isPaired = old.Positions.Zip(range.Positions).All(it => theirs.PairOfOld(it.First)?.New.Start == it.Second);
+        var isPaired = old
+            .Positions.Zip(range.Positions)
+            .All(it => baseToCurrent.PairOfOld(it.First)?.New.Start == it.Second);
         var isWhole = current.ParagraphAt(range.Start).Including(current.ParagraphAt(range.End - 1)) == range;
         var keepsStart = old.Start > 0 || range.Start == 0;
         var keepsEnd = old.End < amendment.BasedOn.Blocks.Count || range.End == current.Blocks.Count;
@@ -82,18 +91,18 @@ internal sealed class AmendmentMerger(BlockText current)
     /// Finds sentences that the result has too often. Both sides may have added one at different places, or one has
     /// moved what the other deleted, or words without a full stop have run into their new neighbour.
     /// </summary>
-    private IEnumerable<string> FindWrongSentences(AmendedExcerpt amendment, ImmutableArray<Replacement> passages)
+    private IEnumerable<string> FindWrongSentences(AmendedExcerpt amendment, ImmutableArray<Replacement> replacements)
     {
-        var gains = CountSentenceGains(passages);
+        var gains = CountSentenceGains(replacements);
         var unremoved = amendment.SentenceGains.Where(it => it.Value < 0 && !gains.ContainsKey(it.Key));
         var movedAway = unremoved.Where(it => current.CountOf(it.Key) >= amendment.BasedOn.CountOf(it.Key));
         return gains.Where(it => IsSurplus(amendment, it.Key, it.Value)).Concat(movedAway).Select(it => it.Key);
     }
 
-    private Dictionary<string, int> CountSentenceGains(ImmutableArray<Replacement> passages) =>
+    private Dictionary<string, int> CountSentenceGains(ImmutableArray<Replacement> replacements) =>
         AmendedExcerpt.CountSentenceGains(
-            passages.SelectMany(it => current[BlocksOf(it)]),
-            passages.SelectMany(it => BlockText.Of(it.Text).Blocks)
+            replacements.SelectMany(it => current[BlocksOf(it)]),
+            replacements.SelectMany(it => BlockText.Of(it.Text).Blocks)
         );
 
     private bool IsSurplus(AmendedExcerpt amendment, string sentence, int gain)
@@ -111,7 +120,7 @@ internal sealed class AmendmentMerger(BlockText current)
     private AmendmentConflict ConflictAbout(
         string sentence,
         AmendedExcerpt amendment,
-        ImmutableArray<Replacement> passages
+        ImmutableArray<Replacement> replacements
     )
     {
         var cause = amendment.SentenceGains.GetValueOrDefault(sentence) switch
@@ -120,31 +129,31 @@ internal sealed class AmendmentMerger(BlockText current)
             _ when amendment.Before.CountOf(sentence) > 0 => ConflictCause.MovedPassage,
             _ => ConflictCause.ChangedPassage,
         };
-        var near = current.PositionsBySentence[sentence].Concat(passages.SelectMany(it => BlocksOf(it).Positions));
+        var near = current.PositionsBySentence[sentence].Concat(replacements.SelectMany(it => BlocksOf(it).Positions));
         var parts =
             from position in near
             from part in current.SentencesAt(position)
             where sentence.Contains(part, StringComparison.Ordinal)
             let offset = current.Text.IndexOf(part, current.Blocks[position].From, StringComparison.Ordinal)
             select new AmendmentConflict(ExpectedText: "", part, offset, cause);
-        return parts.FirstOrDefault() ?? new(ExpectedText: "", CurrentText: "", passages[0].From, cause);
+        return parts.FirstOrDefault() ?? new(ExpectedText: "", CurrentText: "", replacements[0].From, cause);
     }
 
-    private AmendmentConflict? FindListConflict(AmendedExcerpt amendment, Replacement passage)
+    private AmendmentConflict? FindListConflict(AmendedExcerpt amendment, Replacement replacement)
     {
         // A list that loses its introduction continues the paragraph above it.
-        var from = Math.Min(passage.From, current.OffsetOf(current.ParagraphAt(BlocksOf(passage).Start - 1)));
-        var before = current.Text[from..passage.To];
-        var merged = Replacements.Apply(current.Text, from, passage.To, [passage]);
+        var from = Math.Min(replacement.From, current.OffsetOf(current.ParagraphAt(BlocksOf(replacement).Start - 1)));
+        var before = current.Text[from..replacement.To];
+        var merged = Replacements.Apply(current.Text, from, replacement.To, [replacement]);
         var mixed = IntroducedList.FindWithMismatchedIntroduction(merged, amendment.After.Text, before);
         if (mixed.FirstOrDefault() is not { } list)
         {
             return null;
         }
 
-        var found = IntroducedList.FindAllIn(before).FirstOrDefault(list.SharesIntroductionOrItem)?.Passage;
-        var offset = found is null ? passage.From : from + found.From;
-        return new(ExpectedText: "", found?.Text ?? "", offset, ConflictCause.ListIntroduction);
+        var segment = IntroducedList.FindAllIn(before).FirstOrDefault(list.SharesIntroductionOrItem)?.Passage;
+        var offset = segment is null ? replacement.From : from + segment.From;
+        return new(ExpectedText: "", segment?.Text ?? "", offset, ConflictCause.ListIntroduction);
     }
 
     private ImmutableArray<Replacement> WriteDrafts(
@@ -159,18 +168,22 @@ internal sealed class AmendmentMerger(BlockText current)
         }
 
         var drafts = edits.ToPassages().Select(it => FindListConflict(amendment, it) is null ? it : Unchanged(it));
-        ImmutableArray<Replacement> passages = [.. drafts];
+        ImmutableArray<Replacement> replacements = [.. drafts];
 
         // Half of a move would lose or double a sentence.
-        var isSound = CountSentenceGains(passages).All(it => IsIntended(it.Key, it.Value));
-        return isSound ? passages : [.. passages.Select(Unchanged)];
+        var isSound = CountSentenceGains(replacements).All(it => IsIntended(it.Key, it.Value));
+        return isSound ? replacements : [.. replacements.Select(Unchanged)];
 
         bool IsIntended(string sentence, int gain) =>
             Math.Sign(gain) == Math.Sign(amendment.SentenceGains.GetValueOrDefault(sentence));
 
-        Replacement Unchanged(Replacement passage) => passage with { Text = current.Text[passage.From..passage.To] };
+        Replacement Unchanged(Replacement replacement) =>
+            replacement with
+            {
+                Text = current.Text[replacement.From..replacement.To],
+            };
     }
 
-    private BlockRange BlocksOf(Replacement passage) =>
-        new(current.CountBlocksBefore(passage.From), current.CountBlocksBefore(passage.To));
+    private BlockRange BlocksOf(Replacement replacement) =>
+        new(current.CountBlocksBefore(replacement.From), current.CountBlocksBefore(replacement.To));
 }

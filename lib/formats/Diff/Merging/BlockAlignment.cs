@@ -231,12 +231,12 @@ internal sealed class BlockAlignment
 
         foreach (var (old, written) in before.Positions.Zip(after.Positions))
         {
-            var was = Before.Blocks[old];
+            var previousBlock = Before.Blocks[old];
             var current = After.Blocks[written];
-            if (was.IsItem == current.IsItem && was.IsHeading == current.IsHeading)
+            if (previousBlock.IsItem == current.IsItem && previousBlock.IsHeading == current.IsHeading)
             {
                 var sharesSentence = Before.SentencesAt(old).Intersect(After.SentencesAt(written)).Any();
-                var isSimilar = sharesSentence || WordSet.Of(was.Body).Resembles(WordSet.Of(current.Body));
+                var isSimilar = sharesSentence || WordSet.Of(previousBlock.Body).Resembles(WordSet.Of(current.Body));
                 Store(new(BlockRange.Of(old), BlockRange.Of(written)) { IsRewritten = !keepsCount || !isSimilar });
             }
         }

@@ -39,10 +39,10 @@ internal sealed class BlockEdits(BlockText current)
     }
 
     /// <summary>Replaces the blocks in a range of characters. An empty range inserts between two blocks.</summary>
-    public void Rewrite(Replacement passage)
+    public void Rewrite(Replacement replacement)
     {
-        BlockRange range = new(current.CountBlocksBefore(passage.From), current.CountBlocksBefore(passage.To));
-        var blocks = BlockText.Of(passage.Text).Blocks;
+        BlockRange range = new(current.CountBlocksBefore(replacement.From), current.CountBlocksBefore(replacement.To));
+        var blocks = BlockText.Of(replacement.Text).Blocks;
         if (range.Count > 0)
         {
             Replace(range, blocks);

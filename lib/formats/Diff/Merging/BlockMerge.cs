@@ -6,19 +6,19 @@ namespace NetworkBackend.Shared.Texts.Merging;
 internal sealed class BlockMerge
 {
     private readonly AmendedExcerpt _mine;
-    private readonly BlockAlignment _theirs;
+    private readonly BlockAlignment _baseToCurrent;
     private readonly ConflictPolicy _policy;
 
     /// <summary>The merged blocks that the amendment moves, by their position in its proposal.</summary>
     private readonly Dictionary<int, (BlockPair Current, List<MarkdownBlock> Blocks)> _moved = [];
 
-    /// <param name="theirs">The amendment's base and the current text.</param>
-    public BlockMerge(AmendedExcerpt mine, BlockAlignment theirs, ConflictPolicy policy)
+    /// <param name="baseToCurrent">The amendment's base and the current text.</param>
+    public BlockMerge(AmendedExcerpt mine, BlockAlignment baseToCurrent, ConflictPolicy policy)
     {
         _mine = mine;
-        _theirs = theirs;
+        _baseToCurrent = baseToCurrent;
         _policy = policy;
-        Edits = new(theirs.After);
+        Edits = new(baseToCurrent.After);
         MergeAffectedBlocks();
         PlaceAddedAndMovedBlocks();
     }
@@ -30,7 +30,7 @@ internal sealed class BlockMerge
     /// <summary>The proposed paragraphs that have lost their place.</summary>
     public List<string> UnplacedTexts { get; } = [];
 
-    private BlockText Current => _theirs.After;
+    private BlockText Current => _baseToCurrent.After;
 
     private void MergeAffectedBlocks()
     {
@@ -50,7 +50,7 @@ internal sealed class BlockMerge
     private BlockRange WithJoinedBlocks(BlockRange range)
     {
         int[] ends = [range.Start, range.End - 1];
-        var pairs = ends.Select(_mine.PairOfOld).Concat(ends.Select(_theirs.PairOfOld)).OfType<BlockPair>();
+        var pairs = ends.Select(_mine.PairOfOld).Concat(ends.Select(_baseToCurrent.PairOfOld)).OfType<BlockPair>();
         var wider = pairs.Aggregate(range, (all, pair) => all.Including(pair.Old));
         return wider == range ? range : WithJoinedBlocks(wider);
     }
@@ -58,8 +58,8 @@ internal sealed class BlockMerge
     private void MergeBlocks(BlockRange original)
     {
         var proposed = original.Positions.SelectMany(_mine.ProposedFor).ToList();
-        var found = original.Positions.Select(_theirs.PairOfOld).OfType<BlockPair>().Distinct().ToList();
-        if (found is [])
+        var pairs = original.Positions.Select(_baseToCurrent.PairOfOld).OfType<BlockPair>().Distinct().ToList();
+        if (pairs is [])
         {
             ReportMissing(original, proposed);
             return;
@@ -67,41 +67,41 @@ internal sealed class BlockMerge
 
         var move = original.Positions.Select(_mine.PairOfOld).FirstOrDefault(it => it is { IsMoved: true });
         var movesOnlyPart = move is not null && move.Old != original;
-        if ((movesOnlyPart ? ConflictCause.MovedPassage : FindObstacle(found, proposed, move)) is { } cause)
+        if ((movesOnlyPart ? ConflictCause.MovedPassage : FindObstacle(pairs, proposed, move)) is { } cause)
         {
-            foreach (var pair in found)
+            foreach (var pair in pairs)
             {
                 Report(cause, pair);
-                var preferred = pair == found[0] ? proposed : [];
+                var preferred = pair == pairs[0] ? proposed : [];
                 Edits.Replace(pair.New, _policy.PrefersAmendment ? preferred : Current[pair.New]);
             }
 
             return;
         }
 
-        var whole = found[0] with { Old = original, New = found[0].New.Including(found[^1].New) };
-        var merged = MergeSentences(whole, proposed);
-        Edits.Replace(whole.New, merged);
+        var wholePair = pairs[0] with { Old = original, New = pairs[0].New.Including(pairs[^1].New) };
+        var merged = MergeSentences(wholePair, proposed);
+        Edits.Replace(wholePair.New, merged);
         if (move is not null)
         {
-            _moved[move.New.Start] = (whole, merged);
+            _moved[move.New.Start] = (wholePair, merged);
         }
     }
 
     /// <summary>Why the blocks cannot be merged sentence by sentence; null if they can.</summary>
-    private ConflictCause? FindObstacle(List<BlockPair> found, List<MarkdownBlock> proposed, BlockPair? move)
+    private ConflictCause? FindObstacle(List<BlockPair> pairs, List<MarkdownBlock> proposed, BlockPair? move)
     {
-        var areApart = found.Zip(found.Skip(1)).Any(it => it.First.New.End != it.Second.New.Start);
-        var deletesMovedBlock = proposed is [] && found.Exists(it => it.IsMoved);
+        var areApart = pairs.Zip(pairs.Skip(1)).Any(it => it.First.New.End != it.Second.New.Start);
+        var deletesMovedBlock = proposed is [] && pairs.Exists(it => it.IsMoved);
         if (areApart || deletesMovedBlock)
         {
             return ConflictCause.MovedPassage;
         }
 
         var wanted = BlockText.JoinWithoutMarker(proposed);
-        var isAlreadySo = wanted == BlockText.JoinWithoutMarker(Current[found[0].New]);
-        var changesOnlyMarker = move is null && wanted == BlockText.JoinWithoutMarker(_mine.BasedOn[found[0].Old]);
-        var meetsOtherText = found.Exists(it => it.IsRewritten) && !isAlreadySo && !changesOnlyMarker;
+        var isAlreadySo = wanted == BlockText.JoinWithoutMarker(Current[pairs[0].New]);
+        var changesOnlyMarker = move is null && wanted == BlockText.JoinWithoutMarker(_mine.BasedOn[pairs[0].Old]);
+        var meetsOtherText = pairs.Exists(it => it.IsRewritten) && !isAlreadySo && !changesOnlyMarker;
         return meetsOtherText ? ConflictCause.ChangedPassage : null;
     }
 
@@ -173,7 +173,7 @@ internal sealed class BlockMerge
     {
         var previous = (_mine.PairOfNew(added.Start - 1)?.Old.End ?? _mine.Range.Start) - 1;
         var next = _mine.PairOfNew(added.End)?.Old.Start ?? _mine.Range.End;
-        var place = AdditionPlace.Find(_theirs, previous, next, _mine.After[added]);
+        var place = AdditionPlace.Find(_baseToCurrent, previous, next, _mine.After[added]);
         var earlier = IndexNewSentencesAt(place);
         List<MarkdownBlock> pending = [];
         foreach (var position in added.Positions)
@@ -210,7 +210,7 @@ internal sealed class BlockMerge
         var near = new BlockRange(start, Current.Blocks.Count).Positions;
         return Current.IndexSentences(near.TakeWhile(it => it < place.EarlierAdditions.End || IsNew(it)).Where(IsNew));
 
-        bool IsNew(int position) => _theirs.PairOfNew(position) is null or { IsRewritten: true };
+        bool IsNew(int position) => _baseToCurrent.PairOfNew(position) is null or { IsRewritten: true };
     }
 
     /// <summary>Keeps the longer of two additions if it contains the other, and returns its position.</summary>
@@ -262,12 +262,12 @@ internal sealed class BlockMerge
     private bool HasArrived(BlockPair block, AdditionPlace place)
     {
         var between = new BlockRange(place.EarlierAdditions.End, place.EarlierAdditions.End).Including(block.New);
-        return between.Positions.All(it => _theirs.PairOfNew(it) is null or { IsMoved: true });
+        return between.Positions.All(it => _baseToCurrent.PairOfNew(it) is null or { IsMoved: true });
     }
 
     private void ReportMissing(BlockRange original, List<MarkdownBlock> proposed)
     {
-        var lookalikes = _theirs.LookalikesOf(original.Start);
+        var lookalikes = _baseToCurrent.LookalikesOf(original.Start);
         foreach (var position in lookalikes)
         {
             Report(ConflictCause.SimilarParagraphs, new BlockPair(original, BlockRange.Of(position)));
@@ -275,7 +275,7 @@ internal sealed class BlockMerge
 
         if (lookalikes is [] && proposed is not [])
         {
-            var position = AdditionPlace.PositionAfter(_theirs, original.Start);
+            var position = AdditionPlace.PositionAfter(_baseToCurrent, original.Start);
             ReportUnplaced(_mine.BasedOn.TextOf(original), proposed, position);
         }
     }

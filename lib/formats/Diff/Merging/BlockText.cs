@@ -101,17 +101,17 @@ internal sealed partial class BlockText
     public int CountOf(string sentence) => PositionsBySentence[sentence].Count();
 
     /// <summary>The text with passages replaced. An emptied passage takes its empty line along.</summary>
-    public string With(IEnumerable<Replacement> passages)
+    public string With(IEnumerable<Replacement> replacements)
     {
-        var text = Replacements.Apply(Text, [.. passages.Select(WithGapIfEmptied)]).TrimEnd('\n');
+        var text = Replacements.Apply(Text, [.. replacements.Select(WithGapIfEmptied)]).TrimEnd('\n');
         var endsWithLineFeed = text.Length > 0 && Text is "" or [.., '\n'];
         return endsWithLineFeed ? $"{text}\n" : text;
     }
 
-    private Replacement WithGapIfEmptied(Replacement passage)
+    private Replacement WithGapIfEmptied(Replacement replacement)
     {
-        var nextStart = Text.Length - Text.AsSpan(passage.To).TrimStart('\n').Length;
-        return passage.Text.Length == 0 ? passage with { To = nextStart } : passage;
+        var nextStart = Text.Length - Text.AsSpan(replacement.To).TrimStart('\n').Length;
+        return replacement.Text.Length == 0 ? replacement with { To = nextStart } : replacement;
     }
 
     private static List<MarkdownBlock> ReadBlocks(string text)

@@ -24,9 +24,9 @@ internal static class ListNumbering
         foreach (var positions in FindLists(blocks))
         {
             var items = positions.ConvertAll(it => blocks[it]);
-            var kept = items.FindAll(it => ReferenceEquals(it.Source, currentText));
-            var first = kept.FirstOrDefault() ?? items[0];
-            if (first.ListStart is not { } start || kept.Exists(it => !it.IsCounted) || HasOutlier(items, start))
+            var keptBlocks = items.FindAll(it => ReferenceEquals(it.Source, currentText));
+            var first = keptBlocks.FirstOrDefault() ?? items[0];
+            if (first.ListStart is not { } start || keptBlocks.Exists(it => !it.IsCounted) || HasOutlier(items, start))
             {
                 continue;
             }

@@ -37,15 +37,15 @@ internal static class SentenceMerge
             var start = amendedSlot.FirstOrDefault()?.From ?? end;
             end = amendedSlot.LastOrDefault()?.To ?? end;
 
-            var wanted = WithoutExcludedSentences(mine.SegmentsBySlot[slot], original, policy);
-            var result = MergeSlot(original, wanted, amendedSlot);
-            var isGoneInBoth = amendedSlot.Count == 0 && wanted.Count == 0;
+            var wantedSegments = WithoutExcludedSentences(mine.SegmentsBySlot[slot], original, policy);
+            var result = MergeSlot(original, wantedSegments, amendedSlot);
+            var isGoneInBoth = amendedSlot.Count == 0 && wantedSegments.Count == 0;
             if (result is null || (isGoneInBoth && mine.MovedSlots.Contains(slot) != theirs.MovedSlots.Contains(slot)))
             {
                 conflict ??= new(JoinSegments(original), current[start..end], start);
             }
 
-            merged.AddRange(result ?? (policy.PrefersAmendment ? wanted : amendedSlot));
+            merged.AddRange(result ?? (policy.PrefersAmendment ? wantedSegments : amendedSlot));
         }
 
         return (JoinSegments(merged), conflict);

@@ -48,7 +48,7 @@ internal static class MarkdownBlocks
             Quote quote => RenderLines(quote.Blocks, apart: true).Select(line => line.Length == 0 ? ">" : $"> {line}"),
             ItemListBlock listing => RenderListItems(listing, other),
             CodeBlock codeBlock => RenderCodeBlock(codeBlock.Text),
-            TableBlock grid => RenderTable(grid),
+            TableBlock table => RenderTable(table),
             _ => ["___"],
         };
 
@@ -90,11 +90,11 @@ internal static class MarkdownBlocks
         return [fence, .. text.Split('\n'), fence];
     }
 
-    private static IEnumerable<string> RenderTable(TableBlock grid) =>
+    private static IEnumerable<string> RenderTable(TableBlock table) =>
         [
-            RenderTableRow(grid.Rows[0].Select(it => grid.HasHeader ? MarkdownInlines.RenderInCell(it) : "")),
-            RenderTableRow(grid.Rows[0].Select(_ => "---")),
-            .. grid.BodyRows.Select(row => RenderTableRow(row.Select(MarkdownInlines.RenderInCell))),
+            RenderTableRow(table.Rows[0].Select(it => table.HasHeader ? MarkdownInlines.RenderInCell(it) : "")),
+            RenderTableRow(table.Rows[0].Select(_ => "---")),
+            .. table.BodyRows.Select(row => RenderTableRow(row.Select(MarkdownInlines.RenderInCell))),
         ];
 
     private static string RenderTableRow(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";

@@ -9,17 +9,17 @@ namespace NetworkBackend.Shared.Exports.Markup;
 internal static partial class MarkdownInlines
 {
     /// <summary>The lines of a paragraph, escaped so that none starts another kind of block.</summary>
-    public static IEnumerable<string> RenderLines(ImmutableArray<Inline> words) =>
-        SplitAndEscapeLines(RenderOrDropBrokenEmphasis(words));
+    public static IEnumerable<string> RenderLines(ImmutableArray<Inline> inlines) =>
+        SplitAndEscapeLines(RenderOrDropBrokenEmphasis(inlines));
 
     /// <summary>
     /// Removes line breaks before the round-trip check, because emphasis can be valid next to a line break but not next
     /// to a space.
     /// </summary>
-    public static string RenderOnOneLine(ImmutableArray<Inline> words) =>
-        RenderOrDropBrokenEmphasis(WithoutLineBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
+    public static string RenderOnOneLine(ImmutableArray<Inline> inlines) =>
+        RenderOrDropBrokenEmphasis(WithoutLineBreaks(inlines)).Replace('\n', ' ').Trim(' ', '\t');
 
-    public static string RenderInCell(ImmutableArray<Inline> words) => RenderOnOneLine(WithoutPipesInCode(words));
+    public static string RenderInCell(ImmutableArray<Inline> inlines) => RenderOnOneLine(WithoutPipesInCode(inlines));
 
     public static int LongestRunOfTicks(string text) =>
         BacktickRunPattern().Matches(text).Select(it => it.Length).DefaultIfEmpty(0).Max();
@@ -28,17 +28,17 @@ internal static partial class MarkdownInlines
     /// Checks by a round trip that emphasis is parsed correctly. Some combinations of markers and letters are not; then
     /// the text is written without emphasis.
     /// </summary>
-    private static string RenderOrDropBrokenEmphasis(ImmutableArray<Inline> words)
+    private static string RenderOrDropBrokenEmphasis(ImmutableArray<Inline> inlines)
     {
-        var written = Render(words);
-        return !words.Any(PlainInlines.HasEmphasis) || SurvivesRoundTrip(written, words)
+        var written = Render(inlines);
+        return !inlines.Any(PlainInlines.HasEmphasis) || SurvivesRoundTrip(written, inlines)
             ? written
-            : Render(InlineConverter.TrimBlankEnds(PlainInlines.RemoveEmphasis(words)));
+            : Render(InlineConverter.TrimBlankEnds(PlainInlines.RemoveEmphasis(inlines)));
     }
 
-    private static bool SurvivesRoundTrip(string written, ImmutableArray<Inline> words) =>
+    private static bool SurvivesRoundTrip(string written, ImmutableArray<Inline> inlines) =>
         PassageParser.Parse(string.Join('\n', SplitAndEscapeLines(written)), 2, "") is [Paragraph read]
-        && PlainText.Of(read.Inlines) == PlainText.Of(words);
+        && PlainText.Of(read.Inlines) == PlainText.Of(inlines);
 
     private static IEnumerable<string> SplitAndEscapeLines(string written) =>
         written
@@ -47,26 +47,28 @@ internal static partial class MarkdownInlines
             .Where(it => it.Length > 0)
             .Select(it => BlockStartPattern().Replace(it, @"${before}\${mark}", 1));
 
-    private static string Render(ImmutableArray<Inline> words) =>
-        string.Concat(words.Select((it, index) => Render(it, index < words.Length - 1 ? words[index + 1] : null)));
+    private static string Render(ImmutableArray<Inline> inlines) =>
+        string.Concat(
+            inlines.Select((it, index) => Render(it, index < inlines.Length - 1 ? inlines[index + 1] : null))
+        );
 
     private static string Render(Inline inline, Inline? next) =>
         inline switch
         {
-            TextInline words when next is Link && words.Text.EndsWith('!') =>
-                $@"{MarkdownEscapes.Escape(words.Text[..^1])}\!",
+            TextInline text when next is Link && text.Text.EndsWith('!') =>
+                $@"{MarkdownEscapes.Escape(text.Text[..^1])}\!",
 
             // A backtick directly before code would count as part of its opening run, even if it is escaped.
-            TextInline words when next is Code && words.Text.EndsWith('`') =>
-                $"{MarkdownEscapes.Escape(words.Text[..^1])}&#96;",
+            TextInline text when next is Code && text.Text.EndsWith('`') =>
+                $"{MarkdownEscapes.Escape(text.Text[..^1])}&#96;",
             Code code when next is Code => Render(new TextInline(code.Text), next),
-            TextInline words => MarkdownEscapes.Escape(words.Text),
+            TextInline text => MarkdownEscapes.Escape(text.Text),
             Code code => RenderCodeSpan(code.Text),
             Link link => link.Inlines is [TextInline { Text: var text }]
             && (text == link.Url || IsEmailAutolink(text, link.Url))
                 ? $"<{text}>"
                 : $"[{Render(link.Inlines)}]({EscapeLinkDestination(link.Url)})",
-            EmphasisedInline marked => RenderEmphasis(marked),
+            EmphasisedInline emphasised => RenderEmphasis(emphasised),
             _ => "\\\n",
         };
 
@@ -75,9 +77,9 @@ internal static partial class MarkdownInlines
         && Ascii.IsValid(text)
         && EmailAddressFinder.FindIn(text).SequenceEqual([(0, text.Length)]);
 
-    private static string RenderEmphasis(EmphasisedInline marked)
+    private static string RenderEmphasis(EmphasisedInline emphasised)
     {
-        var mark = marked.Emphasis switch
+        var mark = emphasised.Emphasis switch
         {
             EmphasisKind.Emphasis => "*",
             EmphasisKind.Strong => "**",
@@ -87,7 +89,7 @@ internal static partial class MarkdownInlines
             EmphasisKind.Subscript => "~",
             _ => "^",
         };
-        return $"{mark}{Render(marked.Inlines)}{mark}";
+        return $"{mark}{Render(emphasised.Inlines)}{mark}";
     }
 
     /// <summary>
@@ -113,13 +115,13 @@ internal static partial class MarkdownInlines
         return safe.AsSpan().ContainsAny("() ") ? $"<{safe}>" : safe;
     }
 
-    private static ImmutableArray<Inline> WithoutLineBreaks(ImmutableArray<Inline> words) =>
+    private static ImmutableArray<Inline> WithoutLineBreaks(ImmutableArray<Inline> inlines) =>
         [
-            .. words.Select(inline =>
+            .. inlines.Select(inline =>
                 inline switch
                 {
                     LineBreak => new TextInline(" "),
-                    EmphasisedInline marked => marked with { Inlines = WithoutLineBreaks(marked.Inlines) },
+                    EmphasisedInline emphasised => emphasised with { Inlines = WithoutLineBreaks(emphasised.Inlines) },
                     Link link => link with { Inlines = WithoutLineBreaks(link.Inlines) },
                     _ => inline,
                 }
@@ -129,13 +131,13 @@ internal static partial class MarkdownInlines
     /// <summary>
     /// A pipe ends a table cell even within code, where it cannot be escaped. Such code becomes plain text.
     /// </summary>
-    private static ImmutableArray<Inline> WithoutPipesInCode(ImmutableArray<Inline> words) =>
+    private static ImmutableArray<Inline> WithoutPipesInCode(ImmutableArray<Inline> inlines) =>
         [
-            .. words.Select(inline =>
+            .. inlines.Select(inline =>
                 inline switch
                 {
                     Code { Text: var text } when text.Contains('|', StringComparison.Ordinal) => new TextInline(text),
-                    EmphasisedInline marked => marked with { Inlines = WithoutPipesInCode(marked.Inlines) },
+                    EmphasisedInline emphasised => emphasised with { Inlines = WithoutPipesInCode(emphasised.Inlines) },
                     Link link => link with { Inlines = WithoutPipesInCode(link.Inlines) },
                     _ => inline,
                 }

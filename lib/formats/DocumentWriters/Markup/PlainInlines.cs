@@ -8,10 +8,10 @@ internal static class PlainInlines
     public static bool HasEmphasis(Inline inline) =>
         inline is EmphasisedInline || (inline is Link link && link.Inlines.Any(HasEmphasis));
 
-    public static ImmutableArray<Inline> RemoveEmphasis(ImmutableArray<Inline> words)
+    public static ImmutableArray<Inline> RemoveEmphasis(ImmutableArray<Inline> inlines)
     {
         List<Inline> unmarked = [];
-        foreach (var inline in words.SelectMany(UnwrapEmphasis))
+        foreach (var inline in inlines.SelectMany(UnwrapEmphasis))
         {
             if (inline is TextInline next && unmarked is [.., TextInline last])
             {
@@ -29,7 +29,7 @@ internal static class PlainInlines
     private static IEnumerable<Inline> UnwrapEmphasis(Inline inline) =>
         inline switch
         {
-            EmphasisedInline marked => marked.Inlines.SelectMany(UnwrapEmphasis),
+            EmphasisedInline emphasised => emphasised.Inlines.SelectMany(UnwrapEmphasis),
             Link link => [link with { Inlines = RemoveEmphasis(link.Inlines) }],
             _ => [inline],
         };

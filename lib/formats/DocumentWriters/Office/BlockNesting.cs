@@ -22,12 +22,12 @@ internal sealed record BlockNesting(
 )
 {
     /// <summary>The maximum indentation: half the page, so that deeply nested blocks stay readable.</summary>
-    private const int MostRight = 4_500;
+    private const int MaxIndent = 4_500;
 
     public static BlockNesting TopLevel { get; } =
         new(0, QuoteIndent: null, 0, ListNumberingId: null, IsOrdered: false, IsTight: false);
 
-    public BlockNesting IndentedBy(int step) => this with { Indent = Math.Min(Indent + step, MostRight) };
+    public BlockNesting IndentedBy(int step) => this with { Indent = Math.Min(Indent + step, MaxIndent) };
 
     /// <summary>The position within a quotation here.</summary>
     public BlockNesting InQuote()

@@ -28,7 +28,7 @@ internal static class CoreProperties
                 new XAttribute(XNamespace.Xmlns + "xsi", schema),
                 new XElement(dublin + "title", model.Title),
                 .. OptionalElement(dublin + "creator", model.AuthorName),
-                new XElement(dublin + "language", model.Wording.LanguageTag),
+                new XElement(dublin + "language", model.Phrases.LanguageTag),
                 .. OptionalElement(core + "lastModifiedBy", model.AuthorName),
                 TimeElement("created", at),
                 TimeElement("modified", at),

@@ -9,7 +9,7 @@ namespace NetworkBackend.Shared.Exports.Office;
 /// <summary>Renders blocks as styled paragraphs and tables.</summary>
 internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
 {
-    private readonly OfficeInlines _words = new(links);
+    private readonly OfficeInlines _inlines = new(links);
     private int _bookmarks;
 
     public IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks) => Render(blocks, BlockNesting.TopLevel);
@@ -17,13 +17,13 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
     /// <summary>
     /// Only the first block of a list item has its number. If that block cannot have one, an empty paragraph gets it.
     /// </summary>
-    private IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks, BlockNesting layout)
+    private IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks, BlockNesting nesting)
     {
-        var here = layout;
-        if (layout.ListNumberingId is not null && blocks is not [Passages.Paragraph, ..])
+        var here = nesting;
+        if (nesting.ListNumberingId is not null && blocks is not [Passages.Paragraph, ..])
         {
-            yield return new Paragraph(ParagraphFormatter.PropertiesFor(layout, null));
-            here = layout with { ListNumberingId = null };
+            yield return new Paragraph(ParagraphFormatter.PropertiesFor(nesting, null));
+            here = nesting with { ListNumberingId = null };
         }
 
         foreach (var block in blocks)
@@ -37,55 +37,55 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
         }
     }
 
-    private IEnumerable<OpenXmlElement> Render(Block block, BlockNesting layout) =>
+    private IEnumerable<OpenXmlElement> Render(Block block, BlockNesting nesting) =>
         block switch
         {
-            Heading heading => [RenderHeading(heading, layout)],
+            Heading heading => [RenderHeading(heading, nesting)],
             Passages.Paragraph paragraph =>
             [
-                new Paragraph([ParagraphFormatter.PropertiesFor(layout, null), .. _words.Render(paragraph.Inlines)]),
+                new Paragraph([ParagraphFormatter.PropertiesFor(nesting, null), .. _inlines.Render(paragraph.Inlines)]),
             ],
-            Quote quote => Render(quote.Blocks, layout.InQuote()),
-            ItemListBlock listing => RenderListItems(listing, layout),
+            Quote quote => Render(quote.Blocks, nesting.InQuote()),
+            ItemListBlock listing => RenderListItems(listing, nesting),
             CodeBlock codeBlock =>
             [
                 new Paragraph([
-                    ParagraphFormatter.PropertiesFor(layout, "CodeBlock"),
+                    ParagraphFormatter.PropertiesFor(nesting, "CodeBlock"),
                     .. RenderCodeLines(codeBlock.Text),
                 ]),
             ],
-            TableBlock grid => new OfficeTable(_words).RenderWithSpacerParagraph(grid, layout),
-            _ => [new Paragraph(ParagraphFormatter.PropertiesFor(layout, "Rule"))],
+            TableBlock table => new OfficeTable(_inlines).RenderWithSpacerParagraph(table, nesting),
+            _ => [new Paragraph(ParagraphFormatter.PropertiesFor(nesting, "Rule"))],
         };
 
-    private Paragraph RenderHeading(Heading heading, BlockNesting layout)
+    private Paragraph RenderHeading(Heading heading, BlockNesting nesting)
     {
         var number = (++_bookmarks).ToString(CultureInfo.InvariantCulture);
         return new([
             ParagraphFormatter.PropertiesFor(
-                layout with
+                nesting with
                 {
                     ListNumberingId = null,
                 },
                 string.Create(CultureInfo.InvariantCulture, $"Heading{heading.Level - 1}")
             ),
             new BookmarkStart { Id = number, Name = OfficeContents.BookmarkNameOf(heading) },
-            .. _words.Render(heading.Inlines),
+            .. _inlines.Render(heading.Inlines),
             new BookmarkEnd { Id = number },
         ]);
     }
 
-    private IEnumerable<OpenXmlElement> RenderListItems(ItemListBlock list, BlockNesting layout)
+    private IEnumerable<OpenXmlElement> RenderListItems(ItemListBlock list, BlockNesting nesting)
     {
-        var inside = layout.IndentedBy(OfficeLists.Step) with
+        var inside = nesting.IndentedBy(OfficeLists.Step) with
         {
-            ListDepth = layout.ListDepth + 1,
+            ListDepth = nesting.ListDepth + 1,
             IsOrdered = list.IsOrdered,
             IsTight = !list.IsLoose,
             ListNumberingId = lists.Add(
                 list.IsOrdered,
                 list.StartNumber,
-                Math.Min(layout.ListDepth, OfficeLists.Deepest)
+                Math.Min(nesting.ListDepth, OfficeLists.MaxLevel)
             ),
         };
         return list.Items.SelectMany(it => Render(it, inside));

@@ -24,7 +24,7 @@ internal static class OfficeContents
             new SdtContentDocPartObject(new DocPartGallery { Val = "Table of Contents" }, new DocPartUnique())
         );
         var content = new SdtContentBlock([
-            OfficeParagraphs.CreateStyled("TOCHeading", model.Wording.ContentsHeading),
+            OfficeParagraphs.CreateStyled("TOCHeading", model.Phrases.ContentsHeading),
             .. RenderEntries(model.ContentsHeadings),
         ]);
         return [new SdtBlock(properties, content)];

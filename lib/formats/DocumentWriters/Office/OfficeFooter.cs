@@ -6,13 +6,13 @@ namespace NetworkBackend.Shared.Exports.Office;
 /// <summary>The page size, and a footer with the page number and the number of pages.</summary>
 internal static class OfficeFooter
 {
-    public static Footer CreateFooter(DocumentPhrases wording) =>
+    public static Footer CreateFooter(DocumentPhrases phrases) =>
         new(
             new Paragraph([
                 new ParagraphProperties(new ParagraphStyleId { Val = "Footer" }),
-                OfficeParagraphs.CreateRun($"{wording.PageLabel} "),
+                OfficeParagraphs.CreateRun($"{phrases.PageLabel} "),
                 .. FieldRuns("PAGE"),
-                OfficeParagraphs.CreateRun($" {wording.PageCountSeparator} "),
+                OfficeParagraphs.CreateRun($" {phrases.PageCountSeparator} "),
                 .. FieldRuns("NUMPAGES"),
             ])
         );

@@ -8,9 +8,10 @@ namespace NetworkBackend.Shared.Exports.Office;
 internal sealed class OfficeInlines(OfficeLinks links)
 {
     /// <summary>The maximum length of a URL in a hyperlink. Longer ones are rendered as text only.</summary>
-    private const int LongestAddress = 2_000;
+    private const int MaxAddressLength = 2_000;
 
-    public IEnumerable<OpenXmlElement> Render(ImmutableArray<Inline> words) => words.SelectMany(it => Render(it, []));
+    public IEnumerable<OpenXmlElement> Render(ImmutableArray<Inline> inlines) =>
+        inlines.SelectMany(it => Render(it, []));
 
     private IEnumerable<OpenXmlElement> Render(
         Inline inline,
@@ -19,16 +20,16 @@ internal sealed class OfficeInlines(OfficeLinks links)
     ) =>
         inline switch
         {
-            TextInline words =>
+            TextInline text =>
             [
-                CreateRun(OfficeParagraphs.CreateText(words.Text.Replace('\n', ' ').Replace('\t', ' ')), marks, style),
+                CreateRun(OfficeParagraphs.CreateText(text.Text.Replace('\n', ' ').Replace('\t', ' ')), marks, style),
             ],
             Code code => [CreateRun(OfficeParagraphs.CreateText(code.Text.Replace('\t', ' ')), marks, "Code")],
             LineBreak => [CreateRun(new Break(), marks, style)],
-            EmphasisedInline marked => marked.Inlines.SelectMany(word =>
-                Render(word, marks.Add(marked.Emphasis), style)
+            EmphasisedInline emphasised => emphasised.Inlines.SelectMany(word =>
+                Render(word, marks.Add(emphasised.Emphasis), style)
             ),
-            Link { Url.Length: > LongestAddress } link => link.Inlines.SelectMany(word => Render(word, marks, style)),
+            Link { Url.Length: > MaxAddressLength } link => link.Inlines.SelectMany(word => Render(word, marks, style)),
             Link link =>
             [
                 new Hyperlink(link.Inlines.SelectMany(word => Render(word, marks, "Hyperlink")))

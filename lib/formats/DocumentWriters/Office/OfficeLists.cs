@@ -11,7 +11,7 @@ namespace NetworkBackend.Shared.Exports.Office;
 internal sealed class OfficeLists
 {
     /// <summary>The deepest list level. Lists nested deeper use the same numbering.</summary>
-    public const int Deepest = 8;
+    public const int MaxLevel = 8;
 
     /// <summary>The indentation of each level, in twentieths of a point.</summary>
     public const int Step = 425;
@@ -55,7 +55,7 @@ internal sealed class OfficeLists
     private static AbstractNum CreateAbstractNumbering(int kind, Func<int, Level> level) =>
         new([
             new MultiLevelType { Val = MultiLevelValues.HybridMultilevel },
-            .. Enumerable.Range(0, Deepest + 1).Select(level),
+            .. Enumerable.Range(0, MaxLevel + 1).Select(level),
         ])
         {
             AbstractNumberId = kind,

@@ -7,26 +7,26 @@ using Paragraph = DocumentFormat.OpenXml.Wordprocessing.Paragraph;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>Renders a table. Its header repeats on each page, and rows do not break across pages.</summary>
-internal sealed class OfficeTable(OfficeInlines words)
+internal sealed class OfficeTable(OfficeInlines inlines)
 {
     /// <summary>The width between the margins, in twentieths of a point.</summary>
     private const int TextWidth = 9072;
 
     /// <summary>The maximum number of columns in Word. The last column contains all further cells.</summary>
-    private const int MostColumns = 63;
+    private const int MaxColumns = 63;
 
     /// <summary>The table, and an empty paragraph that separates it from a following table.</summary>
-    public IEnumerable<OpenXmlElement> RenderWithSpacerParagraph(TableBlock grid, BlockNesting layout)
+    public IEnumerable<OpenXmlElement> RenderWithSpacerParagraph(TableBlock table, BlockNesting nesting)
     {
-        var columns = Math.Min(grid.Rows[0].Length, MostColumns);
-        var widths = ColumnWidths(grid.Caption is not null, columns, TextWidth - layout.Indent);
+        var columns = Math.Min(table.Rows[0].Length, MaxColumns);
+        var widths = ColumnWidths(table.Caption is not null, columns, TextWidth - nesting.Indent);
         return
         [
             new Table([
-                TablePropertiesFor(grid.Caption, grid.HasHeader, layout.Indent, widths.Sum()),
+                TablePropertiesFor(table.Caption, table.HasHeader, nesting.Indent, widths.Sum()),
                 new TableGrid(widths.Select(it => new GridColumn { Width = FormatNumber(it) })),
-                .. grid.Rows.Select(
-                    (row, index) => RenderRow(MergeExcessColumns(row), widths, grid.HasHeader && index == 0)
+                .. table.Rows.Select(
+                    (row, index) => RenderRow(MergeExcessColumns(row), widths, table.HasHeader && index == 0)
                 ),
             ]),
             OfficeParagraphs.CreateStyled("AfterTable", ""),
@@ -44,12 +44,12 @@ internal sealed class OfficeTable(OfficeInlines words)
     private static ImmutableArray<ImmutableArray<Inline>> MergeExcessColumns(
         ImmutableArray<ImmutableArray<Inline>> row
     ) =>
-        row.Length <= MostColumns
+        row.Length <= MaxColumns
             ? row
             :
             [
-                .. row.Take(MostColumns - 1),
-                [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new TextInline(" ")))],
+                .. row.Take(MaxColumns - 1),
+                [.. row.Skip(MaxColumns - 1).SelectMany(it => it.Add(new TextInline(" ")))],
             ];
 
     private static TableProperties TablePropertiesFor(string? caption, bool hasHeader, int right, int width) =>
@@ -93,7 +93,7 @@ internal sealed class OfficeTable(OfficeInlines words)
                             new ParagraphProperties(
                                 new ParagraphStyleId { Val = header ? "TableHeading" : "TableText" }
                             ),
-                            .. words.Render(cell),
+                            .. inlines.Render(cell),
                         ])
                     )
             ),

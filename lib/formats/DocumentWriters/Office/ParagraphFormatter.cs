@@ -7,31 +7,31 @@ namespace NetworkBackend.Shared.Exports.Office;
 /// <summary>Derives a paragraph's properties from its position.</summary>
 internal static class ParagraphFormatter
 {
-    public static ParagraphProperties PropertiesFor(BlockNesting layout, string? style)
+    public static ParagraphProperties PropertiesFor(BlockNesting nesting, string? style)
     {
         IEnumerable<OpenXmlElement?> properties =
         [
-            new ParagraphStyleId { Val = style ?? StyleIdOf(layout) },
-            layout.ListNumberingId is { } number ? ListNumbering(layout, number) : null,
-            layout.QuoteIndent is { } quotation && style != "Rule"
-                ? new ParagraphBorders(QuotationBar(layout, quotation))
+            new ParagraphStyleId { Val = style ?? StyleIdOf(nesting) },
+            nesting.ListNumberingId is { } number ? ListNumbering(nesting, number) : null,
+            nesting.QuoteIndent is { } quotation && style != "Rule"
+                ? new ParagraphBorders(QuotationBar(nesting, quotation))
                 : null,
-            layout.Indent > 0 ? IndentationFor(layout) : null,
-            layout.IsTight && style is null ? new ContextualSpacing() : null,
+            nesting.Indent > 0 ? IndentationFor(nesting) : null,
+            nesting.IsTight && style is null ? new ContextualSpacing() : null,
         ];
         return new ParagraphProperties(properties.OfType<OpenXmlElement>());
     }
 
-    private static NumberingProperties ListNumbering(BlockNesting layout, int number) =>
+    private static NumberingProperties ListNumbering(BlockNesting nesting, int number) =>
         new(
-            new NumberingLevelReference { Val = Math.Min(layout.ListDepth - 1, OfficeLists.Deepest) },
+            new NumberingLevelReference { Val = Math.Min(nesting.ListDepth - 1, OfficeLists.MaxLevel) },
             new NumberingId { Val = number }
         );
 
-    private static Indentation IndentationFor(BlockNesting layout)
+    private static Indentation IndentationFor(BlockNesting nesting)
     {
-        Indentation indentation = new() { Left = layout.Indent.ToString(CultureInfo.InvariantCulture) };
-        if (layout.ListNumberingId is not null)
+        Indentation indentation = new() { Left = nesting.Indent.ToString(CultureInfo.InvariantCulture) };
+        if (nesting.ListNumberingId is not null)
         {
             indentation.Hanging = OfficeLists.Step.ToString(CultureInfo.InvariantCulture);
         }
@@ -42,7 +42,7 @@ internal static class ParagraphFormatter
     /// <summary>
     /// The bar beside a quotation. It stays in line for indented content, up to the format's maximum of 31 points.
     /// </summary>
-    private static LeftBorder QuotationBar(BlockNesting layout, int quotation) =>
+    private static LeftBorder QuotationBar(BlockNesting nesting, int quotation) =>
         new()
         {
             Val = BorderValues.Single,
@@ -51,12 +51,12 @@ internal static class ParagraphFormatter
             Space = (uint)
                 Math.Min(
                     31,
-                    10 + ((layout.Indent - (layout.ListNumberingId is null ? 0 : OfficeLists.Step) - quotation) / 20)
+                    10 + ((nesting.Indent - (nesting.ListNumberingId is null ? 0 : OfficeLists.Step) - quotation) / 20)
                 ),
         };
 
-    private static string StyleIdOf(BlockNesting layout) =>
-        layout switch
+    private static string StyleIdOf(BlockNesting nesting) =>
+        nesting switch
         {
             { ListNumberingId: not null, IsOrdered: true } => "ListNumber",
             { ListNumberingId: not null } => "ListBullet",

@@ -5,17 +5,17 @@ using NetworkBackend.Shared.Exports.Passages;
 namespace NetworkBackend.Shared.Exports.Pages;
 
 /// <summary>Renders blocks as HTML.</summary>
-internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
+internal sealed class HtmlBlocks(SanitizedHtmlWriter writer)
 {
     private static readonly (string Name, string Value)[] none = [];
-    private readonly HtmlInlines _words = new(page);
+    private readonly HtmlInlines _inlines = new(writer);
 
     public void Write(ImmutableArray<Block> blocks)
     {
         foreach (var block in blocks)
         {
             Write(block);
-            page.WriteText("\n");
+            writer.WriteText("\n");
         }
     }
 
@@ -34,9 +34,9 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
                 WriteElement("p", none, paragraph.Inlines);
                 break;
             case Quote quote:
-                page.OpenElement("blockquote", none);
+                writer.OpenElement("blockquote", none);
                 Write(quote.Blocks);
-                page.CloseElement("blockquote");
+                writer.CloseElement("blockquote");
                 break;
             case ItemListBlock listing:
                 Write(listing);
@@ -44,11 +44,11 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
             case CodeBlock codeBlock:
                 WriteElement("pre", none, [new Code(codeBlock.Text)]);
                 break;
-            case TableBlock grid:
-                Write(grid);
+            case TableBlock table:
+                Write(table);
                 break;
             default:
-                page.OpenElement("hr", none);
+                writer.OpenElement("hr", none);
                 break;
         }
     }
@@ -56,16 +56,16 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
     private void Write(ItemListBlock list)
     {
         var name = list.IsOrdered ? "ol" : "ul";
-        page.OpenElement(
+        writer.OpenElement(
             name,
             list is { IsOrdered: true, StartNumber: not 1 }
                 ? [("start", list.StartNumber.ToString(CultureInfo.InvariantCulture))]
                 : none
         );
-        page.WriteText("\n");
+        writer.WriteText("\n");
         foreach (var item in list.Items)
         {
-            page.OpenElement("li", none);
+            writer.OpenElement("li", none);
             if (list.IsLoose)
             {
                 Write(item);
@@ -75,11 +75,11 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
                 WriteTightListItem(item);
             }
 
-            page.CloseElement("li");
-            page.WriteText("\n");
+            writer.CloseElement("li");
+            writer.WriteText("\n");
         }
 
-        page.CloseElement(name);
+        writer.CloseElement(name);
     }
 
     private void WriteTightListItem(ImmutableArray<Block> item)
@@ -88,7 +88,7 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
         {
             if (block is Paragraph paragraph)
             {
-                _words.Write(paragraph.Inlines);
+                _inlines.Write(paragraph.Inlines);
             }
             else
             {
@@ -97,60 +97,60 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
         }
     }
 
-    private void Write(TableBlock grid)
+    private void Write(TableBlock table)
     {
-        page.OpenElement("table", none);
-        page.WriteText("\n");
-        if (grid.Caption is { } caption)
+        writer.OpenElement("table", none);
+        writer.WriteText("\n");
+        if (table.Caption is { } caption)
         {
             WriteElement("caption", none, [new TextInline(caption)]);
         }
 
-        if (grid.HasHeader)
+        if (table.HasHeader)
         {
-            page.OpenElement("thead", none);
-            WriteTableRow(grid.Rows[0].Select(it => ("th", "col", it)));
-            page.CloseElement("thead");
+            writer.OpenElement("thead", none);
+            WriteTableRow(table.Rows[0].Select(it => ("th", "col", it)));
+            writer.CloseElement("thead");
         }
 
-        if (!grid.BodyRows.IsEmpty)
+        if (!table.BodyRows.IsEmpty)
         {
-            page.OpenElement("tbody", none);
-            foreach (var row in grid.BodyRows)
+            writer.OpenElement("tbody", none);
+            foreach (var row in table.BodyRows)
             {
                 WriteTableRow(
                     row.Select(
-                        (it, column) => grid.Caption is not null && column == 0 ? ("th", "row", it) : ("td", "", it)
+                        (it, column) => table.Caption is not null && column == 0 ? ("th", "row", it) : ("td", "", it)
                     )
                 );
             }
 
-            page.CloseElement("tbody");
+            writer.CloseElement("tbody");
         }
 
-        page.CloseElement("table");
+        writer.CloseElement("table");
     }
 
     private void WriteTableRow(IEnumerable<(string Name, string Scope, ImmutableArray<Inline> Words)> cells)
     {
-        page.OpenElement("tr", none);
-        foreach (var (name, scope, words) in cells)
+        writer.OpenElement("tr", none);
+        foreach (var (name, scope, inlines) in cells)
         {
             WriteElement(
-                words.IsEmpty ? "td" : name,
-                words.IsEmpty || scope.Length == 0 ? none : [("scope", scope)],
-                words
+                inlines.IsEmpty ? "td" : name,
+                inlines.IsEmpty || scope.Length == 0 ? none : [("scope", scope)],
+                inlines
             );
         }
 
-        page.CloseElement("tr");
-        page.WriteText("\n");
+        writer.CloseElement("tr");
+        writer.WriteText("\n");
     }
 
-    private void WriteElement(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> words)
+    private void WriteElement(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> inlines)
     {
-        page.OpenElement(name, attributes);
-        _words.Write(words);
-        page.CloseElement(name);
+        writer.OpenElement(name, attributes);
+        _inlines.Write(inlines);
+        writer.CloseElement(name);
     }
 }

@@ -4,11 +4,11 @@ using NetworkBackend.Shared.Exports.Passages;
 namespace NetworkBackend.Shared.Exports.Pages;
 
 /// <summary>Renders inline content as HTML.</summary>
-internal sealed class HtmlInlines(SanitizedHtmlWriter page)
+internal sealed class HtmlInlines(SanitizedHtmlWriter writer)
 {
-    public void Write(ImmutableArray<Inline> words)
+    public void Write(ImmutableArray<Inline> inlines)
     {
-        foreach (var inline in words)
+        foreach (var inline in inlines)
         {
             Write(inline);
         }
@@ -18,8 +18,8 @@ internal sealed class HtmlInlines(SanitizedHtmlWriter page)
     {
         switch (inline)
         {
-            case TextInline words:
-                page.WriteText(words.Text);
+            case TextInline text:
+                writer.WriteText(text.Text);
                 break;
             case Code code:
                 WriteElement("code", [], [new TextInline(code.Text)]);
@@ -27,24 +27,24 @@ internal sealed class HtmlInlines(SanitizedHtmlWriter page)
             case Link link:
                 WriteElement("a", [("href", link.Url)], link.Inlines);
                 break;
-            case EmphasisedInline marked:
-                WriteElement(TagNameOf(marked.Emphasis), [], marked.Inlines);
+            case EmphasisedInline emphasised:
+                WriteElement(TagNameOf(emphasised.Emphasis), [], emphasised.Inlines);
                 break;
             default:
-                page.OpenElement("br", []);
+                writer.OpenElement("br", []);
                 break;
         }
     }
 
-    private void WriteElement(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> words)
+    private void WriteElement(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> inlines)
     {
-        page.OpenElement(name, attributes);
-        Write(words);
-        page.CloseElement(name);
+        writer.OpenElement(name, attributes);
+        Write(inlines);
+        writer.CloseElement(name);
     }
 
-    private static string TagNameOf(EmphasisKind mark) =>
-        mark switch
+    private static string TagNameOf(EmphasisKind emphasis) =>
+        emphasis switch
         {
             EmphasisKind.Emphasis => "em",
             EmphasisKind.Strong => "strong",

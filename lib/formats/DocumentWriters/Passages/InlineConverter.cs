@@ -23,7 +23,10 @@ internal static class InlineConverter
                 address,
                 element
             ),
-            IElement element when EmphasisOfTag(element.LocalName) is { } mark => ConvertEmphasis(mark, element),
+            IElement element when EmphasisOfTag(element.LocalName) is { } emphasis => ConvertEmphasis(
+                emphasis,
+                element
+            ),
             IElement element => element.ChildNodes.SelectMany(InlinesOf),
             _ => [],
         };
@@ -36,10 +39,10 @@ internal static class InlineConverter
             ? [new Link(address, [new TextInline(address)])]
             : [new Link(address, FromNodes(element.ChildNodes))];
 
-    private static IEnumerable<Inline> ConvertEmphasis(EmphasisKind mark, IElement element)
+    private static IEnumerable<Inline> ConvertEmphasis(EmphasisKind emphasis, IElement element)
     {
-        ImmutableArray<Inline> words = [.. element.ChildNodes.SelectMany(InlinesOf)];
-        return words.Length > 0 ? [new EmphasisedInline(mark, words)] : [];
+        ImmutableArray<Inline> inlines = [.. element.ChildNodes.SelectMany(InlinesOf)];
+        return inlines.Length > 0 ? [new EmphasisedInline(emphasis, inlines)] : [];
     }
 
     private static string? SingleLineOrNull(string text) => text.Length == 0 ? null : text.Replace('\n', ' ');
@@ -81,5 +84,5 @@ internal static class InlineConverter
     }
 
     private static bool IsBlank(Inline inline) =>
-        inline is LineBreak || (inline is TextInline words && words.Text.Trim(' ', '\t', '\n', '\u00A0').Length == 0);
+        inline is LineBreak || (inline is TextInline text && text.Text.Trim(' ', '\t', '\n', '\u00A0').Length == 0);
 }

@@ -11,7 +11,7 @@ namespace NetworkBackend.Shared.Exports.Passages;
 /// <param name="anchor">The prefix of the anchors of its headings.</param>
 internal sealed class PassageParser(int above, string anchor)
 {
-    private const int Deepest = 6;
+    private const int MaxHeadingLevel = 6;
     private readonly Stack<int> _levels = new();
     private int _headings;
 
@@ -79,7 +79,9 @@ internal sealed class PassageParser(int above, string anchor)
     private IEnumerable<Block> ConvertBlockElement(IElement element) =>
         element.LocalName switch
         {
-            "p" => InlineConverter.FromNodes(element.ChildNodes) is { Length: > 0 } words ? [new Paragraph(words)] : [],
+            "p" => InlineConverter.FromNodes(element.ChildNodes) is { Length: > 0 } inlines
+                ? [new Paragraph(inlines)]
+                : [],
             "blockquote" => ConvertNodes(element.ChildNodes) is { Length: > 0 } blocks ? [new Quote(blocks)] : [],
             "ul" => ConvertList(element, 1),
             "ol" => ConvertList(element, int.TryParse(element.GetAttribute("start"), out var start) ? start : 1),
@@ -152,7 +154,7 @@ internal sealed class PassageParser(int above, string anchor)
         _levels.Push(level);
         _headings++;
         yield return new Heading(
-            Math.Min(above + _levels.Count, Deepest),
+            Math.Min(above + _levels.Count, MaxHeadingLevel),
             $"{anchor}-{_headings}",
             InlineConverter.FromNodes(element.ChildNodes)
         );

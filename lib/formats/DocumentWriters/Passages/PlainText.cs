@@ -46,14 +46,14 @@ internal static class PlainText
         return clean.ToString();
     }
 
-    public static string Of(ImmutableArray<Inline> words) => string.Concat(words.Select(Of));
+    public static string Of(ImmutableArray<Inline> inlines) => string.Concat(inlines.Select(Of));
 
     private static string Of(Inline inline) =>
         inline switch
         {
-            TextInline words => words.Text.Replace('\n', ' '),
+            TextInline text => text.Text.Replace('\n', ' '),
             Code code => code.Text,
-            EmphasisedInline marked => Of(marked.Inlines),
+            EmphasisedInline emphasised => Of(emphasised.Inlines),
             Link link => Of(link.Inlines),
             _ => " ",
         };

@@ -5,7 +5,7 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <summary>An item that is safe to display: without scripts, trackers and additions of programs.</summary>
 /// <param name="Id">The id in the feed.</param>
 /// <param name="Title">
-/// Plain text in one line. A generated title has at most <see cref="FeedItemTitles.Longest"/> characters.
+/// Plain text in one line. A generated title has at most <see cref="FeedItemTitles.MaxGeneratedLength"/> characters.
 /// </param>
 /// <param name="MarkdownBody">Markdown; empty for an item with only a title.</param>
 /// <param name="PlainBody">The body as plain text.</param>

@@ -24,10 +24,10 @@ internal sealed record CleanText(
     private static readonly CleanText nothing = new("", "", PictureUrls: [], PictureDescriptions: []);
 
     /// <summary>In characters of HTML. The rest of a longer text is ignored.</summary>
-    private const int Longest = 400_000;
+    private const int MaxHtmlLength = 400_000;
 
     /// <summary>The maximum length of an update's text.</summary>
-    public const int LongestBody = 200_000;
+    public const int MaxBodyLength = 200_000;
 
     public bool IsEmpty => Plain.Length == 0;
 
@@ -41,25 +41,25 @@ internal sealed record CleanText(
     public ImmutableArray<FeedMedia> EmbeddedMedia { get; init; } = [];
 
     /// <summary>Converts HTML to Markdown. What Markdown cannot express is lost, which keeps the result safe.</summary>
-    /// <param name="at">The base URL of relative links.</param>
+    /// <param name="baseUrl">The base URL of relative links.</param>
     /// <param name="item">The URL of the item that the text belongs to.</param>
-    public static CleanText FromHtml(string? html, Uri? at, string? item)
+    public static CleanText FromHtml(string? html, Uri? baseUrl, string? item)
     {
         if (string.IsNullOrWhiteSpace(html))
         {
             return nothing;
         }
 
-        var body = ParseBody(html.Length > Longest ? html[..Longest] : html);
+        var body = ParseBody(html.Length > MaxHtmlLength ? html[..MaxHtmlLength] : html);
 
-        var players = Enclosures.FindEmbeddedMedia(body, at);
+        var players = Enclosures.FindEmbeddedMedia(body, baseUrl);
         FeedBoilerplate.RemoveFetchRssFooter(body);
         var isExcerpt = FeedBoilerplate.TryRemoveExcerptEnding(body, item);
-        HtmlToMarkdownConverter markdown = new(at);
+        HtmlToMarkdownConverter markdown = new(baseUrl);
         markdown.AppendBlocksFrom(body);
         var blocks = markdown.Blocks;
         var text = string.Join("\n\n", blocks.Select(it => it.Markdown));
-        if (text.Length > LongestBody)
+        if (text.Length > MaxBodyLength)
         {
             return TruncateToFit(blocks, markdown) with { EmbeddedMedia = players };
         }
@@ -67,7 +67,7 @@ internal sealed record CleanText(
         var plain = string.Join('\n', blocks.Select(it => it.Plain));
         return new(text, plain, markdown.PictureUrls, markdown.PictureDescriptions)
         {
-            IsTruncated = html.Length > Longest,
+            IsTruncated = html.Length > MaxHtmlLength,
             IsExcerpt = isExcerpt,
             EmbeddedMedia = players,
         };
@@ -89,7 +89,7 @@ internal sealed record CleanText(
             var normal = Fingerprint.Normalise(block.Plain);
             if (
                 !normalText.Contains(normal, StringComparison.Ordinal)
-                && all.Sum(text => text.Length + 2) + block.Markdown.Length <= LongestBody
+                && all.Sum(text => text.Length + 2) + block.Markdown.Length <= MaxBodyLength
             )
             {
                 all.Add(block.Markdown);
@@ -128,7 +128,7 @@ internal sealed record CleanText(
         while (kept < blocks.Count)
         {
             length += blocks[kept].Markdown.Length + 2;
-            if (length > LongestBody - 2)
+            if (length > MaxBodyLength - 2)
             {
                 break;
             }

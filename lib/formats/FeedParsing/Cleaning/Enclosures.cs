@@ -8,7 +8,7 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <summary>Keeps the files and players of an item, which a text cannot contain, as links.</summary>
 internal static partial class Enclosures
 {
-    private const int MostPlayers = 100;
+    private const int MaxPlayers = 100;
 
     /// <summary>True for a picture, also if only its name says so.</summary>
     public static bool IsPicture(FeedMedia file) =>
@@ -18,11 +18,11 @@ internal static partial class Enclosures
     /// <summary>
     /// The sound and films that play within a text. Other frames are advertisements and trackers as often as not.
     /// </summary>
-    public static ImmutableArray<FeedMedia> FindEmbeddedMedia(INode body, Uri? at) =>
+    public static ImmutableArray<FeedMedia> FindEmbeddedMedia(INode body, Uri? baseUrl) =>
         [
-            .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MostPlayers)
+            .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MaxPlayers)
             where !player.GetInclusiveAncestors().OfType<IElement>().Any(HtmlStyle.IsHidden)
-            let address = SourceUrlOf(player, at)
+            let address = SourceUrlOf(player, baseUrl)
             where address is not null && LinkCleaner.IsWebUrl(address)
             where player.LocalName != "iframe" || PlayerHostPattern().IsMatch(address.Host)
             select new FeedMedia(
@@ -50,7 +50,7 @@ internal static partial class Enclosures
 
             var name = file.Title ?? FileNameOf(address);
             var link = MarkdownSyntax.FormatLink(MarkdownSyntax.Escape(name), name, address);
-            if (markdown.Length + link.Length + 2 <= CleanText.LongestBody)
+            if (markdown.Length + link.Length + 2 <= CleanText.MaxBodyLength)
             {
                 markdown = markdown.Length == 0 ? link : $"{markdown}\n\n{link}";
             }
@@ -61,18 +61,18 @@ internal static partial class Enclosures
 
     private static string FileNameOf(string address)
     {
-        var name = Uri.TryCreate(address, UriKind.Absolute, out var whole)
-            ? Uri.UnescapeDataString(whole.Segments[^1])
+        var name = Uri.TryCreate(address, UriKind.Absolute, out var absolute)
+            ? Uri.UnescapeDataString(absolute.Segments[^1])
             : "";
         return Path.HasExtension(name) && !name.Any(char.IsControl) ? name : address;
     }
 
-    private static Uri? SourceUrlOf(IElement player, Uri? at)
+    private static Uri? SourceUrlOf(IElement player, Uri? baseUrl)
     {
         var source = player.GetAttribute("data-src")
             ?? player.GetAttribute("src")
             ?? player.QuerySelector("source")?.GetAttribute("src");
-        return !string.IsNullOrWhiteSpace(source) && Uri.TryCreate(at, source, out var address) ? address : null;
+        return !string.IsNullOrWhiteSpace(source) && Uri.TryCreate(baseUrl, source, out var address) ? address : null;
     }
 
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp)(?:\?|$)", RegexOptions.IgnoreCase)]

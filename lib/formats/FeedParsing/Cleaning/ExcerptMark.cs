@@ -12,7 +12,7 @@ internal static partial class ExcerptMark
         // Within the last row of a table, the mark would not be shown.
         var separator = markdown.EndsWith('|') ? "\n\n" : " ";
         var marked = markdown + separator + Mark;
-        return markdown.Length == 0 || marked.Length > CleanText.LongestBody ? markdown : marked;
+        return markdown.Length == 0 || marked.Length > CleanText.MaxBodyLength ? markdown : marked;
     }
 
     /// <summary>

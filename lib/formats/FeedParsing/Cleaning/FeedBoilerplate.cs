@@ -11,13 +11,13 @@ namespace NetworkBackend.Sources.Cleaning;
 internal static partial class FeedBoilerplate
 {
     /// <summary>In characters. A longer text is never only a placeholder.</summary>
-    private const int LongestPlaceholder = 400;
+    private const int MaxPlaceholderLength = 400;
 
     /// <summary>The maximum number of additions that are removed from one text.</summary>
-    private const int MostEnds = 10;
+    private const int MaxEndings = 10;
 
     /// <summary>The maximum length of one addition, in characters.</summary>
-    private const int LongestEnd = 700;
+    private const int MaxEndingLength = 700;
 
     /// <summary>Removes FetchRSS's footer: a text in brackets, in any language, with a link to FetchRSS.</summary>
     public static void RemoveFetchRssFooter(INode body)
@@ -57,7 +57,7 @@ internal static partial class FeedBoilerplate
     public static bool TryRemoveExcerptEnding(INode body, string? item)
     {
         var isExcerpt = false;
-        for (var i = 0; i < MostEnds; i++)
+        for (var i = 0; i < MaxEndings; i++)
         {
             var last = body.Descendants<IText>().LastOrDefault(it => !string.IsNullOrWhiteSpace(it.Data));
             if (last is null)
@@ -92,7 +92,7 @@ internal static partial class FeedBoilerplate
 
     /// <summary>True for a text that only says that the content is not available.</summary>
     public static bool IsUnavailableContentNotice(string plain) =>
-        plain.Length < LongestPlaceholder && UnavailableContentPattern().IsMatch(plain);
+        plain.Length < MaxPlaceholderLength && UnavailableContentPattern().IsMatch(plain);
 
     private static bool IsFetchRssLink(string? href) =>
         Uri.TryCreate(href, UriKind.Absolute, out var uri)
@@ -132,7 +132,7 @@ internal static partial class FeedBoilerplate
     /// <summary>Where the program's addition to a text begins; null if there is none.</summary>
     private static int? FindGeneratedEndingStart(IText last, INode body)
     {
-        var from = Math.Max(0, last.Data.Length - LongestEnd); // avoids searching long texts
+        var from = Math.Max(0, last.Data.Length - MaxEndingLength); // avoids searching long texts
         var end = last.Data[from..];
         if (GeneratedPhrasePattern().Match(end) is { Success: true } alone)
         {

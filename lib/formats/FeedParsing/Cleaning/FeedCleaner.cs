@@ -40,11 +40,11 @@ internal static partial class FeedCleaner
 
     private static (CleanItem? Item, DroppedFeedItem? Dropped) Clean(FeedItem item, string centre, string language)
     {
-        var at = Uri.TryCreate(item.BaseUrl, UriKind.Absolute, out var given) ? given : null;
-        var text = CleanText.FromHtml(item.ContentHtml, at, item.Url);
+        var baseUrl = Uri.TryCreate(item.BaseUrl, UriKind.Absolute, out var given) ? given : null;
+        var text = CleanText.FromHtml(item.ContentHtml, baseUrl, item.Url);
         if (text.IsEmpty)
         {
-            var summary = CleanText.FromHtml(item.SummaryHtml, at, item.Url);
+            var summary = CleanText.FromHtml(item.SummaryHtml, baseUrl, item.Url);
             text = summary with
             {
                 PictureUrls = [.. text.PictureUrls, .. summary.PictureUrls],

@@ -8,10 +8,10 @@ namespace NetworkBackend.Sources.Cleaning;
 internal static partial class FeedItemTitles
 {
     /// <summary>The maximum length of a generated title.</summary>
-    public const int Longest = 110;
+    public const int MaxGeneratedLength = 110;
 
     /// <summary>The maximum length of an update's title.</summary>
-    private const int LongestGiven = 300;
+    private const int MaxGivenLength = 300;
 
     /// <summary>
     /// The title of the feed if a person wrote it, otherwise one from the text; null if both are missing.
@@ -29,17 +29,17 @@ internal static partial class FeedItemTitles
             && !UntitledPattern().IsMatch(title)
             && !(isMade && GeneratedTitlePattern().IsMatch(title))
             && !IsTruncatedBeginning(title, text, isMade);
-        if (isMeaningful && title.Length <= LongestGiven)
+        if (isMeaningful && title.Length <= MaxGivenLength)
         {
             return title;
         }
 
         if (text.Length > 0)
         {
-            return FirstSentence(text, Longest);
+            return FirstSentence(text, MaxGeneratedLength);
         }
 
-        return isMeaningful ? Truncate(title, LongestGiven) : null;
+        return isMeaningful ? Truncate(title, MaxGivenLength) : null;
     }
 
     /// <summary>A title for pictures without a text.</summary>
@@ -67,11 +67,11 @@ internal static partial class FeedItemTitles
             {
                 [.., '…'] => title[..^1],
                 [.., '.', '.', '.'] => title[..^3],
-                { Length: > Longest } => title,
+                { Length: > MaxGeneratedLength } => title,
                 _ => null,
             }
         );
-        var beginning = CollapseWhiteSpace(text.Length > 2 * LongestGiven ? text[..(2 * LongestGiven)] : text);
+        var beginning = CollapseWhiteSpace(text.Length > 2 * MaxGivenLength ? text[..(2 * MaxGivenLength)] : text);
         if (stem.Length == 0 || !beginning.StartsWith(stem, StringComparison.OrdinalIgnoreCase))
         {
             return false;
@@ -82,7 +82,7 @@ internal static partial class FeedItemTitles
     }
 
     /// <summary>The first sentence, shortened if necessary.</summary>
-    private static string FirstSentence(string text, int longest)
+    private static string FirstSentence(string text, int maxLength)
     {
         var first = CollapseWhiteSpace(
             text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
@@ -94,30 +94,30 @@ internal static partial class FeedItemTitles
             var sentence = first[..(end.Index + end.Length)];
             if (!AbbreviationPattern().IsMatch(sentence) && HasLetterOrDigit(sentence))
             {
-                return sentence.Length <= longest ? sentence : Truncate(sentence, longest);
+                return sentence.Length <= maxLength ? sentence : Truncate(sentence, maxLength);
             }
         }
 
-        return Truncate(first, longest);
+        return Truncate(first, maxLength);
     }
 
     /// <summary>Cuts between words, and never inside of a visible character.</summary>
-    private static string Truncate(string text, int longest)
+    private static string Truncate(string text, int maxLength)
     {
-        if (text.Length <= longest)
+        if (text.Length <= maxLength)
         {
             return text;
         }
 
         var at = 0;
         var word = 0;
-        for (var next = 0; next < longest; next += StringInfo.GetNextTextElementLength(text, next))
+        for (var next = 0; next < maxLength; next += StringInfo.GetNextTextElementLength(text, next))
         {
             at = next;
             word = char.IsWhiteSpace(text[next]) ? next : word;
         }
 
-        return $"{text[..(word > longest / 2 ? word : at)].TrimEnd(' ', ',', ';', ':', '-', '–')}…";
+        return $"{text[..(word > maxLength / 2 ? word : at)].TrimEnd(' ', ',', ';', ':', '-', '–')}…";
     }
 
     private static bool HasLetterOrDigit(string text) => text.Any(char.IsLetterOrDigit);

@@ -16,13 +16,13 @@ internal static class HtmlFigures
     private const string Frames = "figure, .wp-caption, .gallery-item";
     private const string Captions = "figcaption, .wp-caption-text, .gallery-caption";
 
-    public static ImmutableArray<HtmlFigure> FindAllIn(string html, Uri? at) =>
-        HtmlNestingDepth.IsTooDeep(html) ? [] : [.. FindWithCaptions(Parse(html), at).Select(it => it.Figure)];
+    public static ImmutableArray<HtmlFigure> FindAllIn(string html, Uri? baseUrl) =>
+        HtmlNestingDepth.IsTooDeep(html) ? [] : [.. FindWithCaptions(Parse(html), baseUrl).Select(it => it.Figure)];
 
     /// <summary>
     /// The HTML without the captions of some figures. One with a link stays, because plain text would lose that.
     /// </summary>
-    public static string WithoutCaptions(string html, Uri? at, IReadOnlyCollection<HtmlFigure> figures)
+    public static string WithoutCaptions(string html, Uri? baseUrl, IReadOnlyCollection<HtmlFigure> figures)
     {
         if (figures.Count == 0)
         {
@@ -30,7 +30,7 @@ internal static class HtmlFigures
         }
 
         var body = Parse(html);
-        foreach (var (figure, caption) in FindWithCaptions(body, at).ToArray())
+        foreach (var (figure, caption) in FindWithCaptions(body, baseUrl).ToArray())
         {
             if (figures.Contains(figure) && caption?.QuerySelector("a[href]") is null)
             {
@@ -48,15 +48,15 @@ internal static class HtmlFigures
     private static IElement Parse(string html) =>
         new HtmlParser().ParseDocument($"<body>{html}").QuerySelector("body")!;
 
-    private static IEnumerable<(HtmlFigure Figure, IElement? Caption)> FindWithCaptions(IElement body, Uri? at)
+    private static IEnumerable<(HtmlFigure Figure, IElement? Caption)> FindWithCaptions(IElement body, Uri? baseUrl)
     {
         foreach (var image in body.QuerySelectorAll("img"))
         {
-            HtmlPictures picture = new(at);
+            HtmlPictures picture = new(baseUrl);
             picture.Add(image);
             if (picture.Urls is [var address])
             {
-                var caption = FindCaptionElement(image, at);
+                var caption = FindCaptionElement(image, baseUrl);
                 var alt = picture.AltTextBlocks is [var description] ? description.Plain : null;
                 yield return (new(address, alt, caption is null ? null : ToSingleLinePlainText(caption)), caption);
             }
@@ -64,19 +64,19 @@ internal static class HtmlFigures
     }
 
     /// <summary>The caption of a whole gallery belongs to none of its pictures.</summary>
-    private static IElement? FindCaptionElement(IElement image, Uri? at)
+    private static IElement? FindCaptionElement(IElement image, Uri? baseUrl)
     {
         var frame = image.Closest(Frames);
         var caption = frame?.Children.FirstOrDefault(it => it.Matches(Captions));
         var pictures = frame?.QuerySelectorAll("img").Where(it => caption?.Contains(it) != true);
-        return pictures?.DistinctBy(it => PictureAddress.FindDisplayedUrl(it, at)).Count() == 1 ? caption : null;
+        return pictures?.DistinctBy(it => PictureAddress.FindDisplayedUrl(it, baseUrl)).Count() == 1 ? caption : null;
     }
 
     private static string? ToSingleLinePlainText(IElement caption)
     {
-        HtmlToMarkdownConverter text = new(at: null);
-        text.AppendBlocksFrom(caption);
-        var plain = string.Join(' ', text.Blocks.Select(it => it.Plain)).ReplaceLineEndings(" ").Trim();
+        HtmlToMarkdownConverter converter = new(baseUrl: null);
+        converter.AppendBlocksFrom(caption);
+        var plain = string.Join(' ', converter.Blocks.Select(it => it.Plain)).ReplaceLineEndings(" ").Trim();
         return plain.Length > 0 ? plain : null;
     }
 }

@@ -12,7 +12,7 @@ namespace NetworkBackend.Sources.Reading;
 internal static class FeedReader
 {
     /// <summary>The maximum number of items. Nearly all feeds begin with the newest.</summary>
-    public const int MostItems = 1_000;
+    public const int MaxItems = 1_000;
 
     /// <param name="content">The decompressed bytes.</param>
     /// <param name="contentType">The <c>Content-Type</c> header, used for the encoding only.</param>
@@ -33,50 +33,50 @@ internal static class FeedReader
         return document with { Flaws = [.. flaws.All] };
     }
 
-    private static ParsedFeed Read(string text, FeedParseContext reading)
+    private static ParsedFeed Read(string text, FeedParseContext context)
     {
         var beginning = text.AsSpan().TrimStart();
         if (beginning.IsEmpty)
         {
-            reading.Flaws.Add(FlawCodes.Empty, "The document is empty.");
+            context.Flaws.Add(FlawCodes.Empty, "The document is empty.");
             return new();
         }
 
         if (beginning[0] is '{' or '[')
         {
-            return JsonFeedParser.Read(text, reading);
+            return JsonFeedParser.Read(text, context);
         }
 
-        var root = ElementTree.Parse(text, reading.Flaws);
+        var root = ElementTree.Parse(text, context.Flaws);
         foreach (var element in CandidateRoots(root))
         {
             if (element.Name is "rss")
             {
-                return AddFlawIfLeadingText(text, reading, RssParser.Read(element, SourceFormat.Rss, reading));
+                return AddFlawIfLeadingText(text, context, RssParser.Read(element, SourceFormat.Rss, context));
             }
 
             if (element.Name is "rdf")
             {
-                return AddFlawIfLeadingText(text, reading, RssParser.Read(element, SourceFormat.Rdf, reading));
+                return AddFlawIfLeadingText(text, context, RssParser.Read(element, SourceFormat.Rdf, context));
             }
 
             if (element.Name is "feed")
             {
-                return AddFlawIfLeadingText(text, reading, AtomParser.Read(element, reading));
+                return AddFlawIfLeadingText(text, context, AtomParser.Read(element, context));
             }
 
             if (element.Name is "html" or "body" or "head")
             {
-                return LinkedFeeds.ReadPageAsFeedLinks(root, reading);
+                return LinkedFeeds.ReadPageAsFeedLinks(root, context);
             }
 
             if (element.Name is "channel")
             {
-                return AddFlawIfLeadingText(text, reading, RssParser.Read(root, SourceFormat.Rss, reading));
+                return AddFlawIfLeadingText(text, context, RssParser.Read(root, SourceFormat.Rss, context));
             }
         }
 
-        reading.Flaws.Add(FlawCodes.NotAFeed, "The document is not a feed: neither RSS nor Atom nor JSON Feed.");
+        context.Flaws.Add(FlawCodes.NotAFeed, "The document is not a feed: neither RSS nor Atom nor JSON Feed.");
         return new();
     }
 
@@ -86,11 +86,11 @@ internal static class FeedReader
             root.Children.SelectMany(it => it.Children).Where(it => it.Name is "rss" or "rdf" or "feed")
         );
 
-    private static ParsedFeed AddFlawIfLeadingText(string text, FeedParseContext reading, ParsedFeed document)
+    private static ParsedFeed AddFlawIfLeadingText(string text, FeedParseContext context, ParsedFeed document)
     {
         if (text.TrimStart()[0] != '<')
         {
-            reading.Flaws.Add(FlawCodes.TextBefore, "There is text before the start of the feed; it was ignored.");
+            context.Flaws.Add(FlawCodes.TextBefore, "There is text before the start of the feed; it was ignored.");
         }
 
         return document;

@@ -7,9 +7,9 @@ internal static class FeedUrls
 {
     /// <summary>The absolute URL; null if it is not http or https.</summary>
     /// <param name="reference">The reference in the feed.</param>
-    /// <param name="at">The base URL.</param>
+    /// <param name="baseUrl">The base URL.</param>
     /// <param name="flaws">Collects invalid URLs.</param>
-    public static string? ToAbsoluteWebUrl(string? reference, Uri at, FlawList flaws)
+    public static string? ToAbsoluteWebUrl(string? reference, Uri baseUrl, FlawList flaws)
     {
         var text = reference?.Trim().ReplaceLineEndings("");
         if (string.IsNullOrEmpty(text))
@@ -17,9 +17,9 @@ internal static class FeedUrls
             return null;
         }
 
-        if (Uri.TryCreate(at, text, out var whole) && IsHttpOrHttps(whole))
+        if (Uri.TryCreate(baseUrl, text, out var absolute) && IsHttpOrHttps(absolute))
         {
-            return whole.AbsoluteUri;
+            return absolute.AbsoluteUri;
         }
 
         flaws.Add(FlawCodes.AddressRefused, "A URL in the feed is invalid; it was ignored.");
@@ -28,8 +28,10 @@ internal static class FeedUrls
 
     /// <summary>The base URL of an element, from its own reference or the outer one.</summary>
     public static Uri ResolveBase(string? reference, Uri outer) =>
-        !string.IsNullOrWhiteSpace(reference) && Uri.TryCreate(outer, reference.Trim(), out var at) && IsHttpOrHttps(at)
-            ? at
+        !string.IsNullOrWhiteSpace(reference)
+        && Uri.TryCreate(outer, reference.Trim(), out var baseUrl)
+        && IsHttpOrHttps(baseUrl)
+            ? baseUrl
             : outer;
 
     /// <summary>
@@ -39,15 +41,15 @@ internal static class FeedUrls
     /// </summary>
     /// <param name="item">The URL of the item.</param>
     /// <param name="home">The URL of the site.</param>
-    /// <param name="at">The base URL of the item's element.</param>
+    /// <param name="baseUrl">The base URL of the item's element.</param>
     /// <param name="feed">The URL of the feed.</param>
-    public static Uri BaseForItemText(string? item, string? home, Uri at, Uri feed)
+    public static Uri BaseForItemText(string? item, string? home, Uri baseUrl, Uri feed)
     {
         var site = home is null ? feed : new Uri(home);
         var page = item is null ? site : new Uri(item);
-        if (at != feed || site.Host == feed.Host || page.Host == feed.Host)
+        if (baseUrl != feed || site.Host == feed.Host || page.Host == feed.Host)
         {
-            return at;
+            return baseUrl;
         }
 
         return page.Host == site.Host ? page : site;

@@ -13,9 +13,9 @@ internal sealed class FlawList
 
     public void Add(string code, string detail)
     {
-        if (_flaws.TryGetValue(code, out var known))
+        if (_flaws.TryGetValue(code, out var knownFlaw))
         {
-            _flaws[code] = known with { Count = known.Count + 1 };
+            _flaws[code] = knownFlaw with { Count = knownFlaw.Count + 1 };
         }
         else
         {

@@ -85,13 +85,13 @@ internal static class HealthStatementFinder
             if (
                 named is { } before
                 && pronouns.Contains(sentence.Words[0].Text)
-                && sentence.Words.FirstOrDefault(HealthWords.IsAboutOwnHealth) is { Text: not null } own
+                && sentence.Words.FirstOrDefault(HealthWords.IsAboutOwnHealth) is { Text: not null } ownWord
             )
             {
                 yield return CreateFindings(
                     text,
                     before.Name,
-                    own,
+                    ownWord,
                     HashOf(text[before.In.Words[0].From..sentence.Words[^1].To])
                 );
             }

@@ -8,7 +8,7 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 /// </summary>
 internal static class HealthTopics
 {
-    private const int LongestPhrase = 3;
+    private const int MaxWordsInPhrase = 3;
 
     // csharpier-ignore
     /// <summary>Endings of words for work with an illness, such as <c>angstmestring</c> and <c>rusomsorg</c>.</summary>
@@ -61,7 +61,7 @@ internal static class HealthTopics
             return false; // a general word, such as “psykisk”, in an announcement
         }
 
-        for (var before = at - 1; before >= Math.Max(0, at - LongestPhrase); before--)
+        for (var before = at - 1; before >= Math.Max(0, at - MaxWordsInPhrase); before--)
         {
             var word = words[before].Text;
             if (about.Contains(word) || many.Contains(word))

@@ -21,12 +21,12 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
     private const int DaysUntil1904 = 1462;
 
     /// <summary>Excel allows no longer text in a cell.</summary>
-    private const int Longest = 32_767;
+    private const int MaxCellLength = 32_767;
 
     /// <summary>In all cells together, hidden ones too. Any number of cells can show one long text.</summary>
-    private const int MostCharacters = OfficePackage.LargestUnpacked;
+    private const int MaxCharacters = OfficePackage.MaxUnpackedBytes;
 
-    private long characters;
+    private long _characters;
 
     public static List<ExcelText> ReadSharedTexts(XmlReader? part)
     {
@@ -57,8 +57,8 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
         var isUncomputed = hasFormula && (value is null || (value.Length == 0 && type != "str"));
         var text = inline
             ?? (isUncomputed ? new(CellMarks.Uncomputed) : DisplayedText(type, value ?? "", style.NumberFormat));
-        characters += text.TextWhenNotStruck.Length;
-        if (characters > MostCharacters)
+        _characters += text.TextWhenNotStruck.Length;
+        if (_characters > MaxCharacters)
         {
             throw new ListFileException(ListFileError.TooLargeUnpacked);
         }
@@ -118,7 +118,7 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
             inStruckCell.Append(isStruck == false ? text : CellMarks.MarkAsStruck(text));
         }
 
-        return plain.Length > Longest * 2
+        return plain.Length > MaxCellLength * 2
             ? throw new ListFileException(ListFileError.TooMuchText)
             : new(Unescape(plain.ToString()), hasParts ? Unescape(inStruckCell.ToString()) : null);
     }

@@ -14,19 +14,19 @@ internal sealed partial class ExcelFormat
     private const int MinutesOfDay = 24 * 60;
 
     /// <summary>Excel allows no longer format.</summary>
-    private const int LongestCode = 255;
+    private const int MaxCodeLength = 255;
 
     /// <summary>A day in the year 2173. Beyond it, a number is no date that anybody meant.</summary>
     private const int LastDay = 100_000;
 
     private static readonly CultureInfo norwegian = CreateNorwegianCulture();
 
-    private readonly NumberFormat? numbers;
-    private readonly bool hasWeekday,
-        hasDay,
-        hasMonth,
-        hasYear,
-        hasTime;
+    private readonly NumberFormat? _numbers;
+    private readonly bool _hasWeekday,
+        _hasDay,
+        _hasMonth,
+        _hasYear,
+        _hasTime;
 
     private ExcelFormat(string code)
     {
@@ -36,44 +36,44 @@ internal sealed partial class ExcelFormat
             .ToLowerInvariant()
             .Replace("general", "", StringComparison.Ordinal);
         var days = DayLettersPattern().Matches(parts).Select(it => it.Length).ToArray();
-        hasWeekday = days.Any(it => it > 2);
-        hasDay = days.Any(it => it <= 2);
-        hasMonth = parts.Contains("mmm", StringComparison.Ordinal);
-        hasYear = parts.Contains('y');
-        hasTime = parts.Contains('h');
+        _hasWeekday = days.Any(it => it > 2);
+        _hasDay = days.Any(it => it <= 2);
+        _hasMonth = parts.Contains("mmm", StringComparison.Ordinal);
+        _hasYear = parts.Contains('y');
+        _hasTime = parts.Contains('h');
         HidesValue = code.Replace("\"\"", "", StringComparison.Ordinal).Trim() == ";;;";
-        numbers = code is "" or "@" || code.Equals("general", StringComparison.OrdinalIgnoreCase) ? null : new(code);
+        _numbers = code is "" or "@" || code.Equals("general", StringComparison.OrdinalIgnoreCase) ? null : new(code);
     }
 
     /// <summary>True for the format with which people hide a cell's value.</summary>
     public bool HidesValue { get; }
 
-    private bool HasDateParts => hasWeekday || hasDay || hasMonth || hasYear;
+    private bool HasDateParts => _hasWeekday || _hasDay || _hasMonth || _hasYear;
 
     /// <summary>
     /// The format with a number; the workbook has codes only for those that are not built in (ECMA-376, part 1,
     /// 18.8.30).
     /// </summary>
     public static ExcelFormat Of(int number, string? code) =>
-        new(code is { Length: <= LongestCode } ? code : BuiltInCode(number));
+        new(code is { Length: <= MaxCodeLength } ? code : BuiltInCode(number));
 
     /// <summary>Shows a number. Excel stores dates as days, and times as parts of a day.</summary>
     /// <param name="number">The cell's value.</param>
     /// <param name="firstDay">The day from which the workbook counts, in days after 30 December 1899.</param>
     public string FormatValue(double number, int firstDay)
     {
-        if (HasDateParts || hasTime)
+        if (HasDateParts || _hasTime)
         {
             return number is >= 0 and <= LastDay ? FormatDateTime(number, firstDay) : FormatPlainNumber(number);
         }
 
-        if (numbers is not { IsValid: true })
+        if (_numbers is not { IsValid: true })
         {
             return FormatPlainNumber(number);
         }
 
-        var limit = numbers.IsDateTimeFormat || numbers.IsTimeSpanFormat ? 1 : 1e15;
-        return number >= 0 && number < limit ? numbers.Format(number, norwegian) : FormatPlainNumber(number);
+        var limit = _numbers.IsDateTimeFormat || _numbers.IsTimeSpanFormat ? 1 : 1e15;
+        return number >= 0 && number < limit ? _numbers.Format(number, norwegian) : FormatPlainNumber(number);
     }
 
     private static string BuiltInCode(int number) =>
@@ -109,14 +109,14 @@ internal sealed partial class ExcelFormat
         }
 
         var month = TypedDateParser.NameOfMonth(moment.Month);
-        var date = (hasDay, hasYear) switch
+        var date = (_hasDay, _hasYear) switch
         {
             (true, true) => moment.ToString("dd.MM.yyyy", CultureInfo.InvariantCulture),
             (true, false) => string.Create(CultureInfo.InvariantCulture, $"{moment.Day}. {month}"),
             (false, true) => string.Create(CultureInfo.InvariantCulture, $"{month}.{moment:yy}"),
-            _ => hasMonth ? month : "",
+            _ => _hasMonth ? month : "",
         };
-        return $"{(hasWeekday ? WeekdayNames.NameOf(moment.DayOfWeek) : "")} {date} {(hasTime && minutes % MinutesOfDay > 0 ? time : "")}".Trim();
+        return $"{(_hasWeekday ? WeekdayNames.NameOf(moment.DayOfWeek) : "")} {date} {(_hasTime && minutes % MinutesOfDay > 0 ? time : "")}".Trim();
     }
 
     /// <summary>Made by hand, so that the result does not depend on the server's locale data.</summary>

@@ -9,13 +9,13 @@ namespace NetworkBackend.Lists.Files.Excel;
 internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCells values)
 {
     /// <summary>The last column stands for all that a list cannot have.</summary>
-    private const int Width = VisibleTable.MostColumns + 1;
+    private const int Width = VisibleTable.MaxColumns + 1;
 
-    private readonly string[] cells = new string[Width];
+    private readonly string[] _cells = new string[Width];
 
     /// <summary>For each column, the latest merged cell that reaches into it.</summary>
-    private readonly (MergedArea Area, string Text)[] merged = new (MergedArea, string)[Width];
-    private int nextArea;
+    private readonly (MergedArea Area, string Text)[] _merged = new (MergedArea, string)[Width];
+    private int _nextArea;
 
     public void ReadRowsIntoTable(XmlReader part)
     {
@@ -39,7 +39,7 @@ internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCe
     /// <summary>Returns whether any cell of the row has a value.</summary>
     private bool ReadCellsAndDetectValues(XmlReader xml, int number, bool isRowHidden)
     {
-        Array.Fill(cells, "");
+        Array.Fill(_cells, "");
         var column = -1;
         var hasAny = false;
         foreach (var _ in xml.StepThroughChildren("c"))
@@ -55,13 +55,13 @@ internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCe
             {
                 table.NoteHiddenTextIn(number);
             }
-            else if (column >= VisibleTable.MostColumns && layout.IsColumnHidden(column))
+            else if (column >= VisibleTable.MaxColumns && layout.IsColumnHidden(column))
             {
                 table.NoteHiddenColumn(column);
             }
             else if (!isInvisible)
             {
-                cells[Math.Min(column, Width - 1)] = text;
+                _cells[Math.Min(column, Width - 1)] = text;
                 hasAny = true;
             }
         }
@@ -74,20 +74,20 @@ internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCe
         BeginMergedAreas(number);
         if (isHidden)
         {
-            table.NoteHiddenRow(number, cells);
+            table.NoteHiddenRow(number, _cells);
             return;
         }
 
         var seen = new string[Width];
-        MergedArea? shown = null;
+        MergedArea? shownArea = null;
         for (var column = 0; column < Width; column++)
         {
-            var (area, text) = merged[column];
+            var (area, text) = _merged[column];
             var isMerged = text is not null && number <= area.Bottom;
-            if (column < VisibleTable.MostColumns && layout.IsColumnHidden(column))
+            if (column < VisibleTable.MaxColumns && layout.IsColumnHidden(column))
             {
                 seen[column] = "";
-                if (cells[column].Length > 0 && !isMerged)
+                if (_cells[column].Length > 0 && !isMerged)
                 {
                     table.NoteHiddenColumn(column);
                 }
@@ -95,12 +95,12 @@ internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCe
             else if (isMerged)
             {
                 // Some programs keep what the covered cells said before they were merged.
-                seen[column] = text!.Length > 0 && shown == area ? CellMarks.Merged : text;
-                shown = area;
+                seen[column] = text!.Length > 0 && shownArea == area ? CellMarks.Merged : text;
+                shownArea = area;
             }
             else
             {
-                seen[column] = cells[column];
+                seen[column] = _cells[column];
             }
         }
 
@@ -110,12 +110,12 @@ internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCe
     /// <summary>A merged cell shows the value of its upper left corner, also if that row or column is hidden.</summary>
     private void BeginMergedAreas(int number)
     {
-        for (; nextArea < layout.MergedAreas.Count && layout.MergedAreas[nextArea].Top <= number; nextArea++)
+        for (; _nextArea < layout.MergedAreas.Count && layout.MergedAreas[_nextArea].Top <= number; _nextArea++)
         {
-            var area = layout.MergedAreas[nextArea];
-            for (var column = area.Left; column <= Math.Min(area.Right, VisibleTable.MostColumns - 1); column++)
+            var area = layout.MergedAreas[_nextArea];
+            for (var column = area.Left; column <= Math.Min(area.Right, VisibleTable.MaxColumns - 1); column++)
             {
-                merged[column] = (area, area.Top == number ? cells[area.Left] : "");
+                _merged[column] = (area, area.Top == number ? _cells[area.Left] : "");
             }
         }
     }

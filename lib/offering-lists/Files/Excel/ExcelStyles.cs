@@ -12,13 +12,13 @@ internal readonly record struct CellStyle(ExcelFormat NumberFormat, bool IsStruc
 internal sealed class ExcelStyles
 {
     /// <summary>Excel allows no more formats of any kind.</summary>
-    private const int MostInGroup = 65_536;
+    private const int MaxFormatsPerGroup = 65_536;
 
-    private readonly Dictionary<int, string> codes = [];
-    private readonly List<(bool IsStruck, bool IsWhite)> fonts = [];
-    private readonly List<bool> isBlank = [];
-    private readonly List<(int Numbers, int Font, int Fill)> cells = [];
-    private readonly Dictionary<int, ExcelFormat> formats = [];
+    private readonly Dictionary<int, string> _codes = [];
+    private readonly List<(bool IsStruck, bool IsWhite)> _fonts = [];
+    private readonly List<bool> _isBlank = [];
+    private readonly List<(int Numbers, int Font, int Fill)> _cells = [];
+    private readonly Dictionary<int, ExcelFormat> _formats = [];
 
     /// <summary>The numbers of the formats for conditional formatting that strike out text.</summary>
     public HashSet<int> StrikethroughConditionalFormatIds { get; } = [];
@@ -29,7 +29,7 @@ internal sealed class ExcelStyles
         using var xml = part;
         foreach (var group in xml?.StepThroughChildren() ?? [])
         {
-            foreach (var (index, _) in xml!.StepThroughChildren().Take(MostInGroup).Index())
+            foreach (var (index, _) in xml!.StepThroughChildren().Take(MaxFormatsPerGroup).Index())
             {
                 styles.Add(xml!, group, index);
             }
@@ -54,14 +54,14 @@ internal sealed class ExcelStyles
 
     public CellStyle CellStyleAt(int style)
     {
-        var (numbers, font, fill) = cells.ElementAtOrDefault(style);
-        var (isStruck, isWhite) = fonts.ElementAtOrDefault(font);
-        if (!formats.TryGetValue(numbers, out var format))
+        var (numbers, font, fill) = _cells.ElementAtOrDefault(style);
+        var (isStruck, isWhite) = _fonts.ElementAtOrDefault(font);
+        if (!_formats.TryGetValue(numbers, out var format))
         {
-            formats[numbers] = format = ExcelFormat.Of(numbers, codes.GetValueOrDefault(numbers));
+            _formats[numbers] = format = ExcelFormat.Of(numbers, _codes.GetValueOrDefault(numbers));
         }
 
-        return new(format, isStruck, isWhite && isBlank.ElementAtOrDefault(fill));
+        return new(format, isStruck, isWhite && _isBlank.ElementAtOrDefault(fill));
     }
 
     private void Add(XmlReader xml, string group, int index)
@@ -69,16 +69,16 @@ internal sealed class ExcelStyles
         switch (group)
         {
             case "numFmts":
-                codes[xml.NumberAttribute("numFmtId") ?? 0] = xml.AttributeValue("formatCode") ?? "";
+                _codes[xml.NumberAttribute("numFmtId") ?? 0] = xml.AttributeValue("formatCode") ?? "";
                 break;
             case "fonts":
-                fonts.Add(ReadFont(xml));
+                _fonts.Add(ReadFont(xml));
                 break;
             case "fills":
-                isBlank.Add(xml.StepThroughChildren().All(it => it == "patternFill" && IsBlankFill(xml)));
+                _isBlank.Add(xml.StepThroughChildren().All(it => it == "patternFill" && IsBlankFill(xml)));
                 break;
             case "cellXfs":
-                cells.Add(
+                _cells.Add(
                     (
                         xml.NumberAttribute("numFmtId") ?? 0,
                         xml.NumberAttribute("fontId") ?? 0,

@@ -59,7 +59,7 @@ internal static class ExcelWorkbook
                 case "sheets":
                     sheets.AddRange(
                         xml.StepThroughChildren("sheet")
-                            .Take(ListFiles.MostTables + 1)
+                            .Take(ListFiles.MaxTables + 1)
                             .Select(_ =>
                                 (
                                     xml.AttributeValue("name") ?? "",
@@ -72,7 +72,7 @@ internal static class ExcelWorkbook
             }
         }
 
-        return sheets.Count > ListFiles.MostTables
+        return sheets.Count > ListFiles.MaxTables
             ? throw new ListFileException(ListFileError.TooManyTables)
             : (sheets, open, isFrom1904);
     }

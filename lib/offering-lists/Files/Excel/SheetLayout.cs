@@ -14,7 +14,7 @@ internal sealed class SheetLayout
     /// <summary>Excel has no more.</summary>
     public const int Columns = 16_384;
 
-    private readonly bool[] hidden = new bool[Columns];
+    private readonly bool[] _hidden = new bool[Columns];
 
     /// <summary>The merged cells, from the top.</summary>
     public List<MergedArea> MergedAreas { get; } = [];
@@ -57,7 +57,7 @@ internal sealed class SheetLayout
         return layout;
     }
 
-    public bool IsColumnHidden(int column) => column < Columns && hidden[column];
+    public bool IsColumnHidden(int column) => column < Columns && _hidden[column];
 
     /// <summary>The column of a reference such as <c>C7</c>, from 0; null if it has none.</summary>
     public static int? ColumnIndexOf(string? reference)
@@ -80,7 +80,7 @@ internal sealed class SheetLayout
         )
         {
             var first = Math.Clamp(xml.NumberAttribute("min") ?? 1, 1, Columns);
-            hidden
+            _hidden
                 .AsSpan(first - 1, Math.Clamp(xml.NumberAttribute("max") ?? first, first, Columns) - first + 1)
                 .Fill(true);
         }

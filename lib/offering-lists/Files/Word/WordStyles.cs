@@ -13,59 +13,62 @@ internal readonly record struct TextFormatting(bool? IsStruckOut, bool? IsHidden
 internal sealed class WordStyles
 {
     /// <summary>A damaged file can have styles that are based on each other.</summary>
-    private const int LongestChain = 20;
+    private const int MaxChainLength = 20;
 
-    private readonly Dictionary<string, (TextFormatting Look, string? BasedOn)> styles = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (TextFormatting Look, string? BasedOn)> _styles = new(StringComparer.Ordinal);
 
     public static WordStyles Read(XmlReader? part)
     {
-        WordStyles all = new();
+        WordStyles styles = new();
         using var xml = part;
         foreach (var _ in xml?.StepThroughChildren("style") ?? [])
         {
             var id = xml!.AttributeValue("styleId") ?? "";
-            TextFormatting look = default;
+            TextFormatting formatting = default;
             string? basedOn = null;
             foreach (var element in xml!.StepThroughChildren())
             {
                 basedOn = element == "basedOn" ? xml!.AttributeValue("val") : basedOn;
-                look = element == "rPr" ? all.ReadRunFormatting(xml!) : look;
+                formatting = element == "rPr" ? styles.ReadRunFormatting(xml!) : formatting;
             }
 
-            all.styles[id] = (look, basedOn);
+            styles._styles[id] = (formatting, basedOn);
         }
 
-        return all;
+        return styles;
     }
 
     public TextFormatting FormattingOfStyle(string? id)
     {
-        TextFormatting look = default;
-        for (var step = 0; step < LongestChain && id is not null && styles.TryGetValue(id, out var style); step++)
+        TextFormatting formatting = default;
+        for (var step = 0; step < MaxChainLength && id is not null && _styles.TryGetValue(id, out var style); step++)
         {
-            look = look.InheritFrom(style.Look);
+            formatting = formatting.InheritFrom(style.Look);
             id = style.BasedOn;
         }
 
-        return look;
+        return formatting;
     }
 
     /// <summary>Reads the properties of a run of text.</summary>
     public TextFormatting ReadRunFormatting(XmlReader xml)
     {
-        TextFormatting own = default,
+        TextFormatting ownFormatting = default,
             style = default;
         foreach (var element in xml.StepThroughChildren())
         {
             style = element == "rStyle" ? FormattingOfStyle(xml.AttributeValue("val")) : style;
-            own = element switch
+            ownFormatting = element switch
             {
-                "strike" or "dstrike" => own with { IsStruckOut = own.IsStruckOut == true || xml.IsSwitchedOn() },
-                "vanish" => own with { IsHidden = xml.IsSwitchedOn() },
-                _ => own,
+                "strike" or "dstrike" => ownFormatting with
+                {
+                    IsStruckOut = ownFormatting.IsStruckOut == true || xml.IsSwitchedOn(),
+                },
+                "vanish" => ownFormatting with { IsHidden = xml.IsSwitchedOn() },
+                _ => ownFormatting,
             };
         }
 
-        return own.InheritFrom(style);
+        return ownFormatting.InheritFrom(style);
     }
 }

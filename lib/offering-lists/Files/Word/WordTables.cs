@@ -10,23 +10,23 @@ namespace NetworkBackend.Lists.Files.Word;
 internal sealed class WordTables(WordStyles styles)
 {
     /// <summary>In all tables together.</summary>
-    private const int MostRows = 10 * ListedTable.MostRows;
+    private const int MaxRows = 10 * ListedTable.MaxRows;
 
     /// <summary>Word allows no more cells in a row.</summary>
-    private const int MostCells = 63;
+    private const int MaxCells = 63;
 
-    private const int WidestCell = 1000;
-    private const int MostRowsInCell = 10;
-    private const int MostParagraphs = 200;
-    private const int LongestParagraph = 500;
+    private const int MaxColumnSpan = 1000;
+    private const int MaxRowsInCell = 10;
+    private const int MaxParagraphs = 200;
+    private const int MaxParagraphLength = 500;
 
     /// <summary>So many paragraphs before a table can be about its rows.</summary>
-    private const int MostCaptions = 5;
+    private const int MaxCaptions = 5;
 
-    private readonly List<WordTable> tables = [];
-    private readonly List<string> paragraphs = [];
-    private string[] captions = [];
-    private int keptRows;
+    private readonly List<WordTable> _tables = [];
+    private readonly List<string> _paragraphs = [];
+    private string[] _captions = [];
+    private int _keptRows;
 
     /// <summary>
     /// The tables. Those with the same first row are one list, which goes on after a page break or a heading.
@@ -40,7 +40,7 @@ internal sealed class WordTables(WordStyles styles)
         }
 
         return document
-            .tables.Index()
+            ._tables.Index()
             .GroupBy(
                 it => string.Join('\t', it.Item.Rows[0].Cells.Select(cell => cell.Text)),
                 StringComparer.OrdinalIgnoreCase
@@ -55,7 +55,7 @@ internal sealed class WordTables(WordStyles styles)
 
     private VisibleTable JoinTables(string name, IEnumerable<WordTable> parts)
     {
-        VisibleTable seen = new(name);
+        VisibleTable visibleTable = new(name);
         List<string> taken = [];
         var above = 0;
         foreach (var table in parts)
@@ -68,7 +68,7 @@ internal sealed class WordTables(WordStyles styles)
                 )
             )
             {
-                seen.Add(++above, [caption]);
+                visibleTable.Add(++above, [caption]);
                 taken.Add(caption);
             }
 
@@ -77,28 +77,28 @@ internal sealed class WordTables(WordStyles styles)
             {
                 if (row.IsHidden)
                 {
-                    seen.NoteHiddenRow(above + row.Number, row.Cells.Select(it => it.Text));
+                    visibleTable.NoteHiddenRow(above + row.Number, row.Cells.Select(it => it.Text));
                     continue;
                 }
 
-                seen.Add(above + row.Number, grid.TextsByColumn(row.Cells));
+                visibleTable.Add(above + row.Number, grid.TextsByColumn(row.Cells));
                 if (row.HasHiddenText)
                 {
-                    seen.NoteHiddenTextIn(above + row.Number);
+                    visibleTable.NoteHiddenTextIn(above + row.Number);
                 }
             }
 
             above += table.Rows[^1].Number;
         }
 
-        seen.SurroundingParagraphs =
+        visibleTable.SurroundingParagraphs =
         [
-            .. paragraphs
+            .. _paragraphs
                 .Except(taken)
                 .Select(it => ListTextSplitter.NormaliseCell(CellMarks.WithoutStruckText(it)))
                 .Where(it => it.Any(char.IsLetterOrDigit)),
         ];
-        return seen;
+        return visibleTable;
     }
 
     private static bool IsCaptionRelevantToRows(string caption) =>
@@ -109,11 +109,11 @@ internal sealed class WordTables(WordStyles styles)
 
     private void KeepParagraphAsCaption(string paragraph)
     {
-        var caption = paragraph.Length > LongestParagraph ? $"{paragraph[..LongestParagraph]}…" : paragraph;
-        captions = [.. captions.TakeLast(MostCaptions - 1), caption];
-        if (paragraphs.Count < MostParagraphs)
+        var caption = paragraph.Length > MaxParagraphLength ? $"{paragraph[..MaxParagraphLength]}…" : paragraph;
+        _captions = [.. _captions.TakeLast(MaxCaptions - 1), caption];
+        if (_paragraphs.Count < MaxParagraphs)
         {
-            paragraphs.Add(caption);
+            _paragraphs.Add(caption);
         }
     }
 
@@ -140,15 +140,15 @@ internal sealed class WordTables(WordStyles styles)
     /// <summary>Keeps a table, and returns its text for the cell that it may stand in.</summary>
     private string CollectTableAndReturnText(XmlReader xml)
     {
-        WordTable table = new(captions, []);
-        captions = [];
+        WordTable table = new(_captions, []);
+        _captions = [];
         WordCell[] above = [];
         foreach (var (index, _) in ChildrenIncludingFormFields(xml, "tr").Index())
         {
             if (ReadRow(xml, index + 1, ref above) is { } row)
             {
-                keptRows++;
-                if (keptRows > MostRows)
+                _keptRows++;
+                if (_keptRows > MaxRows)
                 {
                     throw new ListFileException(ListFileError.TooManyRows);
                 }
@@ -159,16 +159,16 @@ internal sealed class WordTables(WordStyles styles)
 
         if (table.Rows.Count > 0)
         {
-            if (tables.Count >= ListFiles.MostTables)
+            if (_tables.Count >= ListFiles.MaxTables)
             {
                 throw new ListFileException(ListFileError.TooManyTables);
             }
 
-            tables.Add(table);
+            _tables.Add(table);
         }
 
         // A larger one is a list of its own, and the table around it only lays out the page.
-        if (table.Rows.Count > MostRowsInCell || (table.Rows.Count > 1 && table.Rows.Exists(it => it.Cells.Length > 2)))
+        if (table.Rows.Count > MaxRowsInCell || (table.Rows.Count > 1 && table.Rows.Exists(it => it.Cells.Length > 2)))
         {
             return "";
         }
@@ -186,14 +186,16 @@ internal sealed class WordTables(WordStyles styles)
         var isHidden = false;
         var hasText = false;
         var hasHiddenText = false;
-        foreach (var element in ChildrenIncludingFormFields(xml, "tc", "trPr").Take(MostCells + 1))
+        foreach (var element in ChildrenIncludingFormFields(xml, "tc", "trPr").Take(MaxCells + 1))
         {
             if (element == "trPr")
             {
                 foreach (var property in xml.StepThroughChildren())
                 {
                     column =
-                        property == "gridBefore" ? Math.Clamp(xml.NumberAttribute("val") ?? 0, 0, WidestCell) : column;
+                        property == "gridBefore"
+                            ? Math.Clamp(xml.NumberAttribute("val") ?? 0, 0, MaxColumnSpan)
+                            : column;
                     isDeleted = isDeleted || property == "del";
                     isHidden = isHidden || (property == "hidden" && xml.IsSwitchedOn());
                 }
@@ -245,7 +247,7 @@ internal sealed class WordTables(WordStyles styles)
 
             foreach (var property in xml.StepThroughChildren())
             {
-                span = property == "gridSpan" ? Math.Clamp(xml.NumberAttribute("val") ?? 1, 1, WidestCell) : span;
+                span = property == "gridSpan" ? Math.Clamp(xml.NumberAttribute("val") ?? 1, 1, MaxColumnSpan) : span;
                 from = property is "vMerge" or "hMerge" && xml.AttributeValue("val") != "restart" ? property : from;
             }
         }

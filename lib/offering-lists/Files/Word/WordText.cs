@@ -9,31 +9,31 @@ namespace NetworkBackend.Lists.Files.Word;
 /// <param name="readTable">Reads a table within the text, and returns what it says.</param>
 internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTable)
 {
-    private readonly StringBuilder text = new();
+    private readonly StringBuilder _text = new();
 
     public bool HasHiddenText { get; private set; }
 
-    public override string ToString() => text.ToString().Trim();
+    public override string ToString() => _text.ToString().Trim();
 
     /// <summary>Adds the element that the reader stands on.</summary>
-    public void AppendCurrentElement(XmlReader xml, TextFormatting look = default)
+    public void AppendCurrentElement(XmlReader xml, TextFormatting formatting = default)
     {
         switch (xml.LocalName)
         {
             case "t":
-                Add(xml.ReadText(), look);
+                Add(xml.ReadText(), formatting);
                 break;
             case "tab" or "ptab":
-                Add(" ", look);
+                Add(" ", formatting);
                 break;
             case "br" or "cr":
-                Add("\n", look);
+                Add("\n", formatting);
                 break;
             case "noBreakHyphen":
-                Add("-", look);
+                Add("-", formatting);
                 break;
             case "sym":
-                Add(ReadSymbol(xml), look);
+                Add(ReadSymbol(xml), formatting);
                 break;
             case "tbl":
                 Add($"{readTable(xml)}\n", default);
@@ -42,15 +42,15 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             case "Fallback": // The copy of a text box for older versions of Word.
                 break;
             case "sdt":
-                AppendFormField(xml, look);
+                AppendFormField(xml, formatting);
                 break;
             default:
-                AppendChildElements(xml, look);
+                AppendChildElements(xml, formatting);
                 break;
         }
     }
 
-    private void AppendChildElements(XmlReader xml, TextFormatting look)
+    private void AppendChildElements(XmlReader xml, TextFormatting formatting)
     {
         var isParagraph = xml.LocalName == "p";
         foreach (var element in xml.StepThroughChildren())
@@ -58,27 +58,27 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             switch (element)
             {
                 case "pPr":
-                    look = styles.FormattingOfStyle(
+                    formatting = styles.FormattingOfStyle(
                         xml.StepThroughChildren("pStyle").Select(_ => xml.AttributeValue("val")).FirstOrDefault()
                     );
                     break;
                 case "rPr":
-                    look = styles.ReadRunFormatting(xml).InheritFrom(look);
+                    formatting = styles.ReadRunFormatting(xml).InheritFrom(formatting);
                     break;
                 default:
-                    AppendCurrentElement(xml, look);
+                    AppendCurrentElement(xml, formatting);
                     break;
             }
         }
 
         if (isParagraph)
         {
-            Add("\n", look: default);
+            Add("\n", formatting: default);
         }
     }
 
     /// <summary>A field of a form that nobody has filled in says "Klikk her for å skrive inn tekst".</summary>
-    private void AppendFormField(XmlReader xml, TextFormatting look)
+    private void AppendFormField(XmlReader xml, TextFormatting formatting)
     {
         var isPrompt = false;
         foreach (var element in xml.StepThroughChildren())
@@ -86,7 +86,7 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             isPrompt |= element == "sdtPr" && xml.StepThroughChildren("showingPlcHdr").Any(_ => xml.IsSwitchedOn());
             if (element == "sdtContent" && !isPrompt)
             {
-                AppendChildElements(xml, look);
+                AppendChildElements(xml, formatting);
             }
         }
     }
@@ -100,18 +100,18 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             _ => " ",
         };
 
-    private void Add(string part, TextFormatting look)
+    private void Add(string part, TextFormatting formatting)
     {
-        if (look.IsHidden == true)
+        if (formatting.IsHidden == true)
         {
             HasHiddenText |= !string.IsNullOrWhiteSpace(part);
             return;
         }
 
-        var isLeadingSpace = text.Length == 0 && string.IsNullOrWhiteSpace(part);
-        if (text.Length <= VisibleTable.MostCharacters && !isLeadingSpace)
+        var isLeadingSpace = _text.Length == 0 && string.IsNullOrWhiteSpace(part);
+        if (_text.Length <= VisibleTable.MaxCharacters && !isLeadingSpace)
         {
-            text.Append(look.IsStruckOut == true ? CellMarks.MarkAsStruck(part) : part);
+            _text.Append(formatting.IsStruckOut == true ? CellMarks.MarkAsStruck(part) : part);
         }
     }
 }

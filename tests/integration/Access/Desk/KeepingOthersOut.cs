@@ -16,13 +16,13 @@ public class KeepingOthersOut(RunningGateway gateway)
     [InlineData(Role.Leader, false)]
     public async Task every_desk_page_admits_only_the_required_role_in_the_own_centre(Role role, bool isOwn)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var visitor =
             role == Role.None
                 ? new(gateway.Public.Http.BaseAddress!)
-                : await Visitor.For(
+                : await Visitor.SignInAt(
                     gateway,
-                    isOwn ? centre : await gateway.Centre(),
+                    isOwn ? centre : await gateway.CreateCentre(),
                     role.ToString().ToLowerInvariant()
                 );
         List<string> otherwise = [];
@@ -54,8 +54,8 @@ public class KeepingOthersOut(RunningGateway gateway)
     [Fact]
     public async Task a_cross_site_form_post_gets_403_and_changes_nothing()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre, "leader");
         foreach (
             var (name, value) in new[]
             {
@@ -81,8 +81,8 @@ public class KeepingOthersOut(RunningGateway gateway)
     [Fact]
     public async Task desk_pages_forbid_caching_framing_and_cross_origin_reads()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         Assert.Equal("no-store", person.Headers.CacheControl!.ToString());
         Assert.Contains(
             "frame-ancestors 'none'",

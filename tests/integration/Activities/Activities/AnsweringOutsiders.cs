@@ -12,25 +12,28 @@ public class AnsweringOutsiders(RunningGateway gateway)
     [Fact]
     public async Task an_outsider_gets_the_same_response_for_an_existing_and_a_missing_registration()
     {
-        var (there, owner) = await Open();
-        var (one, other) = (await gateway.PersonFor(owner, "reader"), await gateway.PersonFor(owner, "reader"));
-        var hers = (await one.Post($"{there}/registrations", new { mode = "physical" })).Text("id");
+        var (path, owner) = await Open();
+        var (one, other) = (
+            await gateway.CreatePersonFor(owner, "reader"),
+            await gateway.CreatePersonFor(owner, "reader")
+        );
+        var hers = (await one.Post($"{path}/registrations", new { mode = "physical" })).Text("id");
         var nobodys = $"reg-{new string('a', hers.Length - "reg-".Length)}";
         foreach (var by in new[] { other, gateway.Public })
         {
             foreach (var what in new[] { "", "/notices", "/certificate.md", "/certificate.html", "/certificate.docx" })
             {
                 Same(
-                    await by.Get($"{there}/registrations/{hers}{what}"),
-                    await by.Get($"{there}/registrations/{nobodys}{what}")
+                    await by.Get($"{path}/registrations/{hers}{what}"),
+                    await by.Get($"{path}/registrations/{nobodys}{what}")
                 );
             }
 
             foreach (var what in new[] { "cancel", "accept", "attend" })
             {
                 Same(
-                    await by.Post($"{there}/registrations/{hers}/{what}", null),
-                    await by.Post($"{there}/registrations/{nobodys}/{what}", null)
+                    await by.Post($"{path}/registrations/{hers}/{what}", null),
+                    await by.Post($"{path}/registrations/{nobodys}/{what}", null)
                 );
             }
         }
@@ -39,17 +42,17 @@ public class AnsweringOutsiders(RunningGateway gateway)
     [Fact]
     public async Task registering_another_person_is_refused_alike_for_registered_unregistered_and_unknown_ids()
     {
-        var (there, owner) = await Open();
-        var asks = await gateway.PersonFor(owner, "reader");
+        var (path, owner) = await Open();
+        var asks = await gateway.CreatePersonFor(owner, "reader");
         var (registered, not) = (await Person(), await Person());
         Assert.Equal(
             201,
             (
-                await gateway.Operator.Post($"{there}/registrations", new { mode = "physical", person = registered })
+                await gateway.Operator.Post($"{path}/registrations", new { mode = "physical", person = registered })
             ).Status
         );
         var nobody = $"per-{new string('a', registered.Length - "per-".Length)}";
-        Task<Reply> Ask(string person) => asks.Post($"{there}/registrations", new { mode = "physical", person });
+        Task<Reply> Ask(string person) => asks.Post($"{path}/registrations", new { mode = "physical", person });
         Same(await Ask(registered), await Ask(not));
         Same(await Ask(registered), await Ask(nobody).IsProblem(403, "role.editor_required"));
     }
@@ -68,21 +71,21 @@ public class AnsweringOutsiders(RunningGateway gateway)
             .Order(StringComparer.Ordinal);
 
     private async Task<string> Person() =>
-        (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Person") })).Text("id");
+        (await gateway.Operator.Post("/v1/persons", new { name = gateway.UniqueName("Person") })).Text("id");
 
     private async Task<(string There, string Owner)> Open()
     {
-        var (owner, starts) = (await gateway.Centre(), TestClock.Now.AddDays(30));
+        var (owner, starts) = (await gateway.CreateCentre(), TestClock.Now.AddDays(30));
         var activity = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(owner, starts, starts.AddHours(3), seats: 9)
         );
-        var there = $"/v1/activities/{activity.Text("id")}";
+        var path = $"/v1/activities/{activity.Text("id")}";
         foreach (var step in new[] { "confirm", "open" })
         {
-            Assert.Equal(200, (await gateway.Operator.Post($"{there}/{step}", null, IfMatch.Any)).Status);
+            Assert.Equal(200, (await gateway.Operator.Post($"{path}/{step}", null, IfMatch.Any)).Status);
         }
 
-        return (there, owner);
+        return (path, owner);
     }
 }

@@ -21,16 +21,19 @@ public class AskingAboutOthers
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         CountedReads reads = new();
         await using var silo = await SiloHost.Start(database, with: reads.StandBefore);
-        var there = await Begin(silo);
-        var hers = (await there.Register(new(Person(1), "register", ""), Come(), none)).Value!.Id;
+        var activity = await Begin(silo);
+        var hers = (await activity.Register(new(Person(1), "register", ""), RegisterEach(), none)).Value!.Id;
         RegistrationId nobodys = new($"reg-{new string('a', 32)}");
 
         Task<string[]> Asked(RegistrationId which) =>
             reads.During(async () =>
-                Assert.Equal("registration.not_found", (await there.Registration(Person(2), which, none)).Refusal?.Code)
+                Assert.Equal(
+                    "registration.not_found",
+                    (await activity.Registration(Person(2), which, none)).Refusal?.Code
+                )
             );
         Assert.Equal(await Asked(nobodys), await Asked(hers));
     }
@@ -40,10 +43,10 @@ public class AskingAboutOthers
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         CountedReads reads = new();
         await using var silo = await SiloHost.Start(database, with: reads.StandBefore);
-        var there = await Begin(silo);
+        var activity = await Begin(silo);
         foreach (var person in new[] { 1, 3 })
         {
             await silo
@@ -52,16 +55,16 @@ public class AskingAboutOthers
                 .Succeeds();
         }
 
-        await there.Register(new(Person(1), "register", ""), Come(), none).Succeeds();
+        await activity.Register(new(Person(1), "register", ""), RegisterEach(), none).Succeeds();
 
         Task<string[]> Asked(int person) =>
             reads.During(async () =>
                 Assert.Equal(
                     "registration.for_others",
                     (
-                        await there.Register(
+                        await activity.Register(
                             new(Person(2), $"ask-{person}", ""),
-                            Come() with
+                            RegisterEach() with
                             {
                                 Person = Person(person).Person,
                             },
@@ -77,16 +80,16 @@ public class AskingAboutOthers
 
     private static async Task<IActivityGrain> Begin(SiloHost silo)
     {
-        var (there, starts) = (silo.Grains.Activity(id), TestClock.Now.AddDays(100));
+        var (activityGrain, starts) = (silo.Grains.Activity(id), TestClock.Now.AddDays(100));
         NewActivity activity = Conference with
         {
             Time = new(new(starts, null), new(starts.AddHours(7), null), null),
             Organisers = [],
         };
-        await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
-        return there;
+        await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
+        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        return activityGrain;
     }
 
     /// <summary>Notes which queries the silo sends to the read model on behalf of activities.</summary>

@@ -47,10 +47,10 @@ public class AskingQuestions(RunningGateway gateway)
     [Fact]
     public async Task organisers_see_sign_up_answers_until_a_cancellation_erases_the_answers()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        var (food, ride) = (gateway.Name("Glutenfritt"), gateway.Name("Toget"));
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
+        var (food, ride) = (gateway.UniqueName("Glutenfritt"), gateway.UniqueName("Toget"));
         var made = await editor.Post(
-            $"{there}/registrations",
+            $"{path}/registrations",
             new
             {
                 mode = "physical",
@@ -60,49 +60,49 @@ public class AskingQuestions(RunningGateway gateway)
                 transport = ride,
             }
         );
-        var place = $"{there}/registrations/{made.IsStatus(201).Text("id")}";
+        var itemPath = $"{path}/registrations/{made.IsStatus(201).Text("id")}";
         Assert.Equal(
             ["registrant"],
-            await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), food, ride)
+            await EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), food, ride)
         );
         Assert.Contains(
             $",\"{food}\",\"yes\",\"{ride}\"",
-            System.Text.Encoding.UTF8.GetString((await editor.Get($"{there}/registrations.csv")).Body),
+            System.Text.Encoding.UTF8.GetString((await editor.Get($"{path}/registrations.csv")).Body),
             StringComparison.Ordinal
         );
 
-        var before = (await editor.Get(place)).Tag;
-        var corrected = await editor.Patch(place, new { overnight = false, transport = "" });
+        var before = (await editor.Get(itemPath)).Tag;
+        var corrected = await editor.Patch(itemPath, new { overnight = false, transport = "" });
         Assert.Equal(
             (food, false),
             (corrected.IsStatus(200).Text("food"), corrected.Json.GetProperty("overnight").GetBoolean())
         );
         Assert.False(corrected.Json.TryGetProperty("transport", out _));
-        Assert.NotEqual(before, (await editor.Get(place)).Tag);
+        Assert.NotEqual(before, (await editor.Get(itemPath)).Tag);
 
-        await editor.Post($"{place}/cancel", null).IsStatus(200);
-        var cancelled = await editor.Get(place).IsStatus(200);
+        await editor.Post($"{itemPath}/cancel", null).IsStatus(200);
+        var cancelled = await editor.Get(itemPath).IsStatus(200);
         Assert.Equal("Kari", cancelled.Text("name"));
         Assert.False(
             cancelled.Json.TryGetProperty("food", out _) || cancelled.Json.TryGetProperty("overnight", out _),
             cancelled.Json.ToString()
         );
-        Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), food, ride));
+        Assert.Empty(await EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), food, ride));
     }
 
     [Fact]
     public async Task a_resent_list_overwrites_only_the_answers_that_changed_in_the_list()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         async Task<string> Send(object row) =>
-            (await editor.Post($"{there}/registrations/list", new { registrations = new[] { row } }))
+            (await editor.Post($"{path}/registrations/list", new { registrations = new[] { row } }))
                 .IsStatus(200)
                 .Items.Single()
                 .GetProperty("registration")
                 .GetProperty("id")
                 .GetString()!;
         var place =
-            $"{there}/registrations/{await Send(new { mode = "physical", name = "Kari", externalId = "1", food = "Vegetar", overnight = true })}";
+            $"{path}/registrations/{await Send(new { mode = "physical", name = "Kari", externalId = "1", food = "Vegetar", overnight = true })}";
         await editor.Patch(place, new { food = "Vegan" }).IsStatus(200);
 
         await Send(
@@ -124,16 +124,16 @@ public class AskingQuestions(RunningGateway gateway)
             }
         );
 
-        var now = await editor.Get(place);
-        Assert.Equal(("Vegan", false), (now.Text("food"), now.Json.GetProperty("overnight").GetBoolean()));
+        var current = await editor.Get(place);
+        Assert.Equal(("Vegan", false), (current.Text("food"), current.Json.GetProperty("overnight").GetBoolean()));
     }
 
     [Fact]
     public async Task a_partner_sees_only_the_sign_up_answers_that_the_partner_sent()
     {
-        var partner = await gateway.Member();
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
-        var municipality = await gateway.KeyFor(partner, "editor");
+        var partner = await gateway.CreateMember();
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
+        var municipality = await gateway.IssueKeyFor(partner, "editor");
         var row = new
         {
             mode = "physical",
@@ -142,10 +142,10 @@ public class AskingQuestions(RunningGateway gateway)
             overnight = true,
         };
         var place =
-            $"{there}/registrations/{(await municipality.Post($"{there}/registrations", row)).IsStatus(201).Text("id")}";
+            $"{path}/registrations/{(await municipality.Post($"{path}/registrations", row)).IsStatus(201).Text("id")}";
         await editor.Patch(place, new { food = "Nøtteallergi" }).IsStatus(200);
 
-        var again = await municipality.Post($"{there}/registrations", row).IsStatus(200);
+        var again = await municipality.Post($"{path}/registrations", row).IsStatus(200);
         Assert.True(again.Json.GetProperty("overnight").GetBoolean());
         Assert.All(
             new[] { again, await municipality.Patch(place, new { transport = "Tog" }), await municipality.Get(place) },

@@ -11,8 +11,8 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
     [Fact]
     public async Task an_activity_replaces_its_offerings_occurrence_on_the_week_page()
     {
-        var centre = await gateway.Centre();
-        var (weekly, once) = (gateway.Name("Kafé"), gateway.Name("Julegrøt"));
+        var centre = await gateway.CreateCentre();
+        var (offeringTitle, activityTitle) = (gateway.UniqueName("Kafé"), gateway.UniqueName("Julegrøt"));
         var offering = (
             await gateway.Operator.Post(
                 "/v1/offerings",
@@ -26,7 +26,7 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
                     holidays = "open",
                     from = "2099-03-02",
                     until = "2099-03-03",
-                    texts = ExampleItems.InBokmal(weekly, ""),
+                    texts = ExampleItems.InBokmal(offeringTitle, ""),
                     times = new[]
                     {
                         new
@@ -39,21 +39,23 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
                 }
             )
         ).IsStatus(201).Text("id");
-        var activity = await gateway.Operator.Post("/v1/activities", Plan(centre, offering, once)).IsStatus(201);
+        var activity = await gateway
+            .Operator.Post("/v1/activities", Plan(centre, offering, activityTitle))
+            .IsStatus(201);
         await gateway
             .Operator.Post($"/v1/activities/{activity.Text("id")}/confirm", new { }, ("If-Match", activity.Tag!))
             .IsStatus(200);
 
-        var reply = await gateway.Public.Get($"/tilbud?uke=2099-W10&q={weekly}", ("Accept", "text/html"));
+        var reply = await gateway.Public.Get($"/tilbud?uke=2099-W10&q={offeringTitle}", ("Accept", "text/html"));
         var week = Encoding.UTF8.GetString(reply.IsStatus(200).Body);
-        Assert.Contains(once, week, StringComparison.Ordinal);
-        Assert.Equal(2, week.Split($">{weekly}<").Length); // the other day
+        Assert.Contains(activityTitle, week, StringComparison.Ordinal);
+        Assert.Equal(2, week.Split($">{offeringTitle}<").Length); // the other day
     }
 
     [Fact]
     public async Task an_activity_for_an_unknown_offering_gets_422() =>
         await gateway
-            .Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé"))
+            .Operator.Post("/v1/activities", Plan(await gateway.CreateCentre(), "off-aaaaaaaaaaaa", "Kafé"))
             .IsProblem(422, "activity.no_such_offering");
 
     private static object Plan(string owner, string offering, string title) =>

@@ -12,8 +12,8 @@ public class ChangingSingleFields(RunningGateway gateway)
     [Fact]
     public async Task patching_single_fields_of_an_activity_keeps_the_other_fields()
     {
-        var (centre, partner) = (await gateway.Centre(), await gateway.Member());
-        var editor = await gateway.KeyFor(centre, "editor");
+        var (centre, partner) = (await gateway.CreateCentre(), await gateway.CreateMember());
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var proposed = await editor
             .Post(
                 "/v1/activities",
@@ -44,11 +44,11 @@ public class ChangingSingleFields(RunningGateway gateway)
                 }
             )
             .IsStatus(201);
-        var there = $"/v1/activities/{proposed.Text("id")}";
+        var path = $"/v1/activities/{proposed.Text("id")}";
 
         var changed = await editor
             .Patch(
-                there,
+                path,
                 new
                 {
                     title = "Om håp og mot",
@@ -81,18 +81,18 @@ public class ChangingSingleFields(RunningGateway gateway)
     [Fact]
     public async Task patching_the_profile_replaces_the_whole_profile_as_in_earlier_releases()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var proposed = await editor
             .Post(
                 "/v1/activities",
                 ExampleItems.Activity(centre, title: "Om håp", kind: "seminar", period: "2030-05", place: "Hamar")
             )
             .IsStatus(201);
-        var there = $"/v1/activities/{proposed.Text("id")}";
+        var path = $"/v1/activities/{proposed.Text("id")}";
 
         var changed = await editor
-            .Patch(there, new { profile = new { kind = "seminar", title = "Uten sted" } }, IfMatch.Any)
+            .Patch(path, new { profile = new { kind = "seminar", title = "Uten sted" } }, IfMatch.Any)
             .IsStatus(200);
         Assert.False(Has(changed, "place"));
     }

@@ -11,25 +11,33 @@ public class ChangingThePlace(RunningGateway gateway)
     public async Task a_change_of_place_lists_the_affected_participants_and_then_notifies_each()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
-        var page = $"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}";
+        var pagePath = $"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}";
         var hers = gateway.Mailbox("kari");
         using var kari = await gateway.SignUp(there, "Kari", hers);
         using var ola = await gateway.SignUp(there, "Ola", "912 34 567");
-        using var organiser = await Visitor.For(gateway, centre);
-        await gateway.Mail(hers);
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        await gateway.WaitForMail(hers);
 
-        await organiser.Open(page);
+        await organiser.Open(pagePath);
         await organiser.Press("Lagre", ("sted", "Storgata 1, Hamar"));
         await organiser.Press("Samme sted, bare rettet");
-        Assert.DoesNotContain("Endret etter", await gateway.Behind(ola.Path), StringComparison.Ordinal);
+        Assert.DoesNotContain("Endret etter", await gateway.ReadPageBehind(ola.Path), StringComparison.Ordinal);
 
         await organiser.Press("Lagre", ("sted", "Skoleveien 9, Elverum"));
         organiser.Shows("Disse får e-post: Kari");
         Assert.Equal("Storgata 1, Hamar", (await gateway.Public.Get(there)).Text("place"));
         await organiser.Press("Lagre og gi beskjed", ("grunn", "Oppussing"));
 
-        Assert.Contains("Sted: Skoleveien 9, Elverum", (await gateway.Mail(hers, 2)).Text, StringComparison.Ordinal);
-        Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(ola.Path), StringComparison.Ordinal);
+        Assert.Contains(
+            "Sted: Skoleveien 9, Elverum",
+            (await gateway.WaitForMail(hers, 2)).Text,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "Endret etter påmeldingen: sted.",
+            await gateway.ReadPageBehind(ola.Path),
+            StringComparison.Ordinal
+        );
         Assert.Contains(
             "Ola",
             Assert.Single(organiser.Page.QuerySelectorAll("#kontakt li")).TextContent,
@@ -42,8 +50,8 @@ public class ChangingThePlace(RunningGateway gateway)
     [Fact]
     public async Task one_save_changes_the_place_moves_one_day_and_cancels_another()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         var created = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(
@@ -81,8 +89,8 @@ public class ChangingThePlace(RunningGateway gateway)
     public async Task a_task_asks_for_place_and_access_until_staff_have_entered_both()
     {
         const string Question = "Si hvor det er, og hvem som kan komme";
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         var created = await gateway.Operator.Post(
             "/v1/activities",
             new
@@ -101,8 +109,8 @@ public class ChangingThePlace(RunningGateway gateway)
                 access = "sign-up",
             }
         );
-        var there = $"/v1/activities/{created.IsStatus(201).Text("id")}";
-        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
+        var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
+        await gateway.Operator.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}");
         organiser.Shows(Question);
@@ -111,7 +119,7 @@ public class ChangingThePlace(RunningGateway gateway)
         await organiser.Press("Lagre", ("sted", "Biblioteket, Hamar"), ("adgang", "ContactFirst"), ("pris", ""));
         await organiser.Open($"/desk/{centre}");
 
-        var saved = await gateway.Public.Get(there);
+        var saved = await gateway.Public.Get(path);
         organiser.ShowsNo(Question);
         Assert.Equal(("contact-first", "2099-01-10"), (saved.Text("access"), saved.Text("signUpUntil")));
         Assert.False(saved.Json.TryGetProperty("price", out var price) && price.GetString() is not null);
@@ -139,7 +147,7 @@ public class ChangingThePlace(RunningGateway gateway)
         Assert.Equal(centre, kept.Json.GetProperty("location").GetProperty("centre").GetString());
         Assert.Contains(
             "Meld deg på hos kurs.example",
-            await gateway.Behind($"/pamelding/{there.Split('/')[^1]}"),
+            await gateway.ReadPageBehind($"/pamelding/{there.Split('/')[^1]}"),
             StringComparison.Ordinal
         );
         Assert.Equal("activity.no_such_house", (await Patch(new { location = new { kind = "house" } })).Code);

@@ -13,9 +13,9 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
     [Fact]
     public async Task a_partner_sees_the_details_that_it_sent_but_no_later_corrections()
     {
-        var partner = await gateway.Member();
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });
-        var municipality = await gateway.KeyFor(partner, "editor");
+        var partner = await gateway.CreateMember();
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });
+        var municipality = await gateway.IssueKeyFor(partner, "editor");
         var address = gateway.Mailbox("gro");
         object Gro(string name) =>
             new
@@ -25,10 +25,10 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
                 email = address,
                 externalId = "K-1",
             };
-        var made = await municipality.Post($"{there}/registrations", Gro("Gro Hansen")).IsStatus(201);
+        var made = await municipality.Post($"{path}/registrations", Gro("Gro Hansen")).IsStatus(201);
         await editor
             .Post(
-                $"{there}/registrations",
+                $"{path}/registrations",
                 new
                 {
                     mode = "physical",
@@ -37,38 +37,38 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
                 }
             )
             .IsStatus(201);
-        var place = $"{there}/registrations/{made.Text("id")}";
+        var itemPath = $"{path}/registrations/{made.Text("id")}";
         Assert.Equal(
             ("Gro Hansen", "K-1"),
-            ((await municipality.Get(place)).Text("name"), (await municipality.Get(place)).Text("externalId"))
+            ((await municipality.Get(itemPath)).Text("name"), (await municipality.Get(itemPath)).Text("externalId"))
         );
         Assert.Equal(
             "Gro Hansen",
-            Assert.Single((await municipality.Get($"{there}/registrations")).Items).GetProperty("name").GetString()
+            Assert.Single((await municipality.Get($"{path}/registrations")).Items).GetProperty("name").GetString()
         );
 
         // On her private page.
-        var link = PrivateLink.Of((await gateway.MailedLink(address)).Split('/')[^1]);
+        var link = PrivateLink.Of((await gateway.WaitForMailedLink(address)).Split('/')[^1]);
         RegistrantDetails corrected = new("Gro Hemmeligsen", null, "40000000", "Hemmelig adresse", null);
         await SendingPeopleWhoSignedUp
-            .Grain(gateway, there)
-            .Correct(new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default)
+            .Grain(gateway, path)
+            .Correct(new(link, gateway.UniqueName("correct"), ""), new(made.Text("id")), corrected, default)
             .Succeeds();
 
         var refused = await municipality
-            .Post($"{there}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } })
+            .Post($"{path}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } })
             .IsStatus(200);
         Assert.Equal("registration.other_name", Assert.Single(refused.Items).GetProperty("code").GetString());
         var same = await municipality
-            .Post($"{there}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } })
+            .Post($"{path}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } })
             .IsStatus(200);
         foreach (
             var reply in new[]
             {
                 refused,
                 same,
-                await municipality.Get(place),
-                await municipality.Get($"{there}/registrations"),
+                await municipality.Get(itemPath),
+                await municipality.Get($"{path}/registrations"),
             }
         )
         {
@@ -78,9 +78,9 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
             Assert.DoesNotContain("40000000", text, StringComparison.Ordinal);
         }
 
-        await municipality.Get($"{there}/registrations.csv").IsProblem(403, "registration.not_organiser");
-        await (await gateway.KeyFor(partner, "reader"))
-            .Get($"{there}/registrations")
+        await municipality.Get($"{path}/registrations.csv").IsProblem(403, "registration.not_organiser");
+        await (await gateway.IssueKeyFor(partner, "reader"))
+            .Get($"{path}/registrations")
             .IsProblem(403, "registration.not_organiser");
     }
 }

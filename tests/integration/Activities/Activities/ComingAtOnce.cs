@@ -23,7 +23,7 @@ public class ComingAtOnce
     public async Task concurrent_commands_never_overbook_or_leave_a_seat_free_beside_a_waiting_list(DatabaseKind kind)
     {
         var commands = Trials.Size(1_600, 5_000, 50_000);
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains, Trials.Size(100, 200, 550));
         var answers = new ConcurrentBag<Answered>();
@@ -50,7 +50,7 @@ public class ComingAtOnce
     [Theory, OnDatabases]
     public async Task concurrent_registrations_of_one_person_take_one_seat(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains, 100);
         for (var person = 1; person <= 20; person++)
@@ -59,7 +59,8 @@ public class ComingAtOnce
                 Enumerable
                     .Range(0, 8)
                     .Select(i =>
-                        silo.Grains.Activity(id).Register(new(Person(person, Kbt), $"{person}-{i}", ""), Come(), none)
+                        silo.Grains.Activity(id)
+                            .Register(new(Person(person, Kbt), $"{person}-{i}", ""), RegisterEach(), none)
                     )
             );
             Assert.Single(outcomes, it => it.Succeeded);
@@ -73,7 +74,7 @@ public class ComingAtOnce
 
     private static async Task Begin(IGrainFactory grains, int seats)
     {
-        var there = grains.Activity(id);
+        var activityGrain = grains.Activity(id);
         var starts = TestClock.Now.AddDays(100);
         NewActivity activity = new(
             Sagatun,
@@ -88,15 +89,15 @@ public class ComingAtOnce
                 LargestParty = 4,
             }
         );
-        await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
+        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
     }
 
     /// <summary>Each caller is several people, one after the other.</summary>
     private static async Task Act(IGrainFactory grains, int caller, int commands, ConcurrentBag<Answered> answers)
     {
-        var there = grains.Activity(id);
+        var activity = grains.Activity(id);
         Random random = new(Trials.Seed + caller);
         List<(Caller By, RegistrationId Id)> mine = [];
         for (var i = 0; i < commands; i++)
@@ -106,12 +107,12 @@ public class ComingAtOnce
             var (by, registration) = mine.Count == 0 ? default : mine[random.Next(mine.Count)];
             var outcome = (random.Next(8), mine.Count) switch
             {
-                (0 or 1, > 0) => await there.Cancel(As(by), registration, none),
-                (2, > 0) => await there.AcceptOffer(As(by), registration, none),
-                (3, > 0) => await there.Choose(As(by), registration, (AttendanceMode)random.Next(2), none),
-                _ => await there.Register(
+                (0 or 1, > 0) => await activity.Cancel(As(by), registration, none),
+                (2, > 0) => await activity.AcceptOffer(As(by), registration, none),
+                (3, > 0) => await activity.Choose(As(by), registration, (AttendanceMode)random.Next(2), none),
+                _ => await activity.Register(
                     As(by = Person((caller * commands) + i, Kbt)),
-                    Come((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1),
+                    RegisterEach((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1),
                     none
                 ),
             };

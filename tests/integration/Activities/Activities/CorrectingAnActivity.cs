@@ -96,20 +96,20 @@ public class CorrectingAnActivity(RunningGateway gateway)
     {
         var (path, id) = await Confirmed(inHours: 100);
         await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
-        RegistrationId who = new(
+        RegistrationId registrationId = new(
             (await gateway.Operator.Post($"{path}/registrations", new { mode = "physical", name = "Per" }))
                 .IsStatus(201)
                 .Text("id")
         );
         var (activity, old) = (Grains.Activity(id), Caller.System with { IsOldSession = true });
-        Command command = new(old, gateway.Name("old"), "");
+        Command command = new(old, gateway.UniqueName("old"), "");
         Refusal?[] refusals =
         [
             (await activity.VisibleRegistrations(old, null, null, 9, default)).Refusal,
             (await activity.Registrations(old, null, null, 9, default)).Refusal,
-            (await activity.Registration(old, who, default)).Refusal,
-            (await activity.Certificate(old, who, ActivityFileFormat.Docx, default)).Refusal,
-            (await activity.ShowPrivateLink(command, who, default)).Refusal,
+            (await activity.Registration(old, registrationId, default)).Refusal,
+            (await activity.Certificate(old, registrationId, ActivityFileFormat.Docx, default)).Refusal,
+            (await activity.ShowPrivateLink(command, registrationId, default)).Refusal,
             (await activity.MakeDoorLink(command, default)).Refusal,
         ];
         Assert.All(refusals, it => Assert.Equal("auth.sign_in_again", it?.Code));
@@ -128,7 +128,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
             await gateway.Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
-                    await gateway.Centre(),
+                    await gateway.CreateCentre(),
                     TestClock.Now.AddHours(inHours),
                     TestClock.Now.AddHours(inHours + 2),
                     "Kveld",

@@ -9,7 +9,7 @@ public class FindingActivitiesByPlace(RunningGateway gateway)
     [Fact]
     public async Task the_place_filter_matches_towns_postcodes_and_neighbouring_places()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         await gateway.Operator.Patch($"/v1/centres/{owner}", new { place = "Hamar" }, IfMatch.Any).IsStatus(200);
         await Publish(owner, "Huskurs", place: null, new { kind = "house", centre = owner });
         await Publish(owner, "Bykurs", "Rådhuset, Hamar", new { kind = "elsewhere" });

@@ -15,11 +15,11 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     public async Task an_unlisted_activity_appears_in_no_public_list_or_search()
     {
         var (centre, shown, hidden) = (
-            await gateway.Centre(),
-            gateway.Name("Dialogcafé"),
-            gateway.Name("Gruppeintervju")
+            await gateway.CreateCentre(),
+            gateway.UniqueName("Dialogcafé"),
+            gateway.UniqueName("Gruppeintervju")
         );
-        var since = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
+        var newChangesUrl = await gateway.Public.ReadToEnd("/v1/changes?limit=100");
         string[] ids = [await Publish(centre, shown, listed: null), await Publish(centre, hidden, listed: false)];
         await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
         foreach (
@@ -35,7 +35,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
                 $"/v1/updates?centre={centre}",
                 "/v1/search?q=Interessant",
                 "/sok?q=Interessant",
-                since,
+                newChangesUrl,
             }
         )
         {
@@ -54,7 +54,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     [Fact]
     public async Task an_unlisted_activity_has_a_noindex_page_a_sign_up_and_a_calendar_file()
     {
-        var id = await Publish(await gateway.Centre(), "Gruppeintervju", listed: false);
+        var id = await Publish(await gateway.CreateCentre(), "Gruppeintervju", listed: false);
         await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any).IsStatus(200);
         var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).IsStatus(200).Body);
         Assert.Contains("<meta name=\"robots\" content=\"noindex\">", page, StringComparison.Ordinal);
@@ -83,25 +83,28 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     [Fact]
     public async Task staff_see_an_unlisted_activity_in_the_list_marked_as_unlisted()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var id = await Publish(centre, "Gruppeintervju", listed: false);
-        var staff = await gateway.KeyFor(centre, "reader");
-        var listed = (await staff.Get($"/v1/activities?centre={centre}")).IsStatus(200).Items.Single();
-        Assert.Equal((id, false), (listed.GetProperty("id").GetString(), listed.GetProperty("listed").GetBoolean()));
+        var staff = await gateway.IssueKeyFor(centre, "reader");
+        var activity = (await staff.Get($"/v1/activities?centre={centre}")).IsStatus(200).Items.Single();
+        Assert.Equal(
+            (id, false),
+            (activity.GetProperty("id").GetString(), activity.GetProperty("listed").GetBoolean())
+        );
     }
 
     [Fact]
     public async Task unlisting_an_activity_withdraws_its_announcement_and_logs_a_deletion()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var id = await Publish(centre, "Gruppeintervju", listed: null);
         await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
-        var since = await gateway.Public.ToTheEnd("/v1/changes?limit=100&types=activity.changed");
+        var newChangesUrl = await gateway.Public.ReadToEnd("/v1/changes?limit=100&types=activity.changed");
         await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any).IsStatus(200);
         Assert.Empty((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
         await Waiting.Until(async () => !(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
         Assert.True(
-            (await gateway.Public.Get(since))
+            (await gateway.Public.Get(newChangesUrl))
                 .Items.Single(it => it.GetProperty("id").GetString() == id)
                 .GetProperty("deleted")
                 .GetBoolean()
@@ -114,7 +117,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     [Fact]
     public async Task each_relisting_of_an_activity_publishes_a_new_announcement()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var id = await Publish(centre, "Dialogcafé", listed: null);
         async Task<string?[]> Announcements() =>
             [
@@ -143,9 +146,9 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     [Fact]
     public async Task relisting_an_activity_without_the_publish_scope_gets_403()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var id = await Publish(centre, "Dialogcafé", listed: null);
-        var key = await gateway.KeyFor(centre, "editor", "activities.write");
+        var key = await gateway.IssueKeyFor(centre, "editor", "activities.write");
 
         await key.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any).IsStatus(200);
 

@@ -15,7 +15,7 @@ public class FindingWhoRegistered
     [Theory, OnDatabases]
     public async Task registrant_lookups_read_only_the_rows_of_the_wanted_person(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         await Remember(
             storage,
@@ -28,7 +28,7 @@ public class FindingWhoRegistered
         AskedOfReadModel notes = new();
         Registrants registrants = new(notes, new(new Key()));
         foreach (
-            var query in await notes.Of(async () =>
+            var query in await notes.RecordStatements(async () =>
             {
                 await registrants.Find(id, Person(7).Person!.Value, none);
                 await registrants.Find(Id(7), none);
@@ -44,7 +44,7 @@ public class FindingWhoRegistered
             Assert.Empty(
                 kind == DatabaseKind.Sqlite
                     ? await NotByThePerson(storage, query)
-                    : await PostgresPlan.TooMuch(storage.Database, query, enough: 1)
+                    : await PostgresPlan.FindCostlySteps(storage.Database, query, enough: 1)
             );
         }
     }
@@ -55,13 +55,13 @@ public class FindingWhoRegistered
     [PostgresFact]
     public async Task postgres_does_not_use_the_activity_index_for_a_person_lookup_in_a_small_table()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         AskedOfReadModel notes = new();
         var person = Person(7).Person!.Value;
         Statement[] statements =
         [
-            .. await notes.Of(() => new Registrants(notes, new(new Key())).Find(id, person, none)),
+            .. await notes.RecordStatements(() => new Registrants(notes, new(new Key())).Find(id, person, none)),
             RegistrantRows.InsertStatement(id, new(Id(999), person, null), 1),
         ];
         for (var count = 0; count < 200; count += 20)
@@ -87,7 +87,7 @@ public class FindingWhoRegistered
     [Theory, OnDatabases]
     public async Task registrant_lookups_ignore_case_and_formatting_of_names_emails_and_phone_numbers(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         Registrants registrants = new(storage.Rows, new(new Key()));
         RegistrantDetails typed = new("Åse Berg-Øye", "ÅSE@Example.org", "(+47) 912 34 567", null, null);

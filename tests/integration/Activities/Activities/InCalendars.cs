@@ -12,46 +12,46 @@ public class InCalendars(RunningGateway gateway)
     public async Task a_confirmed_activity_is_only_in_the_calendars_of_organisers_that_accepted()
     {
         var (owner, other, third) = (await Centre(), await Centre(), await Centre());
-        var there = await Propose(owner, other, third);
-        await Done($"{there}/organisers/{other}/accept");
+        var path = await Propose(owner, other, third);
+        await Done($"{path}/organisers/{other}/accept");
         Assert.DoesNotContain("SUMMARY", await Calendar($"centres/{owner}"));
 
-        await Done($"{there}/confirm");
+        await Done($"{path}/confirm");
         Assert.Contains("SUMMARY;LANGUAGE=nb:Fagdag\r\n", await Calendar($"centres/{owner}"));
         Assert.Contains("SUMMARY;LANGUAGE=nb:Fagdag\r\n", await Calendar($"centres/{other}"));
         Assert.DoesNotContain("SUMMARY", await Calendar($"centres/{third}"));
-        Assert.Contains($"UID:{Id(there)}@", await Calendar("all"));
+        Assert.Contains($"UID:{Id(path)}@", await Calendar("all"));
     }
 
     [Fact]
     public async Task a_cancelled_activity_keeps_its_calendar_uid_and_gets_a_higher_sequence()
     {
         var owner = await Centre();
-        var there = await Propose(owner);
-        await Done($"{there}/confirm");
-        Assert.Contains("SEQUENCE:0\r\n", await Calendar($"activities/{Id(there)}"));
+        var path = await Propose(owner);
+        await Done($"{path}/confirm");
+        Assert.Contains("SEQUENCE:0\r\n", await Calendar($"activities/{Id(path)}"));
 
-        await Done($"{there}/shape", new { to = "cancelled", reason = "Ingen penger" });
-        var calendar = await Calendar($"activities/{Id(there)}");
+        await Done($"{path}/shape", new { to = "cancelled", reason = "Ingen penger" });
+        var calendar = await Calendar($"activities/{Id(path)}");
         Assert.Contains("STATUS:CANCELLED\r\n", calendar);
         Assert.Contains("SEQUENCE:1\r\n", calendar);
         Assert.Contains("SUMMARY;LANGUAGE=nb:AVLYST: Fagdag\r\n", calendar);
-        Assert.Contains($"UID:{Id(there)}@", calendar);
+        Assert.Contains($"UID:{Id(path)}@", calendar);
     }
 
     [Fact]
     public async Task a_registration_does_not_change_the_calendars_etag()
     {
-        var there = await Propose(await Centre());
-        await Done($"{there}/confirm");
-        await Done($"{there}/open");
-        var before = await gateway.Public.Get($"/calendars/activities/{Id(there)}.ics", ("Accept", "text/calendar"));
+        var path = await Propose(await Centre());
+        await Done($"{path}/confirm");
+        await Done($"{path}/open");
+        var before = await gateway.Public.Get($"/calendars/activities/{Id(path)}.ics", ("Accept", "text/calendar"));
         await Done(
-            $"{there}/registrations",
+            $"{path}/registrations",
             new { mode = "physical" },
-            await gateway.PersonFor(await Centre(), "reader")
+            await gateway.CreatePersonFor(await Centre(), "reader")
         );
-        var after = await gateway.Public.Get($"/calendars/activities/{Id(there)}.ics", ("If-None-Match", before.Tag!));
+        var after = await gateway.Public.Get($"/calendars/activities/{Id(path)}.ics", ("If-None-Match", before.Tag!));
         Assert.Equal((200, 304), (before.Status, after.Status));
     }
 
@@ -60,12 +60,12 @@ public class InCalendars(RunningGateway gateway)
     [InlineData(null)]
     public async Task a_calendar_entry_links_to_the_activity_page_with_the_sign_up(string? url)
     {
-        var there = await Propose(await Centre(), url, []);
-        await Done($"{there}/confirm");
-        await Done($"{there}/open");
-        var path = (await gateway.Public.Get(there)).Text("page");
-        Assert.Equal($"/aktiviteter/{Id(there)}", path);
-        var calendar = (await Calendar($"activities/{Id(there)}")).Replace("\r\n ", "", StringComparison.Ordinal);
+        var itemPath = await Propose(await Centre(), url, []);
+        await Done($"{itemPath}/confirm");
+        await Done($"{itemPath}/open");
+        var path = (await gateway.Public.Get(itemPath)).Text("page");
+        Assert.Equal($"/aktiviteter/{Id(itemPath)}", path);
+        var calendar = (await Calendar($"activities/{Id(itemPath)}")).Replace("\r\n ", "", StringComparison.Ordinal);
         Assert.Contains($"URL:{new Uri(gateway.Public.Http.BaseAddress!, path)}\r\n", calendar);
         Assert.Equal(
             url is not null,
@@ -73,9 +73,9 @@ public class InCalendars(RunningGateway gateway)
         );
         var page = await gateway.Public.Get(path);
         Assert.Equal((200, "text/html; charset=utf-8"), (page.Status, page.Header("Content-Type")));
-        Assert.Equal(page.Body, (await gateway.Public.Get($"/activities/{Id(there)}.html")).Body);
+        Assert.Equal(page.Body, (await gateway.Public.Get($"/activities/{Id(itemPath)}.html")).Body);
         var text = Encoding.UTF8.GetString(page.Body);
-        Assert.Contains($"href=\"/pamelding/{Id(there)}?", text);
+        Assert.Contains($"href=\"/pamelding/{Id(itemPath)}?", text);
         Assert.Contains("<h1 lang=\"nb\">Fagdag</h1>", text);
         Assert.Contains("15. september 2099 kl. 9", text);
         Assert.Equal(url is not null, text.Contains($"href=\"{url ?? "none"}\"", StringComparison.Ordinal));
@@ -84,7 +84,7 @@ public class InCalendars(RunningGateway gateway)
     [Fact]
     public async Task the_location_of_a_trip_in_the_agenda_calendar_has_no_date()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var trip = ExampleItems.Activity(centre, "2099-01-06T10:00", "2099-01-08T15:00", place: "Fjellstua");
         var proposed = await gateway.Operator.Post("/v1/activities", trip).IsStatus(201);
         await gateway.Operator.Post($"{proposed.Header("Location")}/confirm", null, IfMatch.Any).IsStatus(200);
@@ -99,10 +99,10 @@ public class InCalendars(RunningGateway gateway)
     [Fact]
     public async Task a_personal_appointment_file_reveals_no_title_description_or_url()
     {
-        var there = await Propose(await Centre());
-        Assert.Equal(404, (await gateway.Public.Get($"/calendars/appointments/{Id(there)}.ics")).Status);
-        await Done($"{there}/confirm");
-        var file = await gateway.Public.Get($"/calendars/appointments/{Id(there)}.ics").IsStatus(200);
+        var path = await Propose(await Centre());
+        Assert.Equal(404, (await gateway.Public.Get($"/calendars/appointments/{Id(path)}.ics")).Status);
+        await Done($"{path}/confirm");
+        var file = await gateway.Public.Get($"/calendars/appointments/{Id(path)}.ics").IsStatus(200);
         var calendar = Encoding.UTF8.GetString(file.Body);
         Assert.Contains("SUMMARY;LANGUAGE=nb:Avtale\r\n", calendar);
         Assert.Contains("LOCATION;LANGUAGE=nb:Hamar\r\n", calendar);
@@ -110,8 +110,8 @@ public class InCalendars(RunningGateway gateway)
         Assert.All(new[] { "Fagdag", "SEMINAR", "\r\nURL", "DESCRIPTION" }, it =>
             Assert.DoesNotContain(it, calendar, StringComparison.Ordinal)
         );
-        var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{Id(there)}")).Body);
-        Assert.Contains($"/calendars/appointments/{Id(there)}.ics", page);
+        var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{Id(path)}")).Body);
+        Assert.Contains($"/calendars/appointments/{Id(path)}.ics", page);
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public class InCalendars(RunningGateway gateway)
 
     private static string Id(string there) => there["/v1/activities/".Length..];
 
-    private Task<string> Centre() => gateway.Centre();
+    private Task<string> Centre() => gateway.CreateCentre();
 
     private async Task<string> Calendar(string of)
     {

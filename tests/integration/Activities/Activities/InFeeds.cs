@@ -31,10 +31,10 @@ public class InFeeds
     [Theory, OnDatabases]
     public async Task a_confirmed_activity_is_announced_once_in_the_feed_of_each_organiser(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        await IsWith(silo, Sagatun, Kbt);
+        await AssertInFeedsOf(silo, Sagatun, Kbt);
         var update = await Update(silo);
         Assert.Equal(
             (Sagatun, "Ingenting om oss uten oss", 1),
@@ -52,26 +52,26 @@ public class InFeeds
     [Theory, OnDatabases]
     public async Task an_activity_in_the_past_gets_no_announcement(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Proposed(silo, conference with { Time = new(null, null, "2022-09") });
         await There(silo).Confirm(Does(Sagatun), null, none).Succeeds();
         await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
         await There(silo).Hold(Does(Sagatun), null, none).Succeeds();
         Assert.Equal("update.not_found", (await silo.Grains.Update(told).Get(Caller.System, none)).Refusal?.Code);
-        await IsWith(silo);
+        await AssertInFeedsOf(silo);
     }
 
     [Theory, OnDatabases]
     public async Task going_digital_or_cancelling_revises_the_same_announcement(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await There(silo).Open(Does(Kbt), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            await There(silo).Register(new(Person(person), $"come-{person}", ""), Come(), none).Succeeds();
+            await There(silo).Register(new(Person(person), $"come-{person}", ""), RegisterEach(), none).Succeeds();
         }
 
         Assert.Equal(2, (await Update(silo)).Revision);
@@ -90,19 +90,19 @@ public class InFeeds
             (4, "Avlyst: Ingenting om oss uten oss"),
             ((await Update(silo)).Revision, (await Update(silo)).Content.Texts.Single().Title)
         );
-        await IsWith(silo, Sagatun, Kbt);
+        await AssertInFeedsOf(silo, Sagatun, Kbt);
     }
 
     [Theory, OnDatabases]
     public async Task the_announcement_follows_organisers_that_join_and_leave(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await There(silo).Accept(Does(Varres), Varres, none).Succeeds();
-        await IsWith(silo, Sagatun, Kbt, Varres);
+        await AssertInFeedsOf(silo, Sagatun, Kbt, Varres);
         await There(silo).Leave(Does(Kbt), Kbt, none).Succeeds();
-        await IsWith(silo, Sagatun, Varres);
+        await AssertInFeedsOf(silo, Sagatun, Varres);
         Assert.Contains(
             "Arrangører: Senteret sagatun og Senteret varres.",
             (await Update(silo)).Content.Texts.Single().Body,
@@ -110,13 +110,13 @@ public class InFeeds
         );
         await There(silo).Change(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none).Succeeds();
         await There(silo).Accept(Does(Kbt), Kbt, none).Succeeds();
-        await IsWith(silo, Sagatun, Kbt, Varres);
+        await AssertInFeedsOf(silo, Sagatun, Kbt, Varres);
     }
 
     [Theory, OnDatabases]
     public async Task an_announcement_left_in_the_outbox_by_a_crash_is_published_after_the_restart(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var silo = await SiloHost.Start(database))
         {
             await Proposed(silo, conference);
@@ -140,13 +140,13 @@ public class InFeeds
 
         await using var next = await SiloHost.Start(database);
         Assert.True(await next.Grains.Teller($"activity/a:{id}").Tell(none));
-        await IsWith(next, Sagatun, Kbt);
+        await AssertInFeedsOf(next, Sagatun, Kbt);
     }
 
     [Theory, OnDatabases]
     public async Task an_outbox_message_of_an_earlier_release_keeps_the_announcements_added_tags(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         var withoutTopics = ActivityChange.None with { Profile = conference.Profile with { Topics = [] } };
@@ -168,7 +168,7 @@ public class InFeeds
     [Theory, OnDatabases]
     public async Task a_withdrawn_announcement_stays_withdrawn_when_the_activity_changes(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await silo.Grains.Update(told).Withdraw(Does(Sagatun), "Kommer på nytt", none).Succeeds();
@@ -176,13 +176,13 @@ public class InFeeds
         await There(silo).Accept(Does(Varres), Varres, none).Succeeds();
         Assert.True(await silo.Grains.Teller($"activity/a:{id}").Tell(none));
         Assert.Equal(UpdateState.Withdrawn, (await Update(silo)).State);
-        await IsWith(silo);
+        await AssertInFeedsOf(silo);
     }
 
     [Fact]
     public async Task relisting_restores_neither_a_withdrawn_announcement_nor_a_withdrawn_consent()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         async Task<UpdateView?> ListedAgain(int time)
@@ -215,18 +215,18 @@ public class InFeeds
     [Fact]
     public async Task a_centre_that_withdrew_from_the_announcement_is_not_added_again_by_a_change()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
         await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
-        await IsWith(silo, Sagatun);
+        await AssertInFeedsOf(silo, Sagatun);
     }
 
     [Fact]
     public async Task an_edited_announcement_keeps_its_text_until_the_announced_facts_change()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await silo
@@ -255,7 +255,7 @@ public class InFeeds
     [InlineData(false, 0)]
     public async Task the_announcement_is_in_the_networks_feed_only_if_the_owner_is_a_member(bool isMember, int times)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await silo
             .Grains.Network(network)
@@ -271,7 +271,7 @@ public class InFeeds
         // Only an operator can name a network for an outsider.
         var inNetwork = conference with { Profile = conference.Profile with { Network = network } };
         await Arranged(silo, inNetwork, byOperator: !isMember);
-        await IsWith(silo, Sagatun, Kbt);
+        await AssertInFeedsOf(silo, Sagatun, Kbt);
         Assert.Equal(times, await Times(silo, FeedId.OfNetwork(network)));
     }
 
@@ -287,7 +287,7 @@ public class InFeeds
         return (await silo.Grains.Update(told).Get(Caller.System, none)).Value!;
     }
 
-    private static async Task IsWith(SiloHost silo, params OrganisationId[] centres)
+    private static async Task AssertInFeedsOf(SiloHost silo, params OrganisationId[] centres)
     {
         await Delivered(silo);
         foreach (var centre in new[] { Sagatun, Kbt, Varres, Bikuben })

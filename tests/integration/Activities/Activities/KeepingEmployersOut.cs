@@ -12,20 +12,20 @@ public class KeepingEmployersOut(RunningGateway gateway)
 {
     private async Task<string> Open()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var starts = TestClock.Now.AddDays(1);
         var activity = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(centre, starts, starts.AddHours(1))
         );
-        var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
-        return there;
+        var path = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
+        await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        return path;
     }
 
-    private static async Task<int> Own(Client by, string there) =>
-        (await by.Get($"{there}/registrations/own")).IsStatus(200).Items.Count();
+    private static async Task<int> Own(Client by, string path) =>
+        (await by.Get($"{path}/registrations/own")).IsStatus(200).Items.Count();
 
     /// <summary>Makes a registration like those of earlier releases, which recorded no key.</summary>
     private Task<bool> ForgetKey(string registration) =>
@@ -43,7 +43,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
     [Fact]
     public async Task a_registration_from_an_earlier_release_is_visible_only_to_the_persons_older_keys()
     {
-        var (there, employer) = (await Open(), await gateway.Centre());
+        var (path, employer) = (await Open(), await gateway.CreateCentre());
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" }).IsStatus(200);
         async Task<Client> Key() => gateway.Public.With((
@@ -60,17 +60,17 @@ public class KeepingEmployersOut(RunningGateway gateway)
                 ).IsStatus(201).Text("key"));
         var (first, second) = (await Key(), await Key());
         await ForgetKey(
-            (await first.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("id")
+            (await first.Post($"{path}/registrations", new { mode = "physical" })).IsStatus(201).Text("id")
         );
-        Assert.Equal((1, 1, 0), (await Own(first, there), await Own(second, there), await Own(await Key(), there)));
+        Assert.Equal((1, 1, 0), (await Own(first, path), await Own(second, path), await Own(await Key(), path)));
     }
 
     /// <summary>Both are leaders, so the key that one made for the other may rotate keys.</summary>
     [Fact]
     public async Task an_employer_who_rotates_a_colleagues_key_does_not_see_the_colleagues_registrations()
     {
-        var (there, employer) = (await Open(), await gateway.Centre());
-        var leader = await gateway.KeyFor(employer, "leader");
+        var (path, employer) = (await Open(), await gateway.CreateCentre());
+        var leader = await gateway.IssueKeyFor(employer, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari" })).Text("id");
         await leader.Put($"/v1/centres/{employer}/staff/{person}", new { role = "leader" }).IsStatus(200);
         async Task<Reply> Key() =>
@@ -89,7 +89,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var (own, made) = (await Key(), await Key());
         await gateway
             .Public.With(own.Text("key"))
-            .Post($"{there}/registrations", new { mode = "physical" })
+            .Post($"{path}/registrations", new { mode = "physical" })
             .IsStatus(201);
 
         await gateway
@@ -100,8 +100,8 @@ public class KeepingEmployersOut(RunningGateway gateway)
         Assert.Equal(
             (1, 0),
             (
-                await Own(gateway.Public.With(own.Text("key")), there),
-                await Own(gateway.Public.With(replaced.Text("key")), there)
+                await Own(gateway.Public.With(own.Text("key")), path),
+                await Own(gateway.Public.With(replaced.Text("key")), path)
             )
         );
     }
@@ -109,7 +109,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
     [Fact]
     public async Task a_persons_registration_is_visible_only_to_the_creating_key_and_its_own_rotation()
     {
-        var (there, employer) = (await Open(), await gateway.Centre());
+        var (path, employer) = (await Open(), await gateway.CreateCentre());
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" }).IsStatus(200);
         async Task<Reply> Key() =>
@@ -127,31 +127,31 @@ public class KeepingEmployersOut(RunningGateway gateway)
                 .IsStatus(201);
         var key = await Key();
         var kari = gateway.Public.With(key.Text("key"));
-        var registered = await kari.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
-        Assert.Equal(1, await Own(kari, there));
+        var registered = await kari.Post($"{path}/registrations", new { mode = "physical" }).IsStatus(201);
+        Assert.Equal(1, await Own(kari, path));
 
         var other = gateway.Public.With((await Key()).Text("key"));
-        Assert.Equal(0, await Own(other, there));
-        await other.Get($"{there}/registrations/{registered.Text("id")}").IsProblem(404, "registration.not_found");
+        Assert.Equal(0, await Own(other, path));
+        await other.Get($"{path}/registrations/{registered.Text("id")}").IsProblem(404, "registration.not_found");
         Assert.Equal(
             "registered",
-            (await other.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("state")
+            (await other.Post($"{path}/registrations", new { mode = "physical" })).IsStatus(201).Text("state")
         );
 
         var next = gateway.Public.With(
             (await kari.Post($"/v1/keys/{key.Text("id")}/rotate", null)).IsStatus(201).Text("key")
         );
-        Assert.Equal(1, await Own(next, there));
+        Assert.Equal(1, await Own(next, path));
         var replaced = await gateway
             .Operator.Post($"/v1/keys/{(await next.Get("/v1/keys/current")).Text("id")}/rotate", null)
             .IsStatus(201);
-        Assert.Equal(0, await Own(gateway.Public.With(replaced.Text("key")), there));
+        Assert.Equal(0, await Own(gateway.Public.With(replaced.Text("key")), path));
 
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open(registered.Text("privateLink"));
         visitor.Shows("Du har plass");
         visitor.Shows("Kari");
         await visitor.Press("Slett meg");
-        Assert.Equal(0, await Own(kari, there));
+        Assert.Equal(0, await Own(kari, path));
     }
 }

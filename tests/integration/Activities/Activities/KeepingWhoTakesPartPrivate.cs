@@ -29,103 +29,103 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task a_participants_person_id_and_key_are_stored_only_in_the_registrant_table(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
-        var there = silo.Grains.Activity(id);
-        var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
-        await there.Choose(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none).Succeeds();
-        await there.Cancel(new(kari, "cancel", "c"), hers, none).Succeeds();
+        var activity = silo.Grains.Activity(id);
+        var hers = (await activity.Register(new(kari, "register", "r"), RegisterEach(), none)).Value!.Id;
+        await activity.Choose(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none).Succeeds();
+        await activity.Cancel(new(kari, "cancel", "c"), hers, none).Succeeds();
 
-        Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
-        Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Key!.Value.Value));
+        Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value));
+        Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Key!.Value.Value));
     }
 
     [Theory, OnDatabases]
     public async Task another_persons_registration_is_refused_like_a_missing_one(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
-        var there = silo.Grains.Activity(id);
-        var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
+        var activity = silo.Grains.Activity(id);
+        var hers = (await activity.Register(new(kari, "register", "r"), RegisterEach(), none)).Value!.Id;
         RegistrationId nobodys = new("reg-nnnnnnnnnnnn");
         foreach (var by in new[] { per, Caller.Public, Editor(Bikuben), Reader(Sagatun) })
         {
             Assert.Equal(
-                (await there.Registration(by, nobodys, none)).Refusal,
-                (await there.Registration(by, hers, none)).Refusal
+                (await activity.Registration(by, nobodys, none)).Refusal,
+                (await activity.Registration(by, hers, none)).Refusal
             );
             Assert.Equal(
-                (await there.Notices(by, nobodys, 0, 10, none)).Refusal,
-                (await there.Notices(by, hers, 0, 10, none)).Refusal
+                (await activity.Notices(by, nobodys, 0, 10, none)).Refusal,
+                (await activity.Notices(by, hers, 0, 10, none)).Refusal
             );
             Assert.Equal(
-                (await there.Cancel(new(by, $"{by}-1", ""), nobodys, none)).Refusal,
-                (await there.Cancel(new(by, $"{by}-2", ""), hers, none)).Refusal
+                (await activity.Cancel(new(by, $"{by}-1", ""), nobodys, none)).Refusal,
+                (await activity.Cancel(new(by, $"{by}-2", ""), hers, none)).Refusal
             );
             var reason = by == Reader(Sagatun) ? "role.editor_required" : "registration.not_organiser";
-            Assert.Equal(reason, (await there.Registrations(by, null, null, 10, none)).Refusal?.Code);
+            Assert.Equal(reason, (await activity.Registrations(by, null, null, 10, none)).Refusal?.Code);
         }
 
         Assert.Equal(
             kari.Person,
-            Assert.Single((await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Person
+            Assert.Single((await activity.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Person
         );
-        Assert.Null((await there.Registration(kari, hers, none)).Value!.Person);
+        Assert.Null((await activity.Registration(kari, hers, none)).Value!.Person);
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task participants_are_erased_after_the_retention_period_and_the_counts_remain(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
-        var there = silo.Grains.Activity(id);
-        await there.Register(new(kari, "register", "r"), Come(), none).Succeeds();
+        var activity = silo.Grains.Activity(id);
+        await activity.Register(new(kari, "register", "r"), RegisterEach(), none).Succeeds();
 
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(-30);
-        await there.Act(none);
-        Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
+        await activity.Act(none);
+        Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value));
 
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(30);
-        await there.Act(none);
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
-        Assert.Equal(1, (await there.Get(Caller.Public, none)).Value!.Pools[0].Taken);
+        await activity.Act(none);
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value));
+        Assert.Equal(1, (await activity.Get(Caller.Public, none)).Value!.Pools[0].Taken);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task details_are_erased_a_week_after_a_cancellation_also_across_downtime(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
             await Begin(silo);
-            var there = silo.Grains.Activity(id);
-            NewRegistration eva = Come() with
+            var activity = silo.Grains.Activity(id);
+            NewRegistration eva = RegisterEach() with
             {
                 Details = new("Eva Sykmeldt", "eva@example.org", null, "Bruker rullestol", null),
             };
-            var signedUp = (await there.SignUp(new(Caller.Public, "sign-up", "s"), eva, none)).Value!;
+            var signedUp = (await activity.SignUp(new(Caller.Public, "sign-up", "s"), eva, none)).Value!;
             var link = PrivateLink.Of(signedUp.PrivateCode!);
             Assert.Equal(
                 "Bruker rullestol",
-                Assert.Single((await there.OwnRegistrations(link, none)).Value).Details?.Note
+                Assert.Single((await activity.OwnRegistrations(link, none)).Value).Details?.Note
             );
 
-            await there.Cancel(new(link, "cancel", "c"), signedUp.Id, none).Succeeds();
-            Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "rullestol"));
+            await activity.Cancel(new(link, "cancel", "c"), signedUp.Id, none).Succeeds();
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "rullestol"));
             Assert.Equal(
                 "Eva Sykmeldt",
-                Assert.Single((await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details?.Name
+                Assert.Single((await activity.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details?.Name
             );
         }
 
         clock.Now = Noon.AddDays(7).AddMinutes(1);
         await using var later = await SiloHost.Start(database, with: clock.Set);
         await later.Grains.Activity(id).Act(none);
-        Assert.Empty(await EveryTable.With(later.Get<IDatabase>(), "Sykmeldt"));
+        Assert.Empty(await EveryTable.FindContaining(later.Get<IDatabase>(), "Sykmeldt"));
         Assert.Null(
             Assert
                 .Single((await later.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value)
@@ -138,35 +138,35 @@ public class KeepingWhoTakesPartPrivate
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
-        var there = silo.Grains.Activity(id);
+        var activity = silo.Grains.Activity(id);
         NewRegistration Somebody(string name) =>
-            Come() with
+            RegisterEach() with
             {
                 Details = new(name, $"{name}@example.org", null, "Allergi", null),
             };
-        await there.SignUp(new(Caller.Public, "before", "s"), Somebody("eva"), none).Succeeds();
+        await activity.SignUp(new(Caller.Public, "before", "s"), Somebody("eva"), none).Succeeds();
         ActivityChange invite = new(null, null, null, [Kbt], null, null);
-        await there.Change(new(Editor(Sagatun), "invite", "i"), null, invite, none).Succeeds();
-        await there.Accept(new(Editor(Kbt), "accept", "a"), Kbt, none).Succeeds();
-        await there.SignUp(new(Caller.Public, "after", "s"), Somebody("ola"), none).Succeeds();
+        await activity.Change(new(Editor(Sagatun), "invite", "i"), null, invite, none).Succeeds();
+        await activity.Accept(new(Editor(Kbt), "accept", "a"), Kbt, none).Succeeds();
+        await activity.SignUp(new(Caller.Public, "after", "s"), Somebody("ola"), none).Succeeds();
 
         async Task<RegistrantDetails?[]> Seen(OrganisationId by) =>
-            [.. (await there.Registrations(Editor(by), null, null, 10, none)).Value.Select(it => it.Details)];
+            [.. (await activity.Registrations(Editor(by), null, null, 10, none)).Value.Select(it => it.Details)];
         Assert.Equal(["eva", "ola"], (await Seen(Sagatun)).Select(it => it?.Name));
         Assert.Equal([null, "Allergi"], (await Seen(Kbt)).Select(it => it?.Note));
-        var eva = (await there.Registrations(Editor(Kbt), null, null, 1, none)).Value[0];
+        var eva = (await activity.Registrations(Editor(Kbt), null, null, 1, none)).Value[0];
         Assert.Equal(
             (true, null, null),
-            (eva.IsFromBefore, eva.Details, (await there.Registration(Editor(Kbt), eva.Id, none)).Value!.Details)
+            (eva.IsFromBefore, eva.Details, (await activity.Registration(Editor(Kbt), eva.Id, none)).Value!.Details)
         );
         RegistrantDetails other = new("x", null, null, null, null);
         Assert.Equal(
             "registration.from_before",
-            (await there.Correct(new(Editor(Kbt), "c", ""), eva.Id, other, none)).Refusal?.Code
+            (await activity.Correct(new(Editor(Kbt), "c", ""), eva.Id, other, none)).Refusal?.Code
         );
 
         clock.Now = Starts.AddHours(-3);
@@ -176,18 +176,18 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task an_erased_persons_seat_goes_to_the_first_on_the_waiting_list(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
-        var (there, person) = (silo.Grains.Activity(id), silo.Grains.Person(kari.Person!.Value));
+        var (activity, person) = (silo.Grains.Activity(id), silo.Grains.Person(kari.Person!.Value));
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
-        var his = (await there.Register(new(per, "register-2", "r"), Come(), none)).Value!.Id;
+        var hers = (await activity.Register(new(kari, "register", "r"), RegisterEach(), none)).Value!.Id;
+        var his = (await activity.Register(new(per, "register-2", "r"), RegisterEach(), none)).Value!.Id;
         await person.Erase(new(kari, "erase", "e"), none).Succeeds();
 
-        await there.Act(none);
-        await there.Act(none);
+        await activity.Act(none);
+        await activity.Act(none);
 
-        var seats = (await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value.ToDictionary(
+        var seats = (await activity.Registrations(Editor(Sagatun), null, null, 10, none)).Value.ToDictionary(
             it => it.Id,
             it => it.State
         );
@@ -198,11 +198,13 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task a_persons_export_lists_the_registration_and_erasure_unlinks_the_person(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
         var person = silo.Grains.Person(kari.Person!.Value);
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = (await silo.Grains.Activity(id).Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
+        var hers = (await silo.Grains.Activity(id).Register(new(kari, "register", "r"), RegisterEach(), none))
+            .Value!
+            .Id;
         Assert.Equal(
             new PersonRegistration(id, hers, Bikuben),
             Assert.Single((await person.Export(kari, long.MaxValue, 10, none)).Value!.Registrations)
@@ -214,7 +216,10 @@ public class KeepingWhoTakesPartPrivate
                 .Single((await silo.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value)
                 .Person
         );
-        Assert.DoesNotContain("registrant", await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
+        Assert.DoesNotContain(
+            "registrant",
+            await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value)
+        );
     }
 
     private static async Task<SiloHost> Begin(FreshDatabase database)
@@ -227,7 +232,7 @@ public class KeepingWhoTakesPartPrivate
     /// <summary>Far ahead, for clocks that are not set.</summary>
     private static async Task Begin(SiloHost silo)
     {
-        var there = silo.Grains.Activity(id);
+        var activityGrain = silo.Grains.Activity(id);
         var isSet = silo.Get<TimeProvider>() is SetClock;
         var (starts, ends) = isSet ? (Starts, Ends) : (Starts.AddYears(50), Ends.AddYears(50));
         NewActivity activity = Conference with
@@ -237,8 +242,8 @@ public class KeepingWhoTakesPartPrivate
             Pools = new(new(10, []), new(10, []), null),
             Time = new(new(starts, null), new(ends, null), null),
         };
-        await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
+        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
     }
 }

@@ -23,7 +23,7 @@ public class ListingWhatComesNext(RunningGateway gateway)
     [Fact]
     public async Task order_soonest_lists_upcoming_activities_by_start_across_pages()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         string[] ids =
         [
             await Confirmed(centre, 3),
@@ -40,7 +40,7 @@ public class ListingWhatComesNext(RunningGateway gateway)
     [Fact]
     public async Task the_states_filter_accepts_several_states_and_refuses_an_unknown_one()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         string[] ids = [await Confirmed(centre, 1), await Confirmed(centre, 2), await Confirmed(centre, 3)];
         await gateway.Operator.Post($"/v1/activities/{ids[1]}/open", null, IfMatch.Any).IsStatus(200);
         await gateway
@@ -57,11 +57,15 @@ public class ListingWhatComesNext(RunningGateway gateway)
     [Fact]
     public async Task an_activity_is_announced_only_if_wanted_and_the_key_has_the_publish_scope()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Confirmed(centre, 1, announce: false);
-        await Confirmed(centre, 1, by: await gateway.KeyFor(centre, "editor", "activities.write"));
+        await Confirmed(centre, 1, by: await gateway.IssueKeyFor(centre, "editor", "activities.write"));
         Assert.Empty(await Ids($"/v1/updates?centre={centre}"));
-        await Confirmed(centre, 1, by: await gateway.KeyFor(centre, "editor", "activities.write", "updates.publish"));
+        await Confirmed(
+            centre,
+            1,
+            by: await gateway.IssueKeyFor(centre, "editor", "activities.write", "updates.publish")
+        );
         await Waiting.Until(async () => (await Ids($"/v1/updates?centre={centre}")).Length == 1);
     }
 }

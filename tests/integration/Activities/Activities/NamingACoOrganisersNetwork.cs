@@ -10,11 +10,11 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
     [Fact]
     public async Task only_the_coordinating_co_organiser_can_set_the_network_and_the_owner_can_still_edit()
     {
-        var owner = await gateway.Centre();
-        var coordinator = await gateway.Centre();
-        var member = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var coordinator = await gateway.CreateCentre();
+        var member = await gateway.CreateCentre();
         var network = $"n-{coordinator}";
-        var leader = await gateway.KeyFor(coordinator, "leader");
+        var leader = await gateway.IssueKeyFor(coordinator, "leader");
         var profile = new { kind = "regional", name = network };
         await leader.Put($"/v1/networks/{network}", profile, ("If-None-Match", "*")).IsStatus(201);
         var membership = gateway.Services.GetRequiredService<IGrainFactory>().Membership(new(network), new(member));
@@ -37,13 +37,13 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
             await gateway.Operator.Post($"{path}/{step}", null, IfMatch.Any).IsStatus(200);
         }
 
-        var ofOwner = await gateway.KeyFor(owner, "editor");
-        foreach (var other in new[] { ofOwner, await gateway.KeyFor(member, "editor") })
+        var ofOwner = await gateway.IssueKeyFor(owner, "editor");
+        foreach (var other in new[] { ofOwner, await gateway.IssueKeyFor(member, "editor") })
         {
             await other.Patch(path, new { network }, IfMatch.Any).IsProblem(403, "network.not_a_member");
         }
 
-        using var staff = await Visitor.For(gateway, coordinator);
+        using var staff = await Visitor.SignInAt(gateway, coordinator);
         await staff.Open($"/desk/{coordinator}/aktiviteter/{created.Text("id")}");
         Assert.NotNull(staff.Page.QuerySelector($"[name=nettverk][value={network}]"));
         await staff.Press("Lagre", ("nettverk", network));

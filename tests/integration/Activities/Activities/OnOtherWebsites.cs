@@ -14,8 +14,12 @@ public class OnOtherWebsites(RunningGateway gateway)
     [Fact]
     public async Task the_activity_feed_lists_the_soonest_first_with_time_and_page_link()
     {
-        var (one, two, three) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
-        var network = await gateway.Network();
+        var (one, two, three) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
+        var network = await gateway.CreateNetwork();
         var late = await Open(one, "Kurs", new(2099, 9, 16, 16, 0, 0, TimeSpan.Zero));
         var soon = await Open(two, "Kafé & prat", new(2099, 9, 15, 16, 30, 0, TimeSpan.Zero));
         await Open(three, "Annet", new(2099, 9, 14, 16, 0, 0, TimeSpan.Zero));
@@ -51,7 +55,7 @@ public class OnOtherWebsites(RunningGateway gateway)
     [InlineData(44, "nn", "Tysdag 15. september 2099 kl. 18 – torsdag 17. september 2099 kl. 14")]
     public async Task every_format_of_the_activity_feed_shows_the_end_time(int hours, string language, string expected)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Open(centre, "Tur", new(2099, 9, 15, 16, 0, 0, TimeSpan.Zero), hours);
 
         foreach (var format in new[] { "rss", "atom", "json", "html" })

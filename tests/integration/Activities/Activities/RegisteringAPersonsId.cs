@@ -18,26 +18,26 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     /// <summary>An activity that is open for registration, and a leader of its centre.</summary>
     private async Task<(string Centre, Client Leader, string There)> Open()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var starts = TestClock.Now.AddDays(1);
         var activity = await leader.Post("/v1/activities", ExampleItems.Activity(centre, starts, starts.AddHours(1)));
-        var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        await leader.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
-        await leader.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
-        return (centre, leader, there);
+        var path = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
+        await leader.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await leader.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        return (centre, leader, path);
     }
 
     /// <summary>Somebody whom a centre's leader registered and gave a role.</summary>
     private async Task<string> Colleague(string centre)
     {
-        var leader = await gateway.KeyFor(centre, "leader");
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = Name, email = Address })).IsStatus(201).Text("id");
         await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" }).IsStatus(200);
         return person;
     }
 
-    private static void SaysNothing(Reply reply)
+    private static void AssertRevealsNothing(Reply reply)
     {
         var text = Encoding.UTF8.GetString(reply.Body);
         Assert.DoesNotContain("Nordmann", text, StringComparison.Ordinal);
@@ -47,16 +47,16 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     [Fact]
     public async Task registering_a_person_id_from_another_centre_reveals_no_name()
     {
-        var (_, leader, there) = await Open();
-        var person = await Colleague(await gateway.Centre());
-        var registered = await leader.Post($"{there}/registrations", new { mode = "physical", person }).IsStatus(201);
-        var place = $"{there}/registrations/{registered.Text("id")}";
+        var (_, leader, path) = await Open();
+        var person = await Colleague(await gateway.CreateCentre());
+        var registered = await leader.Post($"{path}/registrations", new { mode = "physical", person }).IsStatus(201);
+        var itemPath = $"{path}/registrations/{registered.Text("id")}";
 
-        SaysNothing(registered);
-        SaysNothing(await leader.Get(place).IsStatus(200));
-        SaysNothing(await leader.Get($"{there}/registrations.csv").IsStatus(200));
-        var listed = await leader.Get($"{there}/registrations").IsStatus(200);
-        SaysNothing(listed);
+        AssertRevealsNothing(registered);
+        AssertRevealsNothing(await leader.Get(itemPath).IsStatus(200));
+        AssertRevealsNothing(await leader.Get($"{path}/registrations.csv").IsStatus(200));
+        var listed = await leader.Get($"{path}/registrations").IsStatus(200);
+        AssertRevealsNothing(listed);
         Assert.Equal(person, Assert.Single(listed.Items).GetProperty("person").GetString());
         using (Visitor visitor = new(gateway.Public.Http.BaseAddress!))
         {
@@ -65,12 +65,12 @@ public class RegisteringAPersonsId(RunningGateway gateway)
             visitor.ShowsNo("Nordmann");
         }
 
-        await gateway.Begin(there);
-        await leader.Post($"{place}/attend", null).IsStatus(200);
-        await leader.Get($"{place}/certificate.md").IsProblem(410, "certificate.erased");
+        await gateway.Begin(path);
+        await leader.Post($"{itemPath}/attend", null).IsStatus(200);
+        await leader.Get($"{itemPath}/certificate.md").IsProblem(410, "certificate.erased");
         Assert.Contains(
             Name,
-            Encoding.UTF8.GetString((await gateway.Operator.Get($"{place}/certificate.md")).IsStatus(200).Body),
+            Encoding.UTF8.GetString((await gateway.Operator.Get($"{itemPath}/certificate.md")).IsStatus(200).Body),
             StringComparison.Ordinal
         );
     }
@@ -78,11 +78,11 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     [Fact]
     public async Task registering_an_own_colleagues_person_id_shows_name_and_email()
     {
-        var (centre, leader, there) = await Open();
+        var (centre, leader, path) = await Open();
         var person = await Colleague(centre);
-        await leader.Post($"{there}/registrations", new { mode = "physical", person }).IsStatus(201);
+        await leader.Post($"{path}/registrations", new { mode = "physical", person }).IsStatus(201);
 
-        var listed = Assert.Single((await leader.Get($"{there}/registrations")).Items);
+        var listed = Assert.Single((await leader.Get($"{path}/registrations")).Items);
         Assert.Equal(
             (Name, Address),
             (listed.GetProperty("name").GetString(), listed.GetProperty("email").GetString())
@@ -93,8 +93,8 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     [Fact]
     public async Task a_registration_from_an_earlier_release_shows_the_name_only_if_self_registered()
     {
-        var (_, leader, there) = await Open();
-        var elsewhere = await gateway.Centre();
+        var (_, leader, path) = await Open();
+        var elsewhere = await gateway.CreateCentre();
         var (one, other) = (await Colleague(elsewhere), await Colleague(elsewhere));
         var key = await gateway.Operator.Post(
             "/v1/keys",
@@ -106,10 +106,10 @@ public class RegisteringAPersonsId(RunningGateway gateway)
                 person = one,
             }
         );
-        var own = (await gateway.Public.With(key.Text("key")).Post($"{there}/registrations", new { mode = "physical" }))
+        var own = (await gateway.Public.With(key.Text("key")).Post($"{path}/registrations", new { mode = "physical" }))
             .IsStatus(201)
             .Text("id");
-        var made = (await leader.Post($"{there}/registrations", new { mode = "physical", person = other }))
+        var made = (await leader.Post($"{path}/registrations", new { mode = "physical", person = other }))
             .IsStatus(201)
             .Text("id");
         await gateway
@@ -123,7 +123,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
                 return true;
             });
 
-        Assert.Equal(Name, (await leader.Get($"{there}/registrations/{own}")).Text("name"));
-        SaysNothing(await leader.Get($"{there}/registrations/{made}").IsStatus(200));
+        Assert.Equal(Name, (await leader.Get($"{path}/registrations/{own}")).Text("name"));
+        AssertRevealsNothing(await leader.Get($"{path}/registrations/{made}").IsStatus(200));
     }
 }

@@ -27,8 +27,8 @@ public class RegisteringByName(RunningGateway gateway)
         params object[] partners
     )
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var tomorrow = TestClock.Now.AddDays(1);
         var activity = await editor.Post(
             "/v1/activities",
@@ -44,16 +44,16 @@ public class RegisteringByName(RunningGateway gateway)
                 partners,
             }
         );
-        var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        await editor.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
-        await editor.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
-        return (editor, centre, there);
+        var path = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
+        await editor.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await editor.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        return (editor, centre, path);
     }
 
     [Fact]
     public async Task sending_the_same_person_repeatedly_takes_one_seat()
     {
-        var (editor, _, there) = await Open(5);
+        var (editor, _, path) = await Open(5);
         var kari = new
         {
             mode = "physical",
@@ -62,16 +62,16 @@ public class RegisteringByName(RunningGateway gateway)
             note = "Rullestol",
             externalId = "row-1",
         };
-        var first = await editor.Post($"{there}/registrations", kari).IsStatus(201);
+        var first = await editor.Post($"{path}/registrations", kari).IsStatus(201);
         Assert.Equal(
             ("Kari Nordmann", "Rullestol", "row-1"),
             (first.Text("name"), first.Text("note"), first.Text("externalId"))
         );
-        var again = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => editor.Post($"{there}/registrations", kari)));
+        var again = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => editor.Post($"{path}/registrations", kari)));
         Assert.All(again, it => Assert.Equal(first.Text("id"), it.IsStatus(200).Text("id")));
         Assert.Equal(
             1,
-            (await gateway.Public.Get(there))
+            (await gateway.Public.Get(path))
                 .Json.GetProperty("pools")
                 .GetProperty("physical")
                 .GetProperty("taken")
@@ -89,7 +89,7 @@ public class RegisteringByName(RunningGateway gateway)
     [Fact]
     public async Task a_list_of_registrations_returns_a_result_for_each_row()
     {
-        var (editor, _, there) = await Open(2);
+        var (editor, _, path) = await Open(2);
         object[] rows =
         [
             Row("En", "1"),
@@ -99,7 +99,7 @@ public class RegisteringByName(RunningGateway gateway)
             new { mode = "physical", email = "fire@example.org" },
             Row("Fem", "5"),
         ];
-        var items = (await editor.Post($"{there}/registrations/list", new { registrations = rows }))
+        var items = (await editor.Post($"{path}/registrations/list", new { registrations = rows }))
             .IsStatus(200)
             .Items.ToArray();
         Assert.Equal([201, 201, 200, 422, 422, 201], items.Select(it => it.GetProperty("status").GetInt32()));
@@ -119,21 +119,21 @@ public class RegisteringByName(RunningGateway gateway)
     [Fact]
     public async Task a_non_organiser_cannot_register_people_or_export_the_list()
     {
-        var (_, _, there) = await Open(2);
-        var other = await gateway.KeyFor(await gateway.Centre(), "leader");
-        await other.Post($"{there}/registrations", Row("En", "1")).IsProblem(403, "registration.for_others");
-        await other.Get($"{there}/registrations.csv").IsProblem(403, "registration.not_organiser");
-        await other.Get($"{there}/registrations/organisations").IsProblem(403, "registration.for_others");
-        await gateway.Public.Get($"{there}/registrations.csv").IsProblem(401, "auth.required");
+        var (_, _, path) = await Open(2);
+        var other = await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader");
+        await other.Post($"{path}/registrations", Row("En", "1")).IsProblem(403, "registration.for_others");
+        await other.Get($"{path}/registrations.csv").IsProblem(403, "registration.not_organiser");
+        await other.Get($"{path}/registrations/organisations").IsProblem(403, "registration.for_others");
+        await gateway.Public.Get($"{path}/registrations.csv").IsProblem(401, "auth.required");
     }
 
     [Fact]
     public async Task organisers_see_the_participants_in_the_list_and_in_the_csv_export()
     {
-        var (editor, centre, there) = await Open(5);
+        var (editor, centre, path) = await Open(5);
         await editor
             .Post(
-                $"{there}/registrations",
+                $"{path}/registrations",
                 new
                 {
                     mode = "physical",
@@ -144,43 +144,43 @@ public class RegisteringByName(RunningGateway gateway)
                 }
             )
             .IsStatus(201);
-        var person = await gateway.PersonFor(centre, "reader");
-        await person.Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
+        var person = await gateway.CreatePersonFor(centre, "reader");
+        await person.Post($"{path}/registrations", new { mode = "physical" }).IsStatus(201);
 
-        var names = (await editor.Get($"{there}/registrations"))
+        var names = (await editor.Get($"{path}/registrations"))
             .Items.Select(it => it.GetProperty("name").GetString()!)
             .ToArray();
         Assert.Equal(2, names.Length);
         Assert.StartsWith("Person", names[1], StringComparison.Ordinal);
         var lines = Encoding
-            .UTF8.GetString((await editor.Get($"{there}/registrations.csv")).IsStatus(200).Body)
+            .UTF8.GetString((await editor.Get($"{path}/registrations.csv")).IsStatus(200).Body)
             .Split("\r\n");
         Assert.StartsWith("\"Ola\",2,\"registered\",\"physical\"", lines[1], StringComparison.Ordinal);
         Assert.Contains(",\"+47 22334455\",", lines[1], StringComparison.Ordinal);
         Assert.StartsWith($"\"{names[1]}\",1,", lines[2], StringComparison.Ordinal);
-        var excel = (await editor.Get($"{there}/registrations.csv?for=excel")).IsStatus(200).Body;
+        var excel = (await editor.Get($"{path}/registrations.csv?for=excel")).IsStatus(200).Body;
         Assert.Equal(Encoding.UTF8.GetPreamble(), excel[..3]);
         Assert.StartsWith(
             "\"Ola\";2;\"Har plass\";\"i salen\";",
             Encoding.UTF8.GetString(excel).Split("\r\n")[1],
             StringComparison.Ordinal
         );
-        var origin = Assert.Single((await editor.Get($"{there}/registrations/organisations")).Items);
+        var origin = Assert.Single((await editor.Get($"{path}/registrations/organisations")).Items);
         Assert.Equal(
             (centre, 3),
             (origin.GetProperty("organisation").GetString(), origin.GetProperty("seated").GetInt32())
         );
-        Assert.False((await person.Get($"{there}/registrations/own")).Items.Single().TryGetProperty("name", out _));
+        Assert.False((await person.Get($"{path}/registrations/own")).Items.Single().TryGetProperty("name", out _));
     }
 
     [Fact]
     public async Task erasing_a_corrected_registration_leaves_no_name_and_frees_the_seat()
     {
-        var (editor, _, there) = await Open(1);
-        var (wrong, right) = (gateway.Name("Feilskrevet"), gateway.Name("Riktigskrevet"));
+        var (editor, _, path) = await Open(1);
+        var (wrong, right) = (gateway.UniqueName("Feilskrevet"), gateway.UniqueName("Riktigskrevet"));
         var made = await editor
             .Post(
-                $"{there}/registrations",
+                $"{path}/registrations",
                 new
                 {
                     mode = "physical",
@@ -189,62 +189,68 @@ public class RegisteringByName(RunningGateway gateway)
                 }
             )
             .IsStatus(201);
-        var place = $"{there}/registrations/{made.Text("id")}";
-        Assert.Equal(["registrant"], await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), wrong));
+        var itemPath = $"{path}/registrations/{made.Text("id")}";
+        Assert.Equal(
+            ["registrant"],
+            await EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), wrong)
+        );
 
-        var before = (await editor.Get(place)).Tag;
-        var corrected = await editor.Patch(place, new { name = right, phone = "" }).IsStatus(200);
+        var before = (await editor.Get(itemPath)).Tag;
+        var corrected = await editor.Patch(itemPath, new { name = right, phone = "" }).IsStatus(200);
         Assert.Equal(right, corrected.Text("name"));
         Assert.False(corrected.Json.TryGetProperty("phone", out _));
-        Assert.NotEqual(before, (await editor.Get(place)).Tag);
-        Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), wrong));
+        Assert.NotEqual(before, (await editor.Get(itemPath)).Tag);
+        Assert.Empty(await EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), wrong));
 
-        var waits = await editor.Post($"{there}/registrations", Row("Neste", "2")).IsStatus(201);
+        var waits = await editor.Post($"{path}/registrations", Row("Neste", "2")).IsStatus(201);
         Assert.Equal("waitlisted", waits.Text("state"));
-        await editor.Delete(place).IsStatus(204);
-        await editor.Delete(place).IsStatus(204);
-        Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), right));
-        Assert.Equal("offered", (await editor.Get($"{there}/registrations/{waits.Text("id")}")).Text("state"));
+        await editor.Delete(itemPath).IsStatus(204);
+        await editor.Delete(itemPath).IsStatus(204);
+        Assert.Empty(await EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), right));
+        Assert.Equal("offered", (await editor.Get($"{path}/registrations/{waits.Text("id")}")).Text("state"));
     }
 
     [Fact]
     public async Task an_organiser_gets_409_for_editing_or_erasing_a_self_registered_person()
     {
-        var (editor, centre, there) = await Open(1);
+        var (editor, centre, path) = await Open(1);
         var seat = (
-            await (await gateway.PersonFor(centre, "reader")).Post($"{there}/registrations", new { mode = "physical" })
+            await (await gateway.CreatePersonFor(centre, "reader")).Post(
+                $"{path}/registrations",
+                new { mode = "physical" }
+            )
         )
             .IsStatus(201)
             .Text("id");
         await editor
-            .Patch($"{there}/registrations/{seat}", new { name = "En annen" })
+            .Patch($"{path}/registrations/{seat}", new { name = "En annen" })
             .IsProblem(409, "registration.not_entered");
-        await editor.Delete($"{there}/registrations/{seat}").IsProblem(409, "registration.not_entered");
+        await editor.Delete($"{path}/registrations/{seat}").IsProblem(409, "registration.not_entered");
     }
 
     [Fact]
     public async Task a_seat_offer_is_sent_only_to_the_organisers_webhooks()
     {
         await using var receiver = await Receiver.Start();
-        var (editor, _, there) = await Open(1);
+        var (editor, _, path) = await Open(1);
         await editor
             .Post("/v1/webhooks", new { url = receiver.Address(), types = new[] { "registration.offered" } })
             .IsStatus(201);
-        var stranger = await gateway.KeyFor(await gateway.Centre(), "editor");
+        var stranger = await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor");
         await stranger
             .Post(
                 "/v1/webhooks",
                 new { url = receiver.Address(), types = new[] { "registration.offered", "centre.changed" } }
             )
             .IsStatus(201);
-        var seat = (await editor.Post($"{there}/registrations", Row("En", "1"))).IsStatus(201).Text("id");
-        var next = (await editor.Post($"{there}/registrations", Row("To", "2"))).IsStatus(201).Text("id");
-        await editor.Post($"{there}/registrations/{seat}/cancel", null).IsStatus(200);
+        var seat = (await editor.Post($"{path}/registrations", Row("En", "1"))).IsStatus(201).Text("id");
+        var next = (await editor.Post($"{path}/registrations", Row("To", "2"))).IsStatus(201).Text("id");
+        await editor.Post($"{path}/registrations/{seat}/cancel", null).IsStatus(200);
 
         await Waiting.Until(() => !receiver.Told.IsEmpty);
         var told = Assert.Single(receiver.Told);
         Assert.Equal(
-            ("registration.offered", $"{there}/registrations/{next}"),
+            ("registration.offered", $"{path}/registrations/{next}"),
             (told.Data.GetProperty("type").GetString(), told.Data.GetProperty("url").GetString())
         );
         Assert.Equal("offered", (await editor.Get(told.Data.GetProperty("url").GetString()!)).Text("state"));

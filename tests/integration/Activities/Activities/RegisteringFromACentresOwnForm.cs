@@ -12,9 +12,9 @@ public class RegisteringFromACentresOwnForm(RunningGateway gateway) : IAsyncLife
 
     public async Task InitializeAsync()
     {
-        _centre = await gateway.Centre();
-        _staff = await gateway.KeyFor(_centre, "editor");
-        _form = await gateway.KeyFor(_centre, "editor", "registrations.write");
+        _centre = await gateway.CreateCentre();
+        _staff = await gateway.IssueKeyFor(_centre, "editor");
+        _form = await gateway.IssueKeyFor(_centre, "editor", "registrations.write");
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -32,7 +32,7 @@ public class RegisteringFromACentresOwnForm(RunningGateway gateway) : IAsyncLife
         var list = await _form.Post($"{activity}/registrations/list", new { registrations = new[] { person } });
         Assert.Equal("registration.not_open", list.Json.GetProperty("items")[0].GetProperty("code").GetString());
 
-        var reader = await gateway.KeyFor(_centre, "editor", "registrations.write", "registrations.read");
+        var reader = await gateway.IssueKeyFor(_centre, "editor", "registrations.write", "registrations.read");
         await reader.Post($"{activity}/registrations", person).IsStatus(201);
         await _staff.Post($"{activity}/registrations", new { name = "Liv Prøve" }).IsStatus(201);
     }
@@ -50,13 +50,13 @@ public class RegisteringFromACentresOwnForm(RunningGateway gateway) : IAsyncLife
     public async Task a_repeated_registration_gets_its_first_answer_after_sign_up_has_closed()
     {
         var activity = await Publish(10, new { access = "sign-up" });
-        var registrations = $"{activity}/registrations";
+        var registrationsPath = $"{activity}/registrations";
         await _staff.Post($"{activity}/open", null, IfMatch.Any).IsStatus(200);
-        var first = await _form.Post(registrations, person, ("Idempotency-Key", "first")).IsStatus(201);
+        var first = await _form.Post(registrationsPath, person, ("Idempotency-Key", "first")).IsStatus(201);
         await _staff.Post($"{activity}/shape", new { to = "postponed", reason = "Sykdom" }, IfMatch.Any).IsStatus(200);
 
-        var retried = await _form.Post(registrations, person, ("Idempotency-Key", "first")).IsStatus(201);
-        var resent = await _form.Post(registrations, person).IsStatus(200);
+        var retried = await _form.Post(registrationsPath, person, ("Idempotency-Key", "first")).IsStatus(201);
+        var resent = await _form.Post(registrationsPath, person).IsStatus(200);
 
         Assert.All([retried, resent], it => Assert.Equal(first.Text("id"), it.Text("id")));
     }

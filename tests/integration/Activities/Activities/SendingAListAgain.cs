@@ -15,8 +15,8 @@ public class SendingAListAgain(RunningGateway gateway)
             externalId = id,
         };
 
-    private static async Task<JsonElement[]> Send(Client by, string there, params object[] registrations) =>
-        [.. (await by.Post($"{there}/registrations/list", new { registrations })).IsStatus(200).Items];
+    private static async Task<JsonElement[]> Send(Client by, string path, params object[] registrations) =>
+        [.. (await by.Post($"{path}/registrations/list", new { registrations })).IsStatus(200).Items];
 
     private static IEnumerable<int> Statuses(JsonElement[] items) =>
         items.Select(it => it.GetProperty("status").GetInt32());
@@ -52,8 +52,8 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task rows_with_shifted_external_ids_get_409_and_take_over_no_registration()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
-        await Send(editor, there, Row("1", "Anne"), Row("2", "Bjørn"), Row("3", "Cecilie"));
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 9);
+        await Send(editor, path, Row("1", "Anne"), Row("2", "Bjørn"), Row("3", "Cecilie"));
         object[] moved =
         [
             Row("1", "Ny øverst"),
@@ -62,7 +62,7 @@ public class SendingAListAgain(RunningGateway gateway)
             Row("4", "Cecilie"),
             Row("5", "Dina"),
         ];
-        var items = await Send(editor, there, moved);
+        var items = await Send(editor, path, moved);
         string[] expected =
         [
             "registration.other_name",
@@ -73,13 +73,13 @@ public class SendingAListAgain(RunningGateway gateway)
         Assert.Equal([409, 409, 409, 409, 201], Statuses(items));
         Assert.Equal(expected, Codes(items).Take(4));
         Assert.Equal(["Anne", "Bjørn", "Cecilie", "Cecilie", "Dina"], items.Select(it => Of(it, "name")));
-        Assert.Equal(4, await Taken(there));
+        Assert.Equal(4, await Taken(path));
 
-        var alone = await editor.Post($"{there}/registrations", moved[0]).IsProblem(409, "registration.other_name");
+        var alone = await editor.Post($"{path}/registrations", moved[0]).IsProblem(409, "registration.other_name");
         Assert.Contains(Of(items[0], "id"), alone.Json.GetProperty("errors").ToString(), StringComparison.Ordinal);
         var namesake = await Send(
             editor,
-            there,
+            path,
             moved[0],
             new
             {
@@ -95,7 +95,7 @@ public class SendingAListAgain(RunningGateway gateway)
             Statuses(
                     await Send(
                         editor,
-                        there,
+                        path,
                         new
                         {
                             mode = "physical",
@@ -113,11 +113,11 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task a_resent_list_corrects_only_the_cells_that_changed()
     {
-        var (editor, centre, there) = await RegisteringByName.Open(gateway, 3);
+        var (editor, centre, path) = await RegisteringByName.Open(gateway, 3);
         var (old, id) = ("gammel@example.org", "m-1");
         var first = await Send(
             editor,
-            there,
+            path,
             new
             {
                 mode = "physical",
@@ -128,12 +128,12 @@ public class SendingAListAgain(RunningGateway gateway)
                 externalId = id,
             }
         );
-        var place = $"{there}/registrations/{Of(first[0], "id")}";
-        await editor.Patch(place, new { email = "ny@example.org" }).IsStatus(200);
+        var itemPath = $"{path}/registrations/{Of(first[0], "id")}";
+        await editor.Patch(itemPath, new { email = "ny@example.org" }).IsStatus(200);
 
         var corrected = await Send(
             editor,
-            there,
+            path,
             new
             {
                 mode = "physical",
@@ -147,17 +147,20 @@ public class SendingAListAgain(RunningGateway gateway)
             }
         );
         Assert.Equal([200], Statuses(corrected));
-        var now = await editor.Get(place);
+        var current = await editor.Get(itemPath);
         Assert.Equal(
             ("99887766", "ny@example.org", centre),
-            (now.Text("phone"), now.Text("email"), now.Text("organisation"))
+            (current.Text("phone"), current.Text("email"), current.Text("organisation"))
         );
-        Assert.Equal((2, false), (now.Json.GetProperty("party").GetInt32(), now.Json.TryGetProperty("note", out _)));
+        Assert.Equal(
+            (2, false),
+            (current.Json.GetProperty("party").GetInt32(), current.Json.TryGetProperty("note", out _))
+        );
 
         // A group that does not fit is refused with the registration as it is.
         var larger = await Send(
             editor,
-            there,
+            path,
             Row("m-2", "Bjørn Dahl"),
             new
             {
@@ -170,23 +173,23 @@ public class SendingAListAgain(RunningGateway gateway)
         );
         Assert.Equal("registration.group_full", Codes(larger).Last());
         Assert.Equal(2, larger[1].GetProperty("registration").GetProperty("party").GetInt32());
-        Assert.Equal("99887766", (await editor.Get(place)).Text("phone"));
+        Assert.Equal("99887766", (await editor.Get(itemPath)).Text("phone"));
     }
 
     [Fact]
     public async Task a_resent_list_restores_cancelled_or_erased_people_only_with_the_again_flag()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         object[] rows = [Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl"), Row("m-3", "Cecilie Eng")];
-        var first = await Send(editor, there, rows);
-        await editor.Post($"{there}/registrations/{Of(first[0], "id")}/cancel", null).IsStatus(200);
-        await editor.Delete($"{there}/registrations/{Of(first[1], "id")}").IsStatus(204);
+        var first = await Send(editor, path, rows);
+        await editor.Post($"{path}/registrations/{Of(first[0], "id")}/cancel", null).IsStatus(200);
+        await editor.Delete($"{path}/registrations/{Of(first[1], "id")}").IsStatus(204);
 
-        var again = await Send(editor, there, rows);
+        var again = await Send(editor, path, rows);
         Assert.Equal([200, 200, 200], Statuses(again));
         Assert.Equal(["cancelled", "cancelled", "registered"], again.Select(it => Of(it, "state")));
-        Assert.Equal(1, await Taken(there));
-        Assert.Equal(["registration.other_name"], Codes(await Send(editor, there, Row("m-2", "Dina Foss"))));
+        Assert.Equal(1, await Taken(path));
+        Assert.Equal(["registration.other_name"], Codes(await Send(editor, path, Row("m-2", "Dina Foss"))));
 
         object[] asked =
         [
@@ -205,37 +208,37 @@ public class SendingAListAgain(RunningGateway gateway)
                 again = true,
             },
         ];
-        Assert.Equal([201, 201], Statuses(await Send(editor, there, asked)));
-        Assert.Equal([200, 200], Statuses(await Send(editor, there, asked)));
-        Assert.Equal(3, await Taken(there));
+        Assert.Equal([201, 201], Statuses(await Send(editor, path, asked)));
+        Assert.Equal([200, 200], Statuses(await Send(editor, path, asked)));
+        Assert.Equal(3, await Taken(path));
     }
 
     [Fact]
     public async Task a_changed_list_with_a_used_idempotency_key_gets_422()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        (string, string) key = ("Idempotency-Key", gateway.Name("deltakere.csv"));
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
+        (string, string) key = ("Idempotency-Key", gateway.UniqueName("deltakere.csv"));
         object Body(params object[] registrations) => new { registrations };
         var body = Body(Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl"));
-        var first = (await editor.Post($"{there}/registrations/list", body, key)).Items.ToArray();
-        var repeated = (await editor.Post($"{there}/registrations/list", body, key)).Items.ToArray();
+        var first = (await editor.Post($"{path}/registrations/list", body, key)).Items.ToArray();
+        var repeated = (await editor.Post($"{path}/registrations/list", body, key)).Items.ToArray();
         Assert.Equal([201, 201], Statuses(repeated));
         Assert.Equal(first.Select(it => Of(it, "privateLink")), repeated.Select(it => Of(it, "privateLink")));
         Assert.Equal(
             "true",
-            (await editor.Post($"{there}/registrations/list", body, key)).Header("Idempotency-Replayed")
+            (await editor.Post($"{path}/registrations/list", body, key)).Header("Idempotency-Replayed")
         );
         object[] longer = [Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl"), Row("m-3", "Cecilie Eng")];
-        await editor.Post($"{there}/registrations/list", Body(longer), key).IsProblem(422, "idempotency.mismatch");
-        Assert.Equal(2, await Taken(there));
-        Assert.Null((await editor.Post($"{there}/registrations/list", Body(longer))).Header("Idempotency-Replayed"));
+        await editor.Post($"{path}/registrations/list", Body(longer), key).IsProblem(422, "idempotency.mismatch");
+        Assert.Equal(2, await Taken(path));
+        Assert.Null((await editor.Post($"{path}/registrations/list", Body(longer))).Header("Idempotency-Replayed"));
     }
 
     /// <summary>A spreadsheet program has formatted a column, and the sheet has new columns.</summary>
     [Fact]
     public async Task a_reformatted_cell_does_not_overwrite_a_later_correction()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         object Anne(string? phone, string email, string? note) =>
             new
             {
@@ -247,7 +250,7 @@ public class SendingAListAgain(RunningGateway gateway)
                 externalId = "m-1",
             };
         var place =
-            $"{there}/registrations/{Of((await Send(editor, there, Anne("961 19 093", "Anne@Example.org", null)))[0], "id")}";
+            $"{path}/registrations/{Of((await Send(editor, path, Anne("961 19 093", "Anne@Example.org", null)))[0], "id")}";
         await editor
             .Patch(
                 place,
@@ -267,13 +270,13 @@ public class SendingAListAgain(RunningGateway gateway)
         ];
         foreach (var row in same)
         {
-            Assert.Equal([200], Statuses(await Send(editor, there, row)));
+            Assert.Equal([200], Statuses(await Send(editor, path, row)));
         }
 
-        var now = await editor.Get(place);
+        var current = await editor.Get(place);
         Assert.Equal(
             ("400 00 000", "ny@example.org", "Rullestol"),
-            (now.Text("phone"), now.Text("email"), now.Text("note"))
+            (current.Text("phone"), current.Text("email"), current.Text("note"))
         );
     }
 
@@ -331,7 +334,7 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task an_invalid_cell_refuses_only_its_own_row()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         object[] registrations =
         [
             Row("m-1", ""),
@@ -365,7 +368,7 @@ public class SendingAListAgain(RunningGateway gateway)
                 Headers = { ContentType = new("application/json") },
             };
         using var body = Bytes(registrations);
-        var items = (await editor.Send("POST", $"{there}/registrations/list", body)).IsStatus(200).Items.ToArray();
+        var items = (await editor.Send("POST", $"{path}/registrations/list", body)).IsStatus(200).Items.ToArray();
         Assert.Equal([422, 400, 400, 422, 400, 201], Statuses(items));
         Assert.Equal(
             ["m-1", "m-2", null, null, null, "m-6"],
@@ -400,7 +403,7 @@ public class SendingAListAgain(RunningGateway gateway)
             },
         ];
         using var more = Bytes(odd);
-        items = [.. (await editor.Send("POST", $"{there}/registrations/list", more)).IsStatus(200).Items];
+        items = [.. (await editor.Send("POST", $"{path}/registrations/list", more)).IsStatus(200).Items];
         Assert.Equal("This row is empty. Leave it out.", items[0].GetProperty("detail").GetString());
         Assert.Equal(["body.invalid", "registration.rounded_number", "registration.rounded_number"], Codes(items));
     }
@@ -411,44 +414,44 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task a_co_organising_partner_can_send_a_list_and_manages_only_its_own_people()
     {
-        var (partner, other) = (await gateway.Member(), await gateway.Member());
-        var (editor, _, there) = await RegisteringByName.Open(
+        var (partner, other) = (await gateway.CreateMember(), await gateway.CreateMember());
+        var (editor, _, path) = await RegisteringByName.Open(
             gateway,
             5,
             new { id = partner, role = "co-organiser" },
             new { id = other, role = "speaker" }
         );
-        await Send(editor, there, Row("1", "Anne Berg"));
-        var municipality = await gateway.KeyFor(partner, "editor");
-        Assert.Equal([201], Statuses(await Send(municipality, there, Row("1", "Bjørn Dahl"))));
-        Assert.Equal([200], Statuses(await Send(municipality, there, Row("1", "Bjørn Dahl"))));
+        await Send(editor, path, Row("1", "Anne Berg"));
+        var municipality = await gateway.IssueKeyFor(partner, "editor");
+        Assert.Equal([201], Statuses(await Send(municipality, path, Row("1", "Bjørn Dahl"))));
+        Assert.Equal([200], Statuses(await Send(municipality, path, Row("1", "Bjørn Dahl"))));
         Assert.Equal(
             "Bjørn Dahl",
-            Assert.Single((await municipality.Get($"{there}/registrations")).Items).GetProperty("name").GetString()
+            Assert.Single((await municipality.Get($"{path}/registrations")).Items).GetProperty("name").GetString()
         );
 
         // What a person or the centre adds is not for the municipality, but it can correct and remove its own people.
-        var bjorn = (await editor.Get($"{there}/registrations")).Items.Single(it =>
+        var bjorn = (await editor.Get($"{path}/registrations")).Items.Single(it =>
             it.GetProperty("name").GetString() == "Bjørn Dahl"
         );
-        var place = $"{there}/registrations/{bjorn.GetProperty("id").GetString()}";
-        await editor.Patch(place, new { note = "Bare til senteret", phone = "22334455" }).IsStatus(200);
-        var again = (await Send(municipality, there, Row("1 ", "Bjørn Dahl"))).Single().GetProperty("registration");
+        var itemPath = $"{path}/registrations/{bjorn.GetProperty("id").GetString()}";
+        await editor.Patch(itemPath, new { note = "Bare til senteret", phone = "22334455" }).IsStatus(200);
+        var again = (await Send(municipality, path, Row("1 ", "Bjørn Dahl"))).Single().GetProperty("registration");
         Assert.False(again.TryGetProperty("note", out _) || again.TryGetProperty("phone", out _), again.ToString());
         Assert.False(
-            (await municipality.Patch(place, new { name = "Bjørn Dal" }))
+            (await municipality.Patch(itemPath, new { name = "Bjørn Dal" }))
                 .IsStatus(200)
                 .Json.TryGetProperty("note", out _)
         );
-        Assert.False((await municipality.Get(place)).IsStatus(200).Json.TryGetProperty("name", out _));
-        await municipality.Post($"{place}/cancel", null).IsStatus(200);
-        await municipality.Delete(place).IsStatus(204);
-        var annes = (await editor.Get($"{there}/registrations")).Items.First().GetProperty("id").GetString();
-        await municipality.Delete($"{there}/registrations/{annes}").IsProblem(403, "registration.for_others");
-        await (await gateway.KeyFor(other, "editor"))
-            .Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Erik") } })
+        Assert.False((await municipality.Get(itemPath)).IsStatus(200).Json.TryGetProperty("name", out _));
+        await municipality.Post($"{itemPath}/cancel", null).IsStatus(200);
+        await municipality.Delete(itemPath).IsStatus(204);
+        var annes = (await editor.Get($"{path}/registrations")).Items.First().GetProperty("id").GetString();
+        await municipality.Delete($"{path}/registrations/{annes}").IsProblem(403, "registration.for_others");
+        await (await gateway.IssueKeyFor(other, "editor"))
+            .Post($"{path}/registrations/list", new { registrations = new[] { Row("1", "Erik") } })
             .IsProblem(403, "registration.for_others");
-        Assert.Equal(1, await Taken(there));
+        Assert.Equal(1, await Taken(path));
     }
 
     [Fact]
@@ -497,7 +500,7 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task a_reformatted_external_id_does_not_restore_a_cancelled_registration()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         object Finn(string externalId, bool again) =>
             new
             {
@@ -507,16 +510,16 @@ public class SendingAListAgain(RunningGateway gateway)
                 externalId,
                 again,
             };
-        var sent = await Send(editor, there, Finn("012", false));
-        await editor.Post($"{there}/registrations/{Of(sent[0], "id")}/cancel", null).IsStatus(200);
+        var sent = await Send(editor, path, Finn("012", false));
+        await editor.Post($"{path}/registrations/{Of(sent[0], "id")}/cancel", null).IsStatus(200);
 
-        Assert.Equal(["registration.other_id"], Codes(await Send(editor, there, Finn("12", false))));
+        Assert.Equal(["registration.other_id"], Codes(await Send(editor, path, Finn("12", false))));
         Assert.Equal(
             ["registration.other_id"],
             Codes(
                 await Send(
                     editor,
-                    there,
+                    path,
                     new
                     {
                         mode = "physical",
@@ -527,14 +530,14 @@ public class SendingAListAgain(RunningGateway gateway)
                 )
             )
         );
-        Assert.Equal(0, await Taken(there));
-        Assert.Equal([201], Statuses(await Send(editor, there, Finn("12", true))));
+        Assert.Equal(0, await Taken(path));
+        Assert.Equal([201], Statuses(await Send(editor, path, Finn("12", true))));
     }
 
     [Fact]
     public async Task shifted_external_ids_do_not_overwrite_the_details_of_a_namesake()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         object Ola(string externalId, string email) =>
             new
             {
@@ -543,10 +546,10 @@ public class SendingAListAgain(RunningGateway gateway)
                 email,
                 externalId,
             };
-        await Send(editor, there, Row("1", "Kari"), Ola("2", "a@example.org"), Ola("3", "b@example.org"));
+        await Send(editor, path, Row("1", "Kari"), Ola("2", "a@example.org"), Ola("3", "b@example.org"));
         var moved = await Send(
             editor,
-            there,
+            path,
             Row("1", "Ny"),
             Row("2", "Kari"),
             Ola("3", "a@example.org"),
@@ -556,7 +559,7 @@ public class SendingAListAgain(RunningGateway gateway)
             ["registration.other_name", "registration.other_name", "registration.ids_moved", "registration.other_id"],
             Codes(moved)
         );
-        var now = (await editor.Get($"{there}/registrations")).Items.Skip(1);
+        var now = (await editor.Get($"{path}/registrations")).Items.Skip(1);
         Assert.Equal(["a@example.org", "b@example.org"], now.Select(it => it.GetProperty("email").GetString()));
     }
 
@@ -572,7 +575,7 @@ public class SendingAListAgain(RunningGateway gateway)
         int below
     )
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         static object Person(string externalId, string name, string? email) =>
             new
             {
@@ -583,26 +586,26 @@ public class SendingAListAgain(RunningGateway gateway)
             };
         var first = await Send(
             editor,
-            there,
+            path,
             Person("1", "Kari Berg", emailBefore),
             Person("2", "Ola Olsen", "a@example.org")
         );
         object[] rows = [Person("1", name, email), Person("2", "Ola Olsen", "b@example.org")];
 
-        Assert.Equal([409, below], Statuses(await Send(editor, there, rows)));
-        await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { name }).IsStatus(200);
-        Assert.Equal([200, 200], Statuses(await Send(editor, there, rows)));
+        Assert.Equal([409, below], Statuses(await Send(editor, path, rows)));
+        await editor.Patch($"{path}/registrations/{Of(first[0], "id")}", new { name }).IsStatus(200);
+        Assert.Equal([200, 200], Statuses(await Send(editor, path, rows)));
     }
 
     [Fact]
     public async Task a_partner_sees_each_field_that_it_sent_until_somebody_else_changes_the_field()
     {
-        var partner = await gateway.Member();
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
-        var municipality = await gateway.KeyFor(partner, "editor");
+        var partner = await gateway.CreateMember();
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
+        var municipality = await gateway.IssueKeyFor(partner, "editor");
         var sent = await Send(
             municipality,
-            there,
+            path,
             new
             {
                 mode = "physical",
@@ -613,8 +616,8 @@ public class SendingAListAgain(RunningGateway gateway)
                 externalId = "1",
             }
         );
-        var place = $"{there}/registrations/{Of(sent[0], "id")}";
-        var read = await municipality.Get(place);
+        var itemPath = $"{path}/registrations/{Of(sent[0], "id")}";
+        var read = await municipality.Get(itemPath);
         Assert.Equal(
             ("a@example.org", "22 33 44 55", "Tolk"),
             (read.Text("email"), read.Text("phone"), read.Text("note"))
@@ -622,7 +625,7 @@ public class SendingAListAgain(RunningGateway gateway)
 
         await editor
             .Patch(
-                place,
+                itemPath,
                 new
                 {
                     email = "privat@example.org",
@@ -632,7 +635,7 @@ public class SendingAListAgain(RunningGateway gateway)
             )
             .IsStatus(200);
 
-        var listed = Assert.Single((await municipality.Get($"{there}/registrations")).Items);
+        var listed = Assert.Single((await municipality.Get($"{path}/registrations")).Items);
         Assert.Equal("22 33 44 55", listed.GetProperty("phone").GetString());
         Assert.DoesNotContain(listed.EnumerateObject(), it => it.Name is "email" or "note" or "food");
     }
@@ -640,14 +643,14 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task responses_to_a_write_only_key_reveal_no_stored_details()
     {
-        var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
-        var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
-        var first = await Send(writer, there, Row("1", "Eva Dahl"));
-        await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { note = "Rullestol" }).IsStatus(200);
+        var (editor, centre, path) = await RegisteringByName.Open(gateway, 5);
+        var writer = await gateway.IssueKeyFor(centre, "editor", "registrations.write");
+        var first = await Send(writer, path, Row("1", "Eva Dahl"));
+        await editor.Patch($"{path}/registrations/{Of(first[0], "id")}", new { note = "Rullestol" }).IsStatus(200);
 
-        var rows = await Send(writer, there, Row("1", "Eva Dahl"), Row("1", "Feil Navn"));
+        var rows = await Send(writer, path, Row("1", "Eva Dahl"), Row("1", "Feil Navn"));
         var corrected = await writer
-            .Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })
+            .Patch($"{path}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })
             .IsStatus(200);
 
         Assert.Equal([200, 409], Statuses(rows));
@@ -659,7 +662,7 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task a_spreadsheet_error_in_a_cell_is_refused_and_the_stored_phone_number_stays()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         static object Anne(string phone) =>
             new
             {
@@ -668,11 +671,11 @@ public class SendingAListAgain(RunningGateway gateway)
                 phone,
                 externalId = "#12",
             };
-        var place = $"{there}/registrations/{Of((await Send(editor, there, Anne("91234507")))[0], "id")}";
+        var itemPath = $"{path}/registrations/{Of((await Send(editor, path, Anne("91234507")))[0], "id")}";
 
         var rows = await Send(
             editor,
-            there,
+            path,
             Anne("#N/A"),
             Anne("#VERDI!"),
             Anne("########"),
@@ -682,8 +685,8 @@ public class SendingAListAgain(RunningGateway gateway)
         );
 
         Assert.Equal(Enumerable.Repeat("registration.damaged_cell", 6), Codes(rows));
-        await editor.Patch(place, new { phone = "#I/T" }).IsProblem(422, "registration.damaged_cell");
-        Assert.Equal("91234507", (await editor.Get(place)).Text("phone"));
+        await editor.Patch(itemPath, new { phone = "#I/T" }).IsProblem(422, "registration.damaged_cell");
+        Assert.Equal("91234507", (await editor.Get(itemPath)).Text("phone"));
     }
 
     [Theory]
@@ -691,10 +694,10 @@ public class SendingAListAgain(RunningGateway gateway)
     [InlineData("""{ "\ud83d": ["physical"] }""")]
     public async Task an_unpaired_surrogate_gets_400_with_the_path_of_its_row(string row)
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         using StringContent body = new($$"""{ "registrations": [{{row}}] }""", null, "application/json");
 
-        var refused = await editor.Send("POST", $"{there}/registrations/list", body).IsProblem(400, "body.invalid");
+        var refused = await editor.Send("POST", $"{path}/registrations/list", body).IsProblem(400, "body.invalid");
 
         Assert.Contains("$.registrations[0]", refused.Json.GetProperty("errors").ToString(), StringComparison.Ordinal);
     }
@@ -702,11 +705,11 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task a_partners_row_without_an_external_id_is_refused()
     {
-        var partner = await gateway.Member();
+        var partner = await gateway.CreateMember();
         var (_, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
 
         var rows = await Send(
-            await gateway.KeyFor(partner, "editor"),
+            await gateway.IssueKeyFor(partner, "editor"),
             there,
             new
             {
@@ -723,12 +726,12 @@ public class SendingAListAgain(RunningGateway gateway)
     [Fact]
     public async Task a_reader_key_gets_403_for_sending_or_reading_the_participant_list()
     {
-        var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
-        var reader = await gateway.KeyFor(centre, "reader");
+        var (_, centre, path) = await RegisteringByName.Open(gateway, 5);
+        var reader = await gateway.IssueKeyFor(centre, "reader");
         await reader
-            .Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Anne") } })
+            .Post($"{path}/registrations/list", new { registrations = new[] { Row("1", "Anne") } })
             .IsProblem(403, "role.editor_required");
-        await reader.Get($"{there}/registrations").IsProblem(403, "role.editor_required");
-        await reader.Get($"{there}/registrations.csv").IsProblem(403, "role.editor_required");
+        await reader.Get($"{path}/registrations").IsProblem(403, "role.editor_required");
+        await reader.Get($"{path}/registrations.csv").IsProblem(403, "role.editor_required");
     }
 }

@@ -39,7 +39,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         var made = (
             await Grain(gateway, there)
                 .SignUp(
-                    new(Caller.Public, gateway.Name("sign-up"), ""),
+                    new(Caller.Public, gateway.UniqueName("sign-up"), ""),
                     new(AttendanceMode.Physical, party, null, null, null, details),
                     default
                 )
@@ -47,8 +47,8 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         return (made.Id, PrivateLink.Of(made.PrivateCode!));
     }
 
-    private static async Task<JsonElement[]> Send(Client by, string there, params object[] registrations) =>
-        [.. (await by.Post($"{there}/registrations/list", new { registrations })).IsStatus(200).Items];
+    private static async Task<JsonElement[]> Send(Client by, string path, params object[] registrations) =>
+        [.. (await by.Post($"{path}/registrations/list", new { registrations })).IsStatus(200).Items];
 
     private async Task<int> Taken(string there) =>
         (await gateway.Operator.Get(there))
@@ -60,17 +60,13 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
     [Fact]
     public async Task organisers_see_the_party_size_and_note_of_a_listed_persons_own_sign_up()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
-        var listed = (await Send(editor, there, bea))
-            .Single()
-            .GetProperty("registration")
-            .GetProperty("id")
-            .GetString();
-        var (again, link) = await SignUp(gateway, there, "Bea Berg", "Bea@example.org", 3, "Jeg bruker rullestol");
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 9);
+        var listed = (await Send(editor, path, bea)).Single().GetProperty("registration").GetProperty("id").GetString();
+        var (again, link) = await SignUp(gateway, path, "Bea Berg", "Bea@example.org", 3, "Jeg bruker rullestol");
         JsonElement Said(JsonElement of) => Assert.Single(of.GetProperty("signedUpAgain").EnumerateArray());
 
-        var person = (await editor.Get($"{there}/registrations")).Items.First();
-        Assert.Equal(4, await Taken(there));
+        var person = (await editor.Get($"{path}/registrations")).Items.First();
+        Assert.Equal(4, await Taken(path));
         Assert.Equal((listed, 1), (person.GetProperty("id").GetString(), person.GetProperty("party").GetInt32()));
         Assert.Equal(
             (3, "Jeg bruker rullestol", false),
@@ -81,14 +77,14 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
             )
         );
         async Task<string> File(string query) =>
-            Encoding.UTF8.GetString((await editor.Get($"{there}/registrations.csv{query}")).IsStatus(200).Body);
+            Encoding.UTF8.GetString((await editor.Get($"{path}/registrations.csv{query}")).IsStatus(200).Body);
         Assert.Equal(1, (await File("")).AsSpan().Count("Jeg bruker rullestol"));
         Assert.Equal(1, (await File("?for=excel")).AsSpan().Count("Jeg bruker rullestol"));
 
-        await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), again, default).Succeeds();
-        var one = await editor.Get($"{there}/registrations/{listed}");
+        await Grain(gateway, path).Cancel(new(link, gateway.UniqueName("cancel"), ""), again, default).Succeeds();
+        var one = await editor.Get($"{path}/registrations/{listed}");
         Assert.Equal(("registered", true), (one.Text("state"), Said(one.Json).GetProperty("cancelled").GetBoolean()));
-        Assert.Equal(1, await Taken(there));
+        Assert.Equal(1, await Taken(path));
     }
 
     [Fact]
@@ -112,7 +108,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         // Their private link still works, and whoever signs off there stays away.
         var own = (await Grain(gateway, there).OwnRegistrations(link, default)).Value;
         Assert.Equal((first, "Allergisk"), (own.Single().Id, own.Single().Details!.Note));
-        await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), first, default).Succeeds();
+        await Grain(gateway, there).Cancel(new(link, gateway.UniqueName("cancel"), ""), first, default).Succeeds();
         Assert.Equal(
             "cancelled",
             Assert.Single(await Send(editor, there, bea)).GetProperty("registration").GetProperty("state").GetString()
@@ -123,29 +119,29 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
     [Fact]
     public async Task a_list_without_external_ids_does_not_restore_a_cancelled_registration()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 9);
         var row = new
         {
             mode = "physical",
             name = "Bea Berg",
             email = "bea@example.org",
         };
-        var first = (await Send(editor, there, row)).Single().GetProperty("registration").GetProperty("id").GetString();
-        await editor.Post($"{there}/registrations/{first}/cancel", null).IsStatus(200);
-        Assert.Equal(200, (await Send(editor, there, row)).Single().GetProperty("status").GetInt32());
-        Assert.Equal(0, await Taken(there));
+        var first = (await Send(editor, path, row)).Single().GetProperty("registration").GetProperty("id").GetString();
+        await editor.Post($"{path}/registrations/{first}/cancel", null).IsStatus(200);
+        Assert.Equal(200, (await Send(editor, path, row)).Single().GetProperty("status").GetInt32());
+        Assert.Equal(0, await Taken(path));
 
         // One request for one person means that they come after all.
-        await editor.Post($"{there}/registrations", row).IsStatus(201);
+        await editor.Post($"{path}/registrations", row).IsStatus(201);
     }
 
     /// <summary>Each organisation has its own ids, and a partner must not learn who is registered.</summary>
     [Fact]
     public async Task a_partners_row_gets_its_own_seat_even_if_the_person_is_already_registered()
     {
-        var partner = await gateway.Member();
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });
-        var municipality = await gateway.KeyFor(partner, "editor");
+        var partner = await gateway.CreateMember();
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });
+        var municipality = await gateway.IssueKeyFor(partner, "editor");
         var newcomer = new
         {
             mode = "physical",
@@ -153,15 +149,11 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
             email = "nils@example.org",
             externalId = "K-2",
         };
-        var listed = (await Send(editor, there, bea))
-            .Single()
-            .GetProperty("registration")
-            .GetProperty("id")
-            .GetString();
+        var listed = (await Send(editor, path, bea)).Single().GetProperty("registration").GetProperty("id").GetString();
 
         var sent = await Send(
             municipality,
-            there,
+            path,
             new
             {
                 mode = "physical",
@@ -175,12 +167,12 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         IEnumerable<string> Fields(int row) =>
             sent[row].GetProperty("registration").EnumerateObject().Select(it => it.Name);
         Assert.Equal(Fields(1), Fields(0));
-        Assert.Equal(3, await Taken(there));
+        Assert.Equal(3, await Taken(path));
 
         var seen = (
             await Send(
                 editor,
-                there,
+                path,
                 new
                 {
                     mode = "physical",
@@ -194,11 +186,11 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
             (200, sent[1].GetProperty("registration").GetProperty("id").GetString()),
             (seen.GetProperty("status").GetInt32(), seen.GetProperty("registration").GetProperty("id").GetString())
         );
-        await editor.Post($"{there}/registrations/{listed}/cancel", null).IsStatus(200);
-        Assert.Equal(2, await Taken(there));
+        await editor.Post($"{path}/registrations/{listed}/cancel", null).IsStatus(200);
+        Assert.Equal(2, await Taken(path));
         Assert.Equal(
             ["registered", "registered"],
-            (await municipality.Get($"{there}/registrations")).Items.Select(it => it.GetProperty("state").GetString())
+            (await municipality.Get($"{path}/registrations")).Items.Select(it => it.GetProperty("state").GetString())
         );
     }
 }

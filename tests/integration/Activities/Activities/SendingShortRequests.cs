@@ -23,7 +23,7 @@ public class SendingShortRequests(RunningGateway gateway)
     [InlineData("""{ "publish": false }""", "proposed")]
     public async Task publishing_opens_registration_only_if_people_can_sign_up_here(string fields, string state)
     {
-        var created = await Publish(await gateway.Centre(), fields).IsStatus(201);
+        var created = await Publish(await gateway.CreateCentre(), fields).IsStatus(201);
 
         Assert.Equal(state, created.Text("state"));
     }
@@ -31,8 +31,8 @@ public class SendingShortRequests(RunningGateway gateway)
     [Fact]
     public async Task a_refused_publication_creates_nothing()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var body = Body(centre, """{ "starts": null, "ends": null, "period": "2099" }""");
 
         await editor.Post("/v1/activities", body).IsProblem(409, "activity.needs_times");
@@ -43,8 +43,8 @@ public class SendingShortRequests(RunningGateway gateway)
     [Theory, InlineData("updates.publish", 1), InlineData("pictures.write", 0)]
     public async Task a_repeated_publication_is_announced_once_if_the_key_may_publish(string scope, int announcements)
     {
-        var centre = await gateway.Centre();
-        var program = await gateway.KeyFor(centre, "editor", "activities.write", scope);
+        var centre = await gateway.CreateCentre();
+        var program = await gateway.IssueKeyFor(centre, "editor", "activities.write", scope);
 
         var first = await program.Post("/v1/activities", Body(centre), ("Idempotency-Key", "tur")).IsStatus(201);
         var second = await program.Post("/v1/activities", Body(centre), ("Idempotency-Key", "tur")).IsStatus(201);
@@ -86,8 +86,8 @@ public class SendingShortRequests(RunningGateway gateway)
     [Theory, InlineData("digital"), InlineData("hybrid")]
     public async Task a_person_sent_again_without_a_mode_after_a_new_format_stays_as_they_are(string format)
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var activity = (await Publish(centre, "{}")).Header("Location");
         var registration = (await editor.Post($"{activity}/registrations", kari).IsStatus(201)).Header("Location")!;
         await editor.Post($"{activity}/shape", new { to = format, reason = "Storm" }, IfMatch.Any).IsStatus(200);
@@ -101,8 +101,8 @@ public class SendingShortRequests(RunningGateway gateway)
     [Fact]
     public async Task an_empty_object_in_a_list_does_not_register_the_caller()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.PersonFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.CreatePersonFor(centre, "editor");
         var activity = (await Publish(centre, "{}")).Header("Location");
 
         var results = await editor.Post(
@@ -132,7 +132,7 @@ public class SendingShortRequests(RunningGateway gateway)
 
     private async Task<string> PathOfPublished(string format)
     {
-        var created = await Publish(await gateway.Centre(), $$"""{ "format": "{{format}}" }""").IsStatus(201);
+        var created = await Publish(await gateway.CreateCentre(), $$"""{ "format": "{{format}}" }""").IsStatus(201);
         return created.Header("Location")!;
     }
 

@@ -11,7 +11,7 @@ public class ShowingAPicture(RunningGateway gateway)
     [Fact]
     public async Task an_activitys_picture_shows_on_the_site_and_in_calendars_until_removed()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var picture = await Upload(centre);
         var proposed = await gateway.Operator.Post("/v1/activities", Plan(centre, picture)).IsStatus(201);
         var confirmed = await gateway
@@ -59,8 +59,8 @@ public class ShowingAPicture(RunningGateway gateway)
     [Fact]
     public async Task an_activity_with_another_centres_picture_gets_422()
     {
-        var (centre, picture) = (await gateway.Centre(), await Upload(await gateway.Centre()));
-        var editor = await gateway.KeyFor(centre, "editor");
+        var (centre, picture) = (await gateway.CreateCentre(), await Upload(await gateway.CreateCentre()));
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         await editor.Post("/v1/activities", Plan(centre, picture)).IsProblem(422, "activity.no_such_picture");
     }
 

@@ -44,7 +44,7 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     public static string Entry(string owner, DateTimeOffset starts, DateTimeOffset ends, string state) =>
         $"{NorwegianDates.FormatRfc3339(starts)} {NorwegianDates.FormatRfc3339(ends)} {owner} {state}";
 
-    public async Task<Listed[]> Api(string address)
+    public async Task<Listed[]> ReadApi(string address)
     {
         List<Listed> all = [];
         for (var next = address; next is not null; )
@@ -57,18 +57,18 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
         return [.. all];
     }
 
-    public async Task<IHtmlDocument> Page(string address) =>
+    public async Task<IHtmlDocument> ReadPage(string address) =>
         new HtmlParser().ParseDocument(
             Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body)
         );
 
     /// <summary>The rows of a list by day, over all its pages.</summary>
-    public async Task<string[]> Rows(string address)
+    public async Task<string[]> ReadRows(string address)
     {
         List<string> rows = [];
         for (var next = address; next is not null; )
         {
-            var page = await Page(next);
+            var page = await ReadPage(next);
             rows.AddRange(page.QuerySelectorAll(".days li").SelectMany(DatesOf));
             next = page.QuerySelector("a[rel=next]")?.GetAttribute("href");
         }
@@ -77,14 +77,14 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     }
 
     /// <summary>The start and the status that a page gives search engines; null if it gives them no event.</summary>
-    public async Task<string?> Event(string address) =>
-        (await Page(address)).QuerySelector("script[type='application/ld+json']") is { } script
+    public async Task<string?> ReadEvent(string address) =>
+        (await ReadPage(address)).QuerySelector("script[type='application/ld+json']") is { } script
         && JsonSerializer.Deserialize<JsonElement>(script.TextContent) is var data
             ? $"{data.GetProperty("startDate")} {(data.GetProperty("eventStatus").GetString() == "https://schema.org/EventScheduled" ? "on" : "cancelled")}"
             : null;
 
     /// <summary>The items of the feed, which the snippet shows too.</summary>
-    public async Task<string[]> Feed(string address) =>
+    public async Task<string[]> ReadFeed(string address) =>
         [
             .. from item in XDocument
                 .Parse(Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body))
@@ -95,7 +95,7 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     /// <summary>
     /// The entries of a calendar that start during some days, as Ical.Net expands its rules and exceptions.
     /// </summary>
-    public async Task<string[]> Calendar(string address, DateOnly from, DateOnly until) =>
+    public async Task<string[]> ReadCalendar(string address, DateOnly from, DateOnly until) =>
         EntriesIn((await gateway.Public.Get(address)).IsStatus(200).Body, from, until);
 
     public static string[] EntriesIn(byte[] file, DateOnly from, DateOnly until)

@@ -22,7 +22,7 @@ public class AgreeingOnWhatIsOn
         Random random = new(Trials.Seed);
         foreach (var monday in mondays[..Trials.Size(1, 3, 3)])
         {
-            await using var database = await Databases.Fresh(kind);
+            await using var database = await Databases.CreateWithSchema(kind);
             MondayMorning gateway = new(database, monday);
             await gateway.InitializeAsync();
             try
@@ -45,7 +45,7 @@ public class AgreeingOnWhatIsOn
         AgendaOutputs outputs = new(gateway);
         var last = monday.AddDays(RandomNetwork.Days - 1);
         var period = $"from={RandomNetwork.Text(monday)}&to={RandomNetwork.Text(last)}";
-        var agenda = await outputs.Api($"/v1/agenda?{period}&limit=37");
+        var agenda = await outputs.ReadApi($"/v1/agenda?{period}&limit=37");
         var coming = agenda.Where(it => it.Ends > gateway.Clock.Now).ToArray();
         Assert.Equal(agenda.Length, agenda.DistinctBy(it => it.Id).Count());
         Assert.Equal(["cancelled", "on", "ring-first"], agenda.Select(it => it.State).Distinct().Order());
@@ -53,7 +53,7 @@ public class AgreeingOnWhatIsOn
 
         Same(
             agenda.Where(it => it.Offering is not null).Select(it => it.Entry(it.Offering)),
-            (await outputs.Api($"/v1/offerings/dates?{period}&limit=50")).Select(it => it.Entry(it.Offering)),
+            (await outputs.ReadApi($"/v1/offerings/dates?{period}&limit=50")).Select(it => it.Entry(it.Offering)),
             "/v1/offerings/dates"
         );
         await CompareLists(outputs, network, monday, agenda, coming);
@@ -93,7 +93,7 @@ public class AgreeingOnWhatIsOn
             var address = week == monday ? "/tilbud" : $"/tilbud?uke={PageQuery.ToQueryValue(week)}";
             Same(
                 coming.Where(it => it.Touches(week, week.AddDays(6))).Select(it => it.Row),
-                await outputs.Rows(address),
+                await outputs.ReadRows(address),
                 address
             );
         }
@@ -110,7 +110,7 @@ public class AgreeingOnWhatIsOn
             var expected = agenda.Where(it =>
                 it.Activity is not null && it.Touches(month, month.AddMonths(1).AddDays(-1))
             );
-            Same(expected.Select(it => it.Row), await outputs.Rows(address), address);
+            Same(expected.Select(it => it.Row), await outputs.ReadRows(address), address);
         }
 
         foreach (var centre in network.Centres)
@@ -118,13 +118,13 @@ public class AgreeingOnWhatIsOn
             var own = coming.Where(it => it.Centres.Contains(centre)).ToArray();
             var week = own.Where(it => it.Touches(monday, monday.AddDays(6))).Select(it => it.Row).ToArray();
             var order = own.Select(it => it.Row).ToList();
-            var shown = (await outputs.Rows($"/sentre/{centre}")).OrderBy(order.IndexOf).ToArray();
+            var shown = (await outputs.ReadRows($"/sentre/{centre}")).OrderBy(order.IndexOf).ToArray();
             Same(week.Take(shown.Length), shown.Take(week.Length), centre);
             Assert.Empty(shown.Except(own.Select(it => it.Row)));
-            Same(week, await outputs.Rows($"/tilbud?senter={centre}"), $"the week of {centre}");
+            Same(week, await outputs.ReadRows($"/tilbud?senter={centre}"), $"the week of {centre}");
         }
 
-        var front = await outputs.Rows("/");
+        var front = await outputs.ReadRows("/");
         Assert.NotEmpty(front);
         Assert.Empty(front.Except(coming.Where(it => it.State != "cancelled").Select(it => it.Row)));
     }
@@ -139,7 +139,7 @@ public class AgreeingOnWhatIsOn
         var last = monday.AddDays(RandomNetwork.Days - 1);
         Same(
             agenda.Where(it => it.Activity is not null).Select(it => it.Entry(it.Activity)),
-            await outputs.Calendar("/calendars/all.ics", monday, last),
+            await outputs.ReadCalendar("/calendars/all.ics", monday, last),
             "all.ics"
         );
         foreach (var centre in network.Centres)
@@ -148,7 +148,7 @@ public class AgreeingOnWhatIsOn
             var expected = agenda
                 .Where(it => it.Offering is not null && it.Centres[0] == centre)
                 .Select(it => it.Entry(it.Offering));
-            Same(expected, await outputs.Calendar(address, monday, last), address);
+            Same(expected, await outputs.ReadCalendar(address, monday, last), address);
         }
 
         foreach (var offering in network.Offerings.Keys)
@@ -156,7 +156,7 @@ public class AgreeingOnWhatIsOn
             var address = $"/calendars/offerings/{offering}.ics";
             Same(
                 agenda.Where(it => it.Offering == offering).Select(it => it.Entry(offering)),
-                await outputs.Calendar(address, monday, last),
+                await outputs.ReadCalendar(address, monday, last),
                 address
             );
         }
@@ -181,7 +181,7 @@ public class AgreeingOnWhatIsOn
             // A monthly offering can have its next date after these weeks.
             Same(
                 expected,
-                (await outputs.Feed($"/feeds/activities.rss?centre={centre}&limit=100")).Take(expected.Length),
+                (await outputs.ReadFeed($"/feeds/activities.rss?centre={centre}&limit=100")).Take(expected.Length),
                 $"the feed of {centre}"
             );
         }
@@ -192,7 +192,7 @@ public class AgreeingOnWhatIsOn
             {
                 Assert.Equal(
                     $"{NorwegianDates.FormatRfc3339(on.Starts)} on",
-                    await outputs.Event($"/tilbud/{dates.Key}")
+                    await outputs.ReadEvent($"/tilbud/{dates.Key}")
                 );
             }
         }
@@ -203,7 +203,7 @@ public class AgreeingOnWhatIsOn
                 next.WholeDays || next.State == "ring-first"
                     ? null
                     : $"{NorwegianDates.FormatRfc3339(next.Starts)} {next.State}",
-                await outputs.Event(next.Path)
+                await outputs.ReadEvent(next.Path)
             );
         }
     }

@@ -7,7 +7,7 @@ public class AskingForTheAgenda(RunningGateway gateway)
     [Fact]
     public async Task an_occurrence_has_title_state_reason_place_and_a_working_page_link()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var offering = (
             await gateway.Operator.Post(
                 "/v1/offerings",
@@ -95,7 +95,7 @@ public class AskingForTheAgenda(RunningGateway gateway)
     [Fact]
     public async Task a_paused_offering_leaves_the_agenda_immediately()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var offering = (
             await gateway.Operator.Post(
                 "/v1/offerings",

@@ -17,28 +17,32 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     {
         var centre = await House();
         var link = await SignUp(centre, centre);
-        using var staff = await Visitor.For(gateway, centre);
+        using var staff = await Visitor.SignInAt(gateway, centre);
 
         await staff.Open($"/desk/{centre}/senteret");
         await staff.Press("Lagre", ("adresse", "Storgata 1, 2317 Hamar"));
         staff.Shows("Ola Hansen");
-        Assert.Contains("Strogata", await gateway.Behind(link), StringComparison.Ordinal);
+        Assert.Contains("Strogata", await gateway.ReadPageBehind(link), StringComparison.Ordinal);
 
         await staff.Press("Samme sted, bare rettet");
         staff.ShowsNo("Du skrev også");
-        Assert.DoesNotMatch("Strogata|Endret etter", await gateway.Behind(link));
+        Assert.DoesNotMatch("Strogata|Endret etter", await gateway.ReadPageBehind(link));
 
         await staff.Press("Lagre", ("adresse", "Nyveien 5, 2317 Hamar"));
         await staff.Press(Tell);
-        Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(link), StringComparison.Ordinal);
+        Assert.Contains(
+            "Endret etter påmeldingen: sted.",
+            await gateway.ReadPageBehind(link),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, InlineData(true), InlineData(false)]
     public async Task closing_on_a_hosted_activitys_day_needs_confirmation_and_names_no_participant(bool isListed)
     {
         var centre = await House();
-        var link = await SignUp(await gateway.Centre(), centre, isListed);
-        using var staff = await Visitor.For(gateway, centre);
+        var link = await SignUp(await gateway.CreateCentre(), centre, isListed);
+        using var staff = await Visitor.SignInAt(gateway, centre);
 
         await staff.Open($"/desk/{centre}/apningstider");
         await staff.Press("Stengt", ("dag-fra", "2099-03-04"));
@@ -50,7 +54,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         Assert.Equal(isListed, staff.Text.Contains("Malekurs", StringComparison.Ordinal));
 
         await staff.Press(Tell);
-        Assert.Contains("Senteret er stengt", await gateway.Behind(link), StringComparison.Ordinal);
+        Assert.Contains("Senteret er stengt", await gateway.ReadPageBehind(link), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -59,7 +63,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         var centre = await House();
         var offering = await Offering(centre);
         var link = await SignUp(centre, centre, offering: offering);
-        using var staff = await Visitor.For(gateway, centre);
+        using var staff = await Visitor.SignInAt(gateway, centre);
         await staff.Open($"/desk/{centre}/apningstider");
         await staff.Press("Stengt", ("dag-fra", "2099-03-03"));
         await staff.Press(Tell);
@@ -79,7 +83,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
             await staff.Press(Tell);
             Assert.Equal(
                 isClosed,
-                (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal)
+                (await gateway.ReadPageBehind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal)
             );
             await staff.Open($"/desk/{centre}/tilbud/{offering}");
         }
@@ -90,7 +94,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     {
         var centre = await House();
         var link = await SignUp(centre, centre);
-        using var staff = await Visitor.For(gateway, centre);
+        using var staff = await Visitor.SignInAt(gateway, centre);
 
         // Only data of earlier releases has two addresses, so this page has no such form.
         Dictionary<string, string> choice = new()
@@ -104,7 +108,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         staff.Shows(Question);
 
         await staff.Press(Tell);
-        Assert.Contains("Nyveien 5", await gateway.Behind(link), StringComparison.Ordinal);
+        Assert.Contains("Nyveien 5", await gateway.ReadPageBehind(link), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -112,7 +116,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     {
         var centre = await House();
         var link = await SignUp(centre, centre);
-        using var staff = await Visitor.For(gateway, centre);
+        using var staff = await Visitor.SignInAt(gateway, centre);
         await staff.Open($"/desk/{centre}/apningstider");
         await staff.Press("Stengt", ("dag-fra", "2099-03-03"));
         await staff.Press(Tell);
@@ -126,7 +130,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
             Assert.Equal(isClosed, tasks.Any(it => it.GetProperty("type").GetString() == "agenda.ring_first"));
             Assert.Equal(
                 isClosed,
-                (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal)
+                (await gateway.ReadPageBehind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal)
             );
         }
     }
@@ -167,7 +171,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
 
     private async Task<string> House()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var hours = new { visits = "walk-in", address = "Strogata 1, 2317 Hamar" };
         await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*")).IsStatus(201);
         await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.CatchUp(default);

@@ -76,7 +76,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
 
     private async Task<(string Centre, Visitor Person)> Closed()
     {
-        var centre = gateway.Name("centre");
+        var centre = gateway.UniqueName("centre");
         await gateway
             .Operator.Put(
                 $"/v1/centres/{centre}",
@@ -131,7 +131,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
             .IsStatus(201);
         await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, IfMatch.Any).IsStatus(200);
 
-        var person = await Visitor.For(gateway, centre);
+        var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
         await person.Press("Stengt", ("dag-fra", "2099-03-02"), ("dag-til", "2099-03-15"), ("grunn", "Oppussing"));

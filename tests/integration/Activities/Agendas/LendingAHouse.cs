@@ -20,13 +20,13 @@ public class LendingAHouse(RunningGateway gateway)
         {
             foreach (var isOffering in new[] { false, true })
             {
-                var owner = await on.Centre();
-                var centre = await on.Centre();
+                var owner = await on.CreateCentre();
+                var centre = await on.CreateCentre();
                 var id = isOffering
                     ? await Offering(on, owner, centre)
                     : await Activity(on, owner, centre, listed: true);
-                using var staff = await Visitor.For(on, owner);
-                using var host = await Visitor.For(on, centre);
+                using var staff = await Visitor.SignInAt(on, owner);
+                using var host = await Visitor.SignInAt(on, centre);
                 host.Shows("Andre inviterer folk til huset deres");
 
                 foreach (var (button, isDeclined) in new[] { ("Vi sier nei", true), ("Vi sier ja likevel", false) })
@@ -58,10 +58,10 @@ public class LendingAHouse(RunningGateway gateway)
     [Fact]
     public async Task the_host_sees_neither_title_nor_link_of_an_unlisted_activity()
     {
-        var centre = await gateway.Centre();
-        var id = await Activity(gateway, await gateway.Centre(), centre, listed: false);
-        var leader = await gateway.KeyFor(centre, "leader");
-        using var host = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var id = await Activity(gateway, await gateway.CreateCentre(), centre, listed: false);
+        var leader = await gateway.IssueKeyFor(centre, "leader");
+        using var host = await Visitor.SignInAt(gateway, centre, "leader");
         var tasks = await leader.Get($"/v1/centres/{centre}/waiting");
         var firstPage = host.Page.DocumentElement.OuterHtml;
 
@@ -89,13 +89,13 @@ public class LendingAHouse(RunningGateway gateway)
     [InlineData("digital", "ikke lenger være hos dere")]
     public async Task the_host_gets_one_notice_when_its_premises_are_no_longer_needed(string to, string notice)
     {
-        var centre = await gateway.Centre();
-        var id = await Activity(gateway, await gateway.Centre(), centre, listed: true);
+        var centre = await gateway.CreateCentre();
+        var id = await Activity(gateway, await gateway.CreateCentre(), centre, listed: true);
         var change = new { to, reason = "Sykdom" };
 
         await gateway.Operator.Post($"/v1/activities/{id}/shape", change, IfMatch.Any).IsStatus(200);
 
-        using var host = await Visitor.For(gateway, centre);
+        using var host = await Visitor.SignInAt(gateway, centre);
         host.Shows(notice);
         await host.Press("Greit");
         host.ShowsNo(Title);
@@ -104,9 +104,9 @@ public class LendingAHouse(RunningGateway gateway)
     [Fact]
     public async Task a_hosts_acceptance_of_outdated_days_is_refused_and_the_unlisted_title_stays_hidden()
     {
-        var centre = await gateway.Centre();
-        var id = await Activity(gateway, await gateway.Centre(), centre, listed: false);
-        using var host = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var id = await Activity(gateway, await gateway.CreateCentre(), centre, listed: false);
+        using var host = await Visitor.SignInAt(gateway, centre, "leader");
         host.Shows("3. mars 2099 kl. 12–14");
         var move = new
         {
@@ -119,7 +119,7 @@ public class LendingAHouse(RunningGateway gateway)
         await host.Press("Det er i orden");
 
         Assert.Matches("(?s)endret mens du leste.*8. mars 2099 kl. 19–21", host.Text);
-        var leader = await gateway.KeyFor(centre, "leader");
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         foreach (var path in new[] { $"centres/{centre}/waiting", $"centres/{centre}/notices", "audit?limit=100" })
         {
             Assert.DoesNotMatch($"{id}|Kveldskaf", (await leader.Get($"/v1/{path}")).IsStatus(200).Json.ToString());
@@ -133,14 +133,14 @@ public class LendingAHouse(RunningGateway gateway)
     [Theory, InlineData("aktiviteter"), InlineData("tilbud")]
     public async Task meeting_at_a_closed_host_needs_the_owners_confirmation_and_the_host_can_decline(string section)
     {
-        var owner = await gateway.Centre();
-        var centre = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var centre = await gateway.CreateCentre();
         var date = $"{ComingNonHoliday():O}";
         var id =
             section == "tilbud"
                 ? await Offering(gateway, owner, centre)
                 : await Activity(gateway, owner, centre, listed: true, date);
-        using var host = await Visitor.For(gateway, centre);
+        using var host = await Visitor.SignInAt(gateway, centre);
         await host.Press("Det er i orden");
         var hours = new
         {
@@ -151,7 +151,7 @@ public class LendingAHouse(RunningGateway gateway)
         await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"));
         await host.Open($"/desk/{centre}/apningstider/stengt/{date}/{date}");
         host.Shows(Title);
-        using var staff = await Visitor.For(gateway, owner);
+        using var staff = await Visitor.SignInAt(gateway, owner);
         await staff.Open($"/desk/{owner}/{section}/{id}");
 
         await staff.Press("Det går likevel");
@@ -174,9 +174,9 @@ public class LendingAHouse(RunningGateway gateway)
     [Fact]
     public async Task the_host_of_an_offering_is_notified_of_changed_times_but_not_of_changed_texts()
     {
-        var centre = await gateway.Centre();
-        var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
-        using var host = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        var path = $"/v1/offerings/{await Offering(gateway, await gateway.CreateCentre(), centre)}";
+        using var host = await Visitor.SignInAt(gateway, centre);
         await host.Press("Det er i orden");
 
         await gateway.Operator.Patch(path, new { price = "Gratis" }, IfMatch.Any).IsStatus(200);
@@ -209,10 +209,10 @@ public class LendingAHouse(RunningGateway gateway)
     [Fact]
     public async Task the_host_is_notified_when_a_paused_offering_ends()
     {
-        var centre = await gateway.Centre();
-        var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
+        var centre = await gateway.CreateCentre();
+        var path = $"/v1/offerings/{await Offering(gateway, await gateway.CreateCentre(), centre)}";
         await gateway.Operator.Post($"{path}/pause", null, IfMatch.Any).IsStatus(200);
-        using var host = await Visitor.For(gateway, centre);
+        using var host = await Visitor.SignInAt(gateway, centre);
         await host.Press("Greit");
 
         await gateway.Operator.Post($"{path}/end", null, IfMatch.Any).IsStatus(200);
@@ -224,10 +224,10 @@ public class LendingAHouse(RunningGateway gateway)
     [Fact]
     public async Task a_past_activity_gives_the_host_no_task()
     {
-        var centre = await gateway.Centre();
-        await Activity(gateway, await gateway.Centre(), centre, listed: true, day: "2020-03-03");
+        var centre = await gateway.CreateCentre();
+        await Activity(gateway, await gateway.CreateCentre(), centre, listed: true, day: "2020-03-03");
 
-        using var host = await Visitor.For(gateway, centre);
+        using var host = await Visitor.SignInAt(gateway, centre);
 
         host.ShowsNo(Title);
     }
@@ -235,10 +235,10 @@ public class LendingAHouse(RunningGateway gateway)
     [Fact]
     public async Task the_owner_gets_403_for_answering_in_place_of_the_host()
     {
-        var owner = await gateway.Centre();
-        var centre = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var centre = await gateway.CreateCentre();
         var id = await Offering(gateway, owner, centre);
-        var editor = await gateway.KeyFor(owner, "editor");
+        var editor = await gateway.IssueKeyFor(owner, "editor");
 
         await editor
             .Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true })
@@ -246,14 +246,14 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     private static async Task<string> Activity(
-        RunningGateway on,
+        RunningGateway host,
         string owner,
         string centre,
         bool listed,
         string day = Day
     )
     {
-        var created = await on.Operator.Post(
+        var created = await host.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(
                 owner,
@@ -266,7 +266,7 @@ public class LendingAHouse(RunningGateway gateway)
             )
         );
         var id = created.IsStatus(201).Text("id");
-        await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
+        await host.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
         return id;
     }
 
@@ -276,9 +276,9 @@ public class LendingAHouse(RunningGateway gateway)
             .Select(Oslo.DayOf(TestClock.Now).AddDays)
             .First(day => PublicHolidays.On(day) is null && PublicHolidays.EveOn(day) is null);
 
-    private static async Task<string> Offering(RunningGateway on, string owner, string centre)
+    private static async Task<string> Offering(RunningGateway host, string owner, string centre)
     {
-        var created = await on.Operator.Post(
+        var created = await host.Operator.Post(
             "/v1/offerings",
             new
             {

@@ -34,7 +34,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
     {
         for (var number = 0; number < centres; number++)
         {
-            var (centre, town) = (gateway.Name("senter"), towns[number % towns.Length]);
+            var (centre, town) = (gateway.UniqueName("senter"), towns[number % towns.Length]);
             var profile = new
             {
                 kind = "local",
@@ -131,7 +131,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                     address = place.Address,
                     publish = true,
                     holidays = One(["open", "closed", "closed"]),
-                    texts = ExampleItems.InBokmal(gateway.Name("Tilbud"), ""),
+                    texts = ExampleItems.InBokmal(gateway.UniqueName("Tilbud"), ""),
                     times,
                     from = rhythm is 0 or 2 ? Text(monday.AddDays(random.Next(-20, 5))) : null,
                     until = rhythm == 2 ? Text(monday.AddDays(20)) : null,
@@ -186,7 +186,7 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                 {
                     owner = centre,
                     kind = "course",
-                    title = gateway.Name("Aktivitet"),
+                    title = gateway.UniqueName("Aktivitet"),
                     format = "physical",
                     place = One([town, "Storstua", "Gjøvik"]),
                     programme,
@@ -198,13 +198,13 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
                 }
             )
             .IsStatus(201);
-        var there = $"/v1/activities/{planned.Text("id")}";
-        await gateway.Operator.Post($"{there}/confirm", new { }, IfMatch.Any).IsStatus(200);
+        var path = $"/v1/activities/{planned.Text("id")}";
+        await gateway.Operator.Post($"{path}/confirm", new { }, IfMatch.Any).IsStatus(200);
         if (random.Next(4) == 0)
         {
             await gateway
                 .Operator.Post(
-                    $"{there}/shape",
+                    $"{path}/shape",
                     new { to = One(["cancelled", "postponed"]), reason = "For få" },
                     IfMatch.Any
                 )

@@ -11,12 +11,12 @@ public class WarningAboutACourse(RunningGateway gateway)
 {
     private static readonly string[] thursdays = ["2099-03-05", "2099-03-12", "2099-03-19"];
 
-    private readonly AgendaOutputs outputs = new(gateway);
-    private readonly string title = $"Kurs{Guid.NewGuid():N}"[..20];
-    private string centre = "";
-    private string id = "";
+    private readonly AgendaOutputs _outputs = new(gateway);
+    private readonly string _title = $"Kurs{Guid.NewGuid():N}"[..20];
+    private string _centre = "";
+    private string _id = "";
 
-    private string Course => $"/v1/activities/{id}";
+    private string Course => $"/v1/activities/{_id}";
 
     [Theory]
     [InlineData("2099-03-05", "Ring først")]
@@ -29,7 +29,7 @@ public class WarningAboutACourse(RunningGateway gateway)
         await Publish();
         var before = await gateway.Public.Get(Course);
         Assert.False(before.Json.TryGetProperty("ringFirst", out _));
-        Assert.Null(await WarningOfHit(title));
+        Assert.Null(await WarningOfHit(_title));
 
         await Close(day);
 
@@ -37,7 +37,7 @@ public class WarningAboutACourse(RunningGateway gateway)
         string[] expected = [$"{day} ring-first centre-closed"];
         var read = await gateway.Public.Get(Course, ("If-None-Match", before.Header("ETag")!)).IsStatus(200);
         var written = await gateway.Operator.Post($"{Course}/open", new { }, ("If-Match", read.Header("ETag")!));
-        var listed = (await gateway.Public.Get($"/v1/activities?centre={centre}")).Items.Single();
+        var listed = (await gateway.Public.Get($"/v1/activities?centre={_centre}")).Items.Single();
         Assert.Equal(expected, Days(read.Json, "ringFirst"));
         Assert.Equal(expected, Days(written.IsStatus(200).Json, "ringFirst"));
         Assert.Equal(expected, Days(listed, "ringFirst"));
@@ -110,28 +110,28 @@ public class WarningAboutACourse(RunningGateway gateway)
 
     private async Task AssertOnSite(string warning)
     {
-        Assert.Equal(warning, await WarningOfHit(title));
+        Assert.Equal(warning, await WarningOfHit(_title));
 
         // Only the announcement has this word.
-        Assert.Equal(warning, await WarningOfHit($"{title}+arrangør"));
-        var page = await outputs.Page($"/aktiviteter/{id}");
+        Assert.Equal(warning, await WarningOfHit($"{_title}+arrangør"));
+        var page = await _outputs.ReadPage($"/aktiviteter/{_id}");
         var preview = page.QuerySelector("meta[property='og:description']")!.GetAttribute("content");
         Assert.StartsWith($"{warning}. ", preview, StringComparison.Ordinal);
     }
 
     private async Task<string?> WarningOfHit(string words)
     {
-        var page = await outputs.Page($"/sok?q={words}");
+        var page = await _outputs.ReadPage($"/sok?q={words}");
         return Assert.Single(page.QuerySelectorAll(".found li")).QuerySelector("p > b")?.TextContent;
     }
 
     private async Task<string[]> WarningsInSearchApi() =>
-        Days((await gateway.Public.Get($"/v1/search?q={title}&kind=activity")).Items.Single(), "warnings");
+        Days((await gateway.Public.Get($"/v1/search?q={_title}&kind=activity")).Items.Single(), "warnings");
 
     private Task UntilAnnounced(string words) =>
         Waiting.Until(async () =>
         {
-            var update = await gateway.Public.Get($"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}");
+            var update = await gateway.Public.Get($"/v1/updates/{ActivityAnnouncement.IdFor(new(_id))}");
             return update.Status == 200
                 && update
                     .Json.GetProperty("texts")[0]
@@ -142,27 +142,27 @@ public class WarningAboutACourse(RunningGateway gateway)
 
     private async Task Publish()
     {
-        centre = await gateway.Centre();
+        _centre = await gateway.CreateCentre();
         var proposed = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(
-                centre,
+                _centre,
                 $"{thursdays[0]}T17:00",
                 $"{thursdays[^1]}T19:00",
-                title,
-                location: new { kind = "house", centre },
+                _title,
+                location: new { kind = "house", centre = _centre },
                 programme: ProgrammeOn(thursdays)
             )
         );
-        id = proposed.IsStatus(201).Text("id");
+        _id = proposed.IsStatus(201).Text("id");
         await gateway.Operator.Post($"{Course}/confirm", new { }, IfMatch.Any).IsStatus(200);
         await UntilAnnounced("Tid:");
     }
 
     private async Task Close(string day)
     {
-        using var staff = await Visitor.For(gateway, centre);
-        await staff.Open($"/desk/{centre}/apningstider");
+        using var staff = await Visitor.SignInAt(gateway, _centre);
+        await staff.Open($"/desk/{_centre}/apningstider");
         await staff.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
         await staff.Press("Stengt", ("dag-fra", day), ("dag-til", day), ("grunn", "Oppussing"));
     }

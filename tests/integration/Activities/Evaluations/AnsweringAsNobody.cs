@@ -26,38 +26,41 @@ public class AnsweringAsNobody
     [Theory, OnDatabases]
     public async Task only_participants_with_a_seat_can_answer_an_evaluation_and_only_once(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Asked(silo, clock, seats: 2);
-        await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none).Succeeds();
-        Assert.True((await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Replayed);
-        Assert.Equal("evaluation.answered", (await there.Answer(Of(1, "b"), null, Say(5, null), none)).Refusal?.Code);
+        var evaluation = await Asked(silo, clock, seats: 2);
+        await evaluation.Answer(Of(1, "a"), null, Say(4, "Maten"), none).Succeeds();
+        Assert.True((await evaluation.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal(
-            "evaluation.not_participant",
-            (await there.Answer(Of(9, "c"), null, Say(5, null), none)).Refusal?.Code
+            "evaluation.answered",
+            (await evaluation.Answer(Of(1, "b"), null, Say(5, null), none)).Refusal?.Code
         );
         Assert.Equal(
             "evaluation.not_participant",
-            (await there.Answer(new(Editor(Sagatun), "d", ""), null, Say(5, null), none)).Refusal?.Code
+            (await evaluation.Answer(Of(9, "c"), null, Say(5, null), none)).Refusal?.Code
         );
-        Assert.Equal(1, (await there.Get(Editor(Sagatun), none)).Value!.Answered);
-        Assert.Null((await there.Get(Of(1, "").By, none)).Value!.Answered);
-        Assert.Null((await there.Get(Editor(Varres), none)).Value!.Answered); // is asked, and has not accepted
+        Assert.Equal(
+            "evaluation.not_participant",
+            (await evaluation.Answer(new(Editor(Sagatun), "d", ""), null, Say(5, null), none)).Refusal?.Code
+        );
+        Assert.Equal(1, (await evaluation.Get(Editor(Sagatun), none)).Value!.Answered);
+        Assert.Null((await evaluation.Get(Of(1, "").By, none)).Value!.Answered);
+        Assert.Null((await evaluation.Get(Editor(Varres), none)).Value!.Answered); // is asked, and has not accepted
     }
 
     [Theory, OnDatabases]
     public async Task an_evaluation_code_is_accepted_once_under_concurrent_use(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Asked(silo, clock, seats: 0);
+        var evaluation = await Asked(silo, clock, seats: 0);
         Command make = new(Editor(Sagatun), "codes", "20");
-        var codes = (await there.MakeCodes(make, 20, none)).Value;
-        Assert.Equal(codes.AsEnumerable(), (await there.MakeCodes(make, 20, none)).Value.AsEnumerable());
+        var codes = (await evaluation.MakeCodes(make, 20, none)).Value;
+        Assert.Equal(codes.AsEnumerable(), (await evaluation.MakeCodes(make, 20, none)).Value.AsEnumerable());
         Assert.Equal(20, codes.Distinct().Count());
-        Assert.Equal("activity.not_organiser", (await there.MakeCodes(Of(1, "codes-1"), 20, none)).Refusal?.Code);
+        Assert.Equal("activity.not_organiser", (await evaluation.MakeCodes(Of(1, "codes-1"), 20, none)).Refusal?.Code);
 
         var tries = codes.SelectMany(code =>
             Enumerable
@@ -70,34 +73,41 @@ public class AnsweringAsNobody
                 )
         );
         var outcomes = await Task.WhenAll(
-            tries.Select(it => there.Answer(new(Caller.Public, it.Id, ""), it.Code, Say(3, null), none))
+            tries.Select(it => evaluation.Answer(new(Caller.Public, it.Id, ""), it.Code, Say(3, null), none))
         );
         Assert.Equal(20, outcomes.Count(it => it.Succeeded));
         Assert.All(outcomes.Where(it => !it.Succeeded), it => Assert.Equal("evaluation.answered", it.Refusal!.Code));
         Assert.Equal(
             "evaluation.code",
-            (await there.Answer(new(Caller.Public, "x", ""), "0000-0000-0000-0000", Say(3, null), none)).Refusal?.Code
+            (await evaluation.Answer(new(Caller.Public, "x", ""), "0000-0000-0000-0000", Say(3, null), none))
+                .Refusal
+                ?.Code
         );
-        Assert.Equal(20, (await there.Get(Editor(Sagatun), none)).Value!.Answered);
+        Assert.Equal(20, (await evaluation.Get(Editor(Sagatun), none)).Value!.Answered);
     }
 
     [Theory, OnDatabases]
     public async Task an_evaluation_answer_stores_no_link_to_the_participant(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Asked(silo, clock, seats: 4);
+        var evaluation = await Asked(silo, clock, seats: 4);
         var hers = Assert.Single((await silo.Grains.Activity(id).OwnRegistrations(Of(1, "").By, none)).Value).Id;
-        var before = await EveryTable.With(silo.Get<IDatabase>(), hers.Value);
+        var before = await EveryTable.FindContaining(silo.Get<IDatabase>(), hers.Value);
         for (var person = 1; person <= 4; person++)
         {
-            await there.Answer(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none).Succeeds();
+            await evaluation
+                .Answer(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none)
+                .Succeeds();
         }
 
-        Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), Of(1, "").By.Person!.Value.Value));
-        Assert.Equal(before, await EveryTable.With(silo.Get<IDatabase>(), hers.Value));
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "answer-1"));
+        Assert.Equal(
+            ["registrant"],
+            await EveryTable.FindContaining(silo.Get<IDatabase>(), Of(1, "").By.Person!.Value.Value)
+        );
+        Assert.Equal(before, await EveryTable.FindContaining(silo.Get<IDatabase>(), hers.Value));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "answer-1"));
     }
 
     /// <summary>
@@ -109,17 +119,17 @@ public class AnsweringAsNobody
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Asked(silo, clock, seats: 1);
+        var evaluation = await Asked(silo, clock, seats: 1);
         var command = Of(1, "answer") with { Fingerprint = "digest of this" };
-        await there.Answer(command, null, Say(4, "Maten"), none).Succeeds();
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), command.Fingerprint));
-        Assert.True((await there.Answer(command, null, Say(4, "Maten"), none)).Replayed);
+        await evaluation.Answer(command, null, Say(4, "Maten"), none).Succeeds();
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), command.Fingerprint));
+        Assert.True((await evaluation.Answer(command, null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal(
             "idempotency.mismatch",
-            (await there.Answer(command with { Fingerprint = "digest of that" }, null, Say(5, "Maten"), none))
+            (await evaluation.Answer(command with { Fingerprint = "digest of that" }, null, Say(5, "Maten"), none))
                 .Refusal
                 ?.Code
         );
@@ -128,15 +138,15 @@ public class AnsweringAsNobody
     [Theory, OnDatabases]
     public async Task evaluation_results_appear_after_the_deadline_also_across_downtime(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
-            var there = await Asked(silo, clock, seats: 3);
+            var evaluation = await Asked(silo, clock, seats: 3);
             foreach (var person in new[] { 1, 2, 3 })
             {
-                Assert.Equal("evaluation.no_results", (await there.Results(Editor(Sagatun), none)).Refusal?.Code);
-                await there
+                Assert.Equal("evaluation.no_results", (await evaluation.Results(Editor(Sagatun), none)).Refusal?.Code);
+                await evaluation
                     .Answer(
                         Of(person, $"answer-{person}"),
                         null,
@@ -150,19 +160,19 @@ public class AnsweringAsNobody
         clock.Now = Ends.AddDays(8);
         await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
-            var there = silo.Grains.Evaluation(id);
-            await there.Act(none);
-            var results = (await there.Results(Editor(Sagatun), none)).Value!;
+            var evaluation = silo.Grains.Evaluation(id);
+            await evaluation.Act(none);
+            var results = (await evaluation.Results(Editor(Sagatun), none)).Value!;
             Assert.Equal((3, 4.0), (results.Answered, results.Questions[0].Mean));
             Assert.Equal([0, 0, 1, 1, 1], results.Questions[0].Counts.AsEnumerable());
             Assert.True(results.Questions[1].IsHidden, "two answered, and k is three");
-            Assert.Equal("evaluation.no_results", (await there.Results(Caller.Public, none)).Refusal?.Code);
-            Assert.Equal("evaluation.no_results", (await there.Results(Editor(Varres), none)).Refusal?.Code);
+            Assert.Equal("evaluation.no_results", (await evaluation.Results(Caller.Public, none)).Refusal?.Code);
+            Assert.Equal("evaluation.no_results", (await evaluation.Results(Editor(Varres), none)).Refusal?.Code);
             Assert.Empty(await silo.Grains.EvaluationQueries.Compare(new("overall", new()), null, 10, none));
 
             await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
-            Assert.Equal(3, (await there.Results(Caller.Public, none)).Value!.Answered);
-            Assert.False((await there.Results(Editor(Varres), none)).Value!.IsFull);
+            Assert.Equal(3, (await evaluation.Results(Caller.Public, none)).Value!.Answered);
+            Assert.False((await evaluation.Results(Editor(Varres), none)).Value!.IsFull);
             var compared = Assert.Single(
                 await silo.Grains.EvaluationQueries.Compare(
                     new(
@@ -206,20 +216,20 @@ public class AnsweringAsNobody
     /// <summary>A conference that was held with so many, who are asked.</summary>
     private static async Task<IEvaluationGrain> Asked(SiloHost silo, SetClock clock, int seats)
     {
-        var there = silo.Grains.Activity(id);
-        await there.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
-        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        var activity = silo.Grains.Activity(id);
+        await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
+        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         for (var person = 1; person <= seats; person++)
         {
-            await there.Register(Of(person, $"register-{person}"), Come(), none).Succeeds();
+            await activity.Register(Of(person, $"register-{person}"), RegisterEach(), none).Succeeds();
         }
 
         var evaluation = silo.Grains.Evaluation(id);
         await evaluation.Plan(new(Editor(Sagatun), "plan", ""), 0, plan, none).Succeeds();
         clock.Now = Ends.AddHours(1);
-        await there.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
+        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
         return evaluation;
     }
 }

@@ -16,34 +16,34 @@ public class CountingWhatWasHeld
     [Theory, OnDatabases]
     public async Task a_held_activity_counts_in_the_attendance_statistics_of_each_organiser(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
-        await Open(there);
+        var activity = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
+        await Open(activity);
         var (one, two) = (
-            await Come(there, 1, AttendanceMode.Physical, 3),
-            await Come(there, 2, AttendanceMode.Digital, 2)
+            await Come(activity, 1, AttendanceMode.Physical, 3),
+            await Come(activity, 2, AttendanceMode.Digital, 2)
         );
-        await Come(there, 3, AttendanceMode.Physical, 1);
+        await Come(activity, 3, AttendanceMode.Physical, 1);
         Assert.Empty(await Counts(silo, all));
 
         clock.Now = Starts.AddHours(1);
-        await there.Attend(Does("one"), one, none).Succeeds();
+        await activity.Attend(Does("one"), one, none).Succeeds();
         Assert.Empty(await Counts(silo, all));
-        await there.Hold(Does("hold"), null, none).Succeeds();
+        await activity.Hold(Does("hold"), null, none).Succeeds();
         Assert.Equal(
             [(Kbt, 1L, new(4, 2), new(3, 0)), (Sagatun, 1L, new(4, 2), new(3, 0))],
             (await Counts(silo, all)).Select(it => (it.Centre, it.Joint, it.Taken, it.Attended))
         );
 
-        await there.Attend(Does("two"), two, none).Succeeds();
+        await activity.Attend(Does("two"), two, none).Succeeds();
         Assert.All(await Counts(silo, all), it =>
             Assert.Equal((1, new PeopleByMode(3, 2)), (it.Activities, it.Attended))
         );
         Assert.Equal(
             [(3, 4), (2, 2)],
-            (await there.Get(Caller.Public, none)).Value!.Pools.Select(it => (it.Attended, it.Taken))
+            (await activity.Get(Caller.Public, none)).Value!.Pools.Select(it => (it.Attended, it.Taken))
         );
         Assert.All(
             (
@@ -58,10 +58,10 @@ public class CountingWhatWasHeld
             it => Assert.NotEqual(0, it.Attended)
         );
 
-        await there.HoldCounted(Does("counted"), null, new(70, null), none).Succeeds();
+        await activity.HoldCounted(Does("counted"), null, new(70, null), none).Succeeds();
         Assert.All(await Counts(silo, all), it => Assert.Equal(new PeopleByMode(70, 2), it.Attended));
 
-        await there.Leave(new(Editor(Kbt), "leave", ""), Kbt, none).Succeeds();
+        await activity.Leave(new(Editor(Kbt), "leave", ""), Kbt, none).Succeeds();
         Assert.Equal([(Sagatun, 0L)], (await Counts(silo, all)).Select(it => (it.Centre, it.Joint)));
     }
 
@@ -71,7 +71,7 @@ public class CountingWhatWasHeld
     [Theory, OnDatabases]
     public async Task attendance_statistics_use_norwegian_calendar_years_and_apply_the_filters(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var newYear = new DateTimeOffset(2025, 12, 31, 23, 0, 0, TimeSpan.Zero);
@@ -108,7 +108,7 @@ public class CountingWhatWasHeld
     private static async Task<IReadOnlyList<AttendanceCount>> Counts(SiloHost silo, AttendanceFilter filter) =>
         await silo.Grains.ActivityQueries.Attendance(filter, none);
 
-    private static async Task Open(IActivityGrain there)
+    private static async Task Open(IActivityGrain activity)
     {
         NewActivity hybrid = Conference with
         {
@@ -116,28 +116,39 @@ public class CountingWhatWasHeld
             Organisers = [Kbt, Varres],
             Pools = new(new(250, []), new(100, []), null),
         };
-        await there.Propose(Does("propose"), hybrid, none).Succeeds();
-        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await there.Confirm(Does("confirm"), null, none).Succeeds();
-        await there.Open(Does("open"), null, none).Succeeds();
+        await activity.Propose(Does("propose"), hybrid, none).Succeeds();
+        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.Confirm(Does("confirm"), null, none).Succeeds();
+        await activity.Open(Does("open"), null, none).Succeeds();
     }
 
     private static async Task Held(SiloHost silo, string id, DateTimeOffset starts, ActivityKind kind)
     {
-        var there = silo.Grains.Activity(new(id));
+        var activityGrain = silo.Grains.Activity(new(id));
         NewActivity activity = Conference with
         {
             Profile = Profile with { Kind = kind },
             Time = new(new(starts, null), new(starts.AddHours(2), null), null),
             Organisers = [],
         };
-        await there.Propose(Does($"propose {id}"), activity, none).Succeeds();
-        await there.Confirm(Does($"confirm {id}"), null, none).Succeeds();
-        await there.Hold(Does($"hold {id}"), null, none).Succeeds();
+        await activityGrain.Propose(Does($"propose {id}"), activity, none).Succeeds();
+        await activityGrain.Confirm(Does($"confirm {id}"), null, none).Succeeds();
+        await activityGrain.Hold(Does($"hold {id}"), null, none).Succeeds();
     }
 
-    private static async Task<RegistrationId> Come(IActivityGrain there, int person, AttendanceMode mode, int party) =>
-        (await there.Register(new(Person(person), $"come-{person}", ""), Activities.Example.Come(mode, party), none))
+    private static async Task<RegistrationId> Come(
+        IActivityGrain activity,
+        int person,
+        AttendanceMode mode,
+        int party
+    ) =>
+        (
+            await activity.Register(
+                new(Person(person), $"come-{person}", ""),
+                Activities.Example.RegisterEach(mode, party),
+                none
+            )
+        )
             .Value!
             .Id;
 

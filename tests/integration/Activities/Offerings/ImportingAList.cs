@@ -15,7 +15,7 @@ public class ImportingAList(RunningGateway gateway)
     [Fact]
     public async Task concurrent_imports_of_the_same_list_add_each_offering_once()
     {
-        OrganisationId centre = new(await gateway.Centre());
+        OrganisationId centre = new(await gateway.CreateCentre());
 
         await Task.WhenAll(
             Enumerable.Range(0, 4).Select(_ => Import(centre, NewCommand(), [Row("Kafé"), Row("Kor"), Row("KAFÉ")]))
@@ -31,7 +31,7 @@ public class ImportingAList(RunningGateway gateway)
     [InlineData(true, "created"), InlineData(false, Duplicate)]
     public async Task repeating_an_import_after_a_crash_adds_only_the_missing_rows(bool isSameForm, string first)
     {
-        OrganisationId centre = new(await gateway.Centre());
+        OrganisationId centre = new(await gateway.CreateCentre());
         var (command, saved) = (NewCommand(), Row("Kafé"));
         await Import(centre, command, [saved]);
 
@@ -51,7 +51,7 @@ public class ImportingAList(RunningGateway gateway)
     [Fact]
     public async Task an_import_finishes_after_the_caller_disconnects()
     {
-        OrganisationId centre = new(await gateway.Centre());
+        OrganisationId centre = new(await gateway.CreateCentre());
         using CancellationTokenSource browser = new();
         Task importing = Import(
             centre,
@@ -73,10 +73,10 @@ public class ImportingAList(RunningGateway gateway)
     public async Task a_duplicate_offering_gets_409_only_with_the_refuse_duplicate_parameter()
     {
         const string Checked = "/v1/offerings?refuseDuplicate=true";
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var (editor, stranger) = (
-            await gateway.KeyFor(centre, "editor"),
-            await gateway.KeyFor(await gateway.Centre(), "editor")
+            await gateway.IssueKeyFor(centre, "editor"),
+            await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor")
         );
         object At(string address) =>
             new
@@ -88,7 +88,7 @@ public class ImportingAList(RunningGateway gateway)
                 address,
                 texts = ExampleItems.InBokmal("Kafé", "Kom innom."),
             };
-        var key = ("Idempotency-Key", gateway.Name("key"));
+        var key = ("Idempotency-Key", gateway.UniqueName("key"));
         var id = (await editor.Post(Checked, At("Torget 1"), key)).IsStatus(201).Text("id");
 
         Assert.Equal(id, (await editor.Post(Checked, At("Torget 1"), key)).IsStatus(201).Text("id"));
@@ -116,7 +116,7 @@ public class ImportingAList(RunningGateway gateway)
             )
         );
 
-    private Command NewCommand() => new(Caller.System, gateway.Name("import"), "");
+    private Command NewCommand() => new(Caller.System, gateway.UniqueName("import"), "");
 
     private Task<ImmutableArray<Outcome<OfferingView>>> Import(
         OrganisationId centre,

@@ -26,23 +26,23 @@ public class KnowingTheWeek
         "Kari møter deg i døra."
     );
 
-    private readonly SetClock clock = new(TestClock.OrdinaryDay);
-    private int commands;
+    private readonly SetClock _clock = new(TestClock.OrdinaryDay);
+    private int _commands;
 
     [Theory, OnDatabases]
     public async Task offering_dates_skip_public_holidays_and_a_cancellation_affects_one_date(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
-        await using var silo = await SiloHost.Start(database, with: clock.Set);
+        await using var database = await DemoDatabase.Create(kind, TestClock.OrdinaryDay);
+        await using var silo = await SiloHost.Start(database, with: _clock.Set);
         var grains = silo.Grains;
         var offering = grains.Offering(new("off-aaaaaaaa"));
         await offering.Create(Next(), new("kbt"), group, publish: true, none).Succeeds();
-        var dates = await Dates("elverum");
-        Assert.Equal(23, dates.Length);
-        Assert.DoesNotContain(dates, it =>
+        var occurrences = await Dates("elverum");
+        Assert.Equal(23, occurrences.Length);
+        Assert.DoesNotContain(occurrences, it =>
             it.Starts.Date is var day && (day == new DateTime(2027, 3, 25) || day == new DateTime(2027, 5, 17))
         );
-        Assert.Equal([17, 16], new[] { dates[0], dates[^1] }.Select(it => it.Starts.UtcDateTime.Hour));
+        Assert.Equal([17, 16], new[] { occurrences[0], occurrences[^1] }.Select(it => it.Starts.UtcDateTime.Hour));
 
         await offering.ChangeDate(Next(), new(new(2027, 3, 4), null, [], Reason: "Vinterferie"), none).Succeeds();
         var after = await Dates(null);
@@ -52,7 +52,10 @@ public class KnowingTheWeek
             (await offering.ChangeDate(Next(), new(new(2027, 3, 3), null, []), none)).Refusal?.Code
         );
         await offering.RestoreDate(Next(), new(2027, 3, 4), none).Succeeds();
-        Assert.Equal(dates.Select(it => (it.Id, it.State)), (await Dates("Hamar")).Select(it => (it.Id, it.State)));
+        Assert.Equal(
+            occurrences.Select(it => (it.Id, it.State)),
+            (await Dates("Hamar")).Select(it => (it.Id, it.State))
+        );
         Assert.Empty(await Dates("Bergen"));
 
         async Task<Occurrence[]> Dates(string? place) => await DatesOf(grains, place);
@@ -61,8 +64,8 @@ public class KnowingTheWeek
     [Theory, OnDatabases]
     public async Task a_draft_offering_is_hidden_from_the_public_and_a_replaced_text_is_not_kept(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
-        await using (var silo = await SiloHost.Start(database, with: clock.Set))
+        await using var database = await DemoDatabase.Create(kind, TestClock.OrdinaryDay);
+        await using (var silo = await SiloHost.Start(database, with: _clock.Set))
         {
             var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
             await offering.Create(Next(), new("kbt"), group, publish: false, none).Succeeds();
@@ -96,8 +99,8 @@ public class KnowingTheWeek
     [Theory, OnDatabases]
     public async Task an_offering_unchecked_for_half_a_year_leaves_lists_and_calendars(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
-        await using var silo = await SiloHost.Start(database, with: clock.Set);
+        await using var database = await DemoDatabase.Create(kind, TestClock.OrdinaryDay);
+        await using var silo = await SiloHost.Start(database, with: _clock.Set);
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
         await offering
             .Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none)
@@ -127,8 +130,8 @@ public class KnowingTheWeek
     [Theory, OnDatabases]
     public async Task a_members_only_offering_is_visible_only_to_members_of_its_networks(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
-        await using var silo = await SiloHost.Start(database, with: clock.Set);
+        await using var database = await DemoDatabase.Create(kind, TestClock.OrdinaryDay);
+        await using var silo = await SiloHost.Start(database, with: _clock.Set);
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
         var networks = await grains.NetworkQueries.List(null, 50, none);
         var (network, member, stranger) = await Members(networks);
@@ -194,5 +197,5 @@ public class KnowingTheWeek
             ),
         ];
 
-    private Command Next() => new(Caller.System, $"offering-{++commands}", "");
+    private Command Next() => new(Caller.System, $"offering-{++_commands}", "");
 }

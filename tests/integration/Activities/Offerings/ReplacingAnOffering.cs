@@ -64,7 +64,7 @@ public class ReplacingAnOffering(RunningGateway gateway)
     public async Task changing_the_weekday_warns_that_dates_with_their_own_time_were_removed()
     {
         var (centre, path) = await Created();
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/{path.Split('/')[^1]}");
 
         await kari.Press("Lagre", ("dag-0", "onsdag"));
@@ -82,7 +82,7 @@ public class ReplacingAnOffering(RunningGateway gateway)
 
     private async Task<(string Centre, string Path)> Created()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var made = await gateway.Operator.Send(
             "POST",
             "/v1/offerings",

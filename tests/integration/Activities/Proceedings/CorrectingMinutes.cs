@@ -28,44 +28,47 @@ public class CorrectingMinutes
     [Theory, OnDatabases]
     public async Task earlier_versions_of_corrected_minutes_are_visible_only_to_organisers(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Corrected(silo, clock);
-        Assert.Equal("proceedings.no_version", (await there.Get(kari, PartId.Minutes, 1, none)).Refusal?.Code);
-        Assert.Equal([2], await Numbers(there, kari, PartId.Minutes));
-        Assert.Equal("En deltaker fortalte.\n", (await there.Get(kari, PartId.Minutes, null, none)).Value!.Text);
+        var proceedings = await Corrected(silo, clock);
+        Assert.Equal("proceedings.no_version", (await proceedings.Get(kari, PartId.Minutes, 1, none)).Refusal?.Code);
+        Assert.Equal([2], await Numbers(proceedings, kari, PartId.Minutes));
+        Assert.Equal("En deltaker fortalte.\n", (await proceedings.Get(kari, PartId.Minutes, null, none)).Value!.Text);
 
         await Report(silo);
-        await Write(there, PartId.Minutes, 2, "Referat", "Ti deltakere fortalte.");
+        await Write(proceedings, PartId.Minutes, 2, "Referat", "Ti deltakere fortalte.");
 
         foreach (var by in new[] { Caller.Public, kari, Editor(Bikuben) })
         {
-            Assert.Equal([2, 3], await Numbers(there, by, PartId.Minutes));
-            Assert.Equal([2], await Numbers(there, by, table));
-            Assert.Equal("proceedings.no_version", (await there.Get(by, PartId.Minutes, 1, none)).Refusal?.Code);
-            Assert.Equal("proceedings.no_version", (await there.Get(by, table, 1, none)).Refusal?.Code);
-            Assert.Equal("proceedings.no_version", (await there.Quote(by, PartId.Minutes, 1, none)).Refusal?.Code);
+            Assert.Equal([2, 3], await Numbers(proceedings, by, PartId.Minutes));
+            Assert.Equal([2], await Numbers(proceedings, by, table));
+            Assert.Equal("proceedings.no_version", (await proceedings.Get(by, PartId.Minutes, 1, none)).Refusal?.Code);
+            Assert.Equal("proceedings.no_version", (await proceedings.Get(by, table, 1, none)).Refusal?.Code);
+            Assert.Equal(
+                "proceedings.no_version",
+                (await proceedings.Quote(by, PartId.Minutes, 1, none)).Refusal?.Code
+            );
         }
 
         Assert.Equal(
             "Kari Navngitt fortalte.\n",
-            (await there.Get(Editor(Sagatun), PartId.Minutes, 1, none)).Value!.Text
+            (await proceedings.Get(Editor(Sagatun), PartId.Minutes, 1, none)).Value!.Text
         );
     }
 
     [Theory, OnDatabases]
     public async Task redacting_an_earlier_version_of_the_minutes_erases_the_text_from_every_table(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Corrected(silo, clock);
-        Assert.Equal(["content"], await EveryTable.With(silo.Get<IDatabase>(), "Navngitt"));
+        var proceedings = await Corrected(silo, clock);
+        Assert.Equal(["content"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Navngitt"));
 
         foreach (var part in new[] { PartId.Minutes, table })
         {
-            var erased = await there.Redact(
+            var erased = await proceedings.Redact(
                 new(Editor(Sagatun), $"erase-{part}", ""),
                 new(part, 1, "Et fullt navn"),
                 none
@@ -73,52 +76,61 @@ public class CorrectingMinutes
             Assert.True(erased.Succeeded, erased.Refusal?.Detail);
         }
 
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Navngitt"));
-        Assert.Equal("proceedings.redacted", (await there.Get(Editor(Sagatun), PartId.Minutes, 1, none)).Refusal?.Code);
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Navngitt"));
         Assert.Equal(
             "proceedings.redacted",
-            (await there.Quote(Editor(Sagatun), PartId.Minutes, 1, none)).Refusal?.Code
+            (await proceedings.Get(Editor(Sagatun), PartId.Minutes, 1, none)).Refusal?.Code
         );
-        var versions = (await there.Versions(Editor(Sagatun), PartId.Minutes, 0, 10, none)).Value;
+        Assert.Equal(
+            "proceedings.redacted",
+            (await proceedings.Quote(Editor(Sagatun), PartId.Minutes, 1, none)).Refusal?.Code
+        );
+        var versions = (await proceedings.Versions(Editor(Sagatun), PartId.Minutes, 0, 10, none)).Value;
         Assert.Equal(["Et fullt navn", null], versions.Select(it => it.Redacted?.Reason));
         var report = Encoding.UTF8.GetString(
-            (await there.Report(Editor(Sagatun), ActivityFileFormat.Markdown, none)).Value!.Content.AsSpan()
+            (await proceedings.Report(Editor(Sagatun), ActivityFileFormat.Markdown, none)).Value!.Content.AsSpan()
         );
         Assert.Contains("En deltaker fortalte.", report, StringComparison.Ordinal);
         Assert.Contains("## Referat", report, StringComparison.Ordinal);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
     }
 
-    private static async Task<IEnumerable<int>> Numbers(IProceedingsGrain there, Caller by, PartId part) =>
-        (await there.Versions(by, part, 0, 10, none)).Value.Select(it => it.Number);
+    private static async Task<IEnumerable<int>> Numbers(IProceedingsGrain proceedings, Caller by, PartId part) =>
+        (await proceedings.Versions(by, part, 0, 10, none)).Value.Select(it => it.Number);
 
     /// <summary>
     /// A conference that was held, with a participant, and a second version of the minutes and of a table's notes.
     /// </summary>
     private static async Task<IProceedingsGrain> Corrected(SiloHost silo, SetClock clock)
     {
-        var (activity, there) = (silo.Grains.Activity(id), silo.Grains.Proceedings(id));
+        var (activity, proceedings) = (silo.Grains.Activity(id), silo.Grains.Proceedings(id));
         await activity
             .Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none)
             .Succeeds();
         await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
         await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
-        await activity.Register(new(kari, "register", ""), Come(), none).Succeeds();
+        await activity.Register(new(kari, "register", ""), RegisterEach(), none).Succeeds();
         clock.Now = Ends.AddHours(1);
         await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
-        await Write(there, PartId.Minutes, 0, "Referat om Kari Navngitt", "Kari Navngitt fortalte.");
-        await Write(there, PartId.Minutes, 1, "Referat", "En deltaker fortalte.");
-        await Write(there, PartId.OfQuestion(1), 0, "Hva gir håp?", "");
-        await Write(there, table, 0, "Bord 1", "Per Navngitt sa noe.");
-        await Write(there, table, 1, "Bord 1", "Å bli trodd på.");
-        return there;
+        await Write(proceedings, PartId.Minutes, 0, "Referat om Kari Navngitt", "Kari Navngitt fortalte.");
+        await Write(proceedings, PartId.Minutes, 1, "Referat", "En deltaker fortalte.");
+        await Write(proceedings, PartId.OfQuestion(1), 0, "Hva gir håp?", "");
+        await Write(proceedings, table, 0, "Bord 1", "Per Navngitt sa noe.");
+        await Write(proceedings, table, 1, "Bord 1", "Å bli trodd på.");
+        return proceedings;
     }
 
     private static async Task Report(SiloHost silo) =>
         await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
 
-    private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        await there
+    private static async Task Write(
+        IProceedingsGrain proceedings,
+        PartId part,
+        int basedOn,
+        string title,
+        string text
+    ) =>
+        await proceedings
             .Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
             .Succeeds();
 }

@@ -32,123 +32,138 @@ public class ReadingWhatCameOfIt
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var (activity, there) = (await Opened(silo), silo.Grains.Proceedings(id));
-        await activity.Register(new(kari, "register", ""), Come(), none).Succeeds();
+        var (activity, proceedings) = (await Opened(silo), silo.Grains.Proceedings(id));
+        await activity.Register(new(kari, "register", ""), RegisterEach(), none).Succeeds();
         Caller[] others = [per, Caller.Public, Editor(Bikuben), Editor(Varres)]; // varres is asked, and has not accepted
 
-        Assert.All(await Minutes(there, [Editor(Sagatun), kari, .. others]), it =>
+        Assert.All(await Minutes(proceedings, [Editor(Sagatun), kari, .. others]), it =>
             Assert.Equal("proceedings.not_found", it.Refusal?.Code)
         );
-        await Write(there, PartId.OfQuestion(1), 0, "Hva er mulig hos oss?", "");
-        await Write(there, PartId.OfTable(1, 2), 0, "Bord 2", "Mer enn vi tror.");
-        await Write(there, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
-        Assert.All(await Minutes(there, [kari, .. others]), it =>
+        await Write(proceedings, PartId.OfQuestion(1), 0, "Hva er mulig hos oss?", "");
+        await Write(proceedings, PartId.OfTable(1, 2), 0, "Bord 2", "Mer enn vi tror.");
+        await Write(proceedings, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
+        Assert.All(await Minutes(proceedings, [kari, .. others]), it =>
             Assert.Equal("proceedings.not_found", it.Refusal?.Code)
         );
         clock.Now = Starts.AddHours(1);
-        Assert.All(await Minutes(there, others), it => Assert.Equal("proceedings.not_found", it.Refusal?.Code));
-        Assert.All(await Minutes(there, [Editor(Sagatun), kari]), it =>
+        Assert.All(await Minutes(proceedings, others), it => Assert.Equal("proceedings.not_found", it.Refusal?.Code));
+        Assert.All(await Minutes(proceedings, [Editor(Sagatun), kari]), it =>
             Assert.Equal("Vi var enige om mye.\n", it.Value!.Minutes.Text)
         );
-        Assert.Equal(2, (await there.GroupWork(kari, none)).Value.Length);
-        Assert.Empty((await there.GroupWork(per, none)).Value);
+        Assert.Equal(2, (await proceedings.GroupWork(kari, none)).Value.Length);
+        Assert.Empty((await proceedings.GroupWork(per, none)).Value);
 
         clock.Now = Ends.AddHours(1);
         await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
         await activity.Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
-        Assert.All(await Minutes(there, [Editor(Sagatun), kari, .. others]), it => Assert.True(it.Succeeded));
+        Assert.All(await Minutes(proceedings, [Editor(Sagatun), kari, .. others]), it => Assert.True(it.Succeeded));
         Assert.Equal(
             "Mer enn vi tror.\n",
-            (await there.Get(Caller.Public, PartId.OfTable(1, 2), null, none)).Value!.Text
+            (await proceedings.Get(Caller.Public, PartId.OfTable(1, 2), null, none)).Value!.Text
         );
         Assert.Equal(
             "activity.not_organiser",
-            (await there.Write(new(kari, "k", ""), PartId.Minutes, 1, new("Mitt", "Mitt"), none)).Refusal?.Code
+            (await proceedings.Write(new(kari, "k", ""), PartId.Minutes, 1, new("Mitt", "Mitt"), none)).Refusal?.Code
         );
     }
 
     [Theory, OnDatabases]
     public async Task every_version_of_the_minutes_is_kept_with_its_authors_organisation(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         await Opened(silo);
-        var there = silo.Grains.Proceedings(id);
-        await Write(there, PartId.Minutes, 0, "Referat", "En.");
-        await Write(there, PartId.Minutes, 1, "Referat", "To.");
+        var proceedings = silo.Grains.Proceedings(id);
+        await Write(proceedings, PartId.Minutes, 0, "Referat", "En.");
+        await Write(proceedings, PartId.Minutes, 1, "Referat", "To.");
         Assert.Equal(
             "precondition.failed",
-            (await there.Write(new(Editor(Kbt), "late", ""), PartId.Minutes, 1, new("Referat", "Sent."), none))
+            (await proceedings.Write(new(Editor(Kbt), "late", ""), PartId.Minutes, 1, new("Referat", "Sent."), none))
                 .Refusal
                 ?.Code
         );
 
-        Assert.Equal("En.\n", (await there.Get(Editor(Kbt), PartId.Minutes, 1, none)).Value!.Text);
-        Assert.Equal("To.\n", (await there.Get(Editor(Kbt), PartId.Minutes, 2, none)).Value!.Text);
-        Assert.Equal("proceedings.no_version", (await there.Get(Editor(Kbt), PartId.Minutes, 3, none)).Refusal?.Code);
+        Assert.Equal("En.\n", (await proceedings.Get(Editor(Kbt), PartId.Minutes, 1, none)).Value!.Text);
+        Assert.Equal("To.\n", (await proceedings.Get(Editor(Kbt), PartId.Minutes, 2, none)).Value!.Text);
+        Assert.Equal(
+            "proceedings.no_version",
+            (await proceedings.Get(Editor(Kbt), PartId.Minutes, 3, none)).Refusal?.Code
+        );
         Assert.Equal(
             [1, 2],
-            (await there.Versions(Editor(Kbt), PartId.Minutes, 0, 10, none)).Value.Select(it =>
+            (await proceedings.Versions(Editor(Kbt), PartId.Minutes, 0, 10, none)).Value.Select(it =>
                 it.Organisation == Sagatun ? it.Number : 0
             )
         );
         Assert.Equal(
             [2],
-            (await there.Versions(Editor(Kbt), PartId.Minutes, 1, 10, none)).Value.Select(it => it.Number)
+            (await proceedings.Versions(Editor(Kbt), PartId.Minutes, 1, 10, none)).Value.Select(it => it.Number)
         );
-        Assert.Equal("proceedings.not_found", (await there.Versions(per, PartId.Minutes, 0, 10, none)).Refusal?.Code);
+        Assert.Equal(
+            "proceedings.not_found",
+            (await proceedings.Versions(per, PartId.Minutes, 0, 10, none)).Refusal?.Code
+        );
     }
 
     [Theory, OnDatabases]
     public async Task agreeing_to_the_minutes_stores_the_participants_id_only_in_the_registrant_table(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var (activity, there) = (await Opened(silo), silo.Grains.Proceedings(id));
-        await activity.Register(new(kari, "register", ""), Come(), none).Succeeds();
-        await Write(there, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
+        var (activity, proceedings) = (await Opened(silo), silo.Grains.Proceedings(id));
+        await activity.Register(new(kari, "register", ""), RegisterEach(), none).Succeeds();
+        await Write(proceedings, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
         clock.Now = Ends.AddHours(1);
         await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
-        var read = (await there.Minutes(kari, none)).Value!;
+        var read = (await proceedings.Minutes(kari, none)).Value!;
         Assert.False(read.YouAgreed);
 
-        var agreed = await there.Agree(new(kari, "agree", "a"), read.Minutes.Part.Hash, none);
+        var agreed = await proceedings.Agree(new(kari, "agree", "a"), read.Minutes.Part.Hash, none);
         Assert.Equal((1, true), (agreed.Value!.Agreed, agreed.Value.YouAgreed));
-        Assert.True((await there.Agree(new(kari, "agree", "a"), read.Minutes.Part.Hash, none)).Replayed);
+        Assert.True((await proceedings.Agree(new(kari, "agree", "a"), read.Minutes.Part.Hash, none)).Replayed);
         Assert.Equal(
             "proceedings.not_found",
-            (await there.Agree(new(per, "agree-per", "a"), read.Minutes.Part.Hash, none)).Refusal?.Code
+            (await proceedings.Agree(new(per, "agree-per", "a"), read.Minutes.Part.Hash, none)).Refusal?.Code
         );
-        Assert.Null((await there.Minutes(Editor(Sagatun), none)).Value!.YouAgreed);
-        Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
-        Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Key!.Value.Value));
+        Assert.Null((await proceedings.Minutes(Editor(Sagatun), none)).Value!.YouAgreed);
+        Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value));
+        Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Key!.Value.Value));
     }
 
     private static async Task<IActivityGrain> Opened(SiloHost silo)
     {
-        var there = silo.Grains.Activity(id);
-        await there.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
-        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
-        return there;
+        var activity = silo.Grains.Activity(id);
+        await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
+        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        return activity;
     }
 
-    private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        await there
+    private static async Task Write(
+        IProceedingsGrain proceedings,
+        PartId part,
+        int basedOn,
+        string title,
+        string text
+    ) =>
+        await proceedings
             .Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
             .Succeeds();
 
-    private static async Task<List<Outcome<MinutesView>>> Minutes(IProceedingsGrain there, IEnumerable<Caller> all)
+    private static async Task<List<Outcome<MinutesView>>> Minutes(
+        IProceedingsGrain proceedings,
+        IEnumerable<Caller> all
+    )
     {
         List<Outcome<MinutesView>> seen = [];
         foreach (var by in all)
         {
-            seen.Add(await there.Minutes(by, none));
+            seen.Add(await proceedings.Minutes(by, none));
         }
 
         return seen;

@@ -25,7 +25,7 @@ public class ReportingOnAnActivity
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Held(silo, clock);
@@ -96,23 +96,26 @@ public class ReportingOnAnActivity
     [Theory, OnDatabases]
     public async Task the_report_is_for_organisers_until_published_and_then_identical_for_all_readers(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Held(silo, clock);
-        var there = silo.Grains.Proceedings(id);
+        var proceedings = silo.Grains.Proceedings(id);
         foreach (var by in new[] { Caller.Public, Editor(Bikuben), Of(1, "").By })
         {
-            Assert.Equal("report.not_found", (await there.Report(by, ActivityFileFormat.Html, none)).Refusal?.Code);
+            Assert.Equal(
+                "report.not_found",
+                (await proceedings.Report(by, ActivityFileFormat.Html, none)).Refusal?.Code
+            );
         }
 
         await silo.Grains.Activity(id).Report(By(Sagatun, "report"), null, none).Succeeds();
         foreach (var format in Enum.GetValues<ActivityFileFormat>())
         {
-            var file = (await there.Report(Caller.Public, format, none)).Value!;
+            var file = (await proceedings.Report(Caller.Public, format, none)).Value!;
             Assert.Equal(
                 file.Content.AsEnumerable(),
-                (await there.Report(Editor(Sagatun), format, none)).Value!.Content
+                (await proceedings.Report(Editor(Sagatun), format, none)).Value!.Content
             );
             Assert.DoesNotContain("Pausene", Encoding.UTF8.GetString(file.Content.AsSpan()), StringComparison.Ordinal);
         }
@@ -135,7 +138,12 @@ public class ReportingOnAnActivity
     {
         var view = ActivityViews.Of(
             id,
-            Held(Opened.Come(1) with { Facts = Opened.Facts! with { Profile = Profile with { Language = language } } }),
+            Held(
+                Opened.RegisterEach(1) with
+                {
+                    Facts = Opened.Facts! with { Profile = Profile with { Language = language } },
+                }
+            ),
             null,
             Caller.Public
         );
@@ -184,7 +192,7 @@ public class ReportingOnAnActivity
 
     private static Activity Held(Activity activity) => activity.Held();
 
-    private static Command By(OrganisationId of, string command) => new(Editor(of), command, "");
+    private static Command By(OrganisationId organisation, string command) => new(Editor(organisation), command, "");
 
     private static Command Of(int person, string command) =>
         new(TestCaller.Reader(Bikuben, new PersonId($"per-{person:d12}")), command, "");
@@ -194,21 +202,21 @@ public class ReportingOnAnActivity
 
     private static async Task Held(SiloHost silo, SetClock clock)
     {
-        var (there, written, asked) = (
+        var (activity, written, asked) = (
             silo.Grains.Activity(id),
             silo.Grains.Proceedings(id),
             silo.Grains.Evaluation(id)
         );
-        await there.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none).Succeeds();
-        await there.Accept(By(Kbt, "accept"), Kbt, none).Succeeds();
-        await there.Confirm(By(Sagatun, "confirm"), null, none).Succeeds();
-        await there.Open(By(Sagatun, "open"), null, none).Succeeds();
+        await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none).Succeeds();
+        await activity.Accept(By(Kbt, "accept"), Kbt, none).Succeeds();
+        await activity.Confirm(By(Sagatun, "confirm"), null, none).Succeeds();
+        await activity.Open(By(Sagatun, "open"), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            await there.Register(Of(person, $"come-{person}"), Come(), none).Succeeds();
+            await activity.Register(Of(person, $"come-{person}"), RegisterEach(), none).Succeeds();
         }
 
-        await there.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await activity.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none).Succeeds();
         EvaluationPlan plan = new(
             [new("overall", null, null, []), new("best", null, null, [])],
             new(Ends.AddDays(1), null),
@@ -225,12 +233,12 @@ public class ReportingOnAnActivity
             await asked.Answer(Of(person, $"answer-{person}"), null, answers, none).Succeeds();
         }
 
-        foreach (var registration in (await there.Registrations(Editor(Sagatun), null, null, 2, none)).Value)
+        foreach (var registration in (await activity.Registrations(Editor(Sagatun), null, null, 2, none)).Value)
         {
-            await there.Attend(By(Sagatun, $"there-{registration.Id}"), registration.Id, none).Succeeds();
+            await activity.Attend(By(Sagatun, $"there-{registration.Id}"), registration.Id, none).Succeeds();
         }
 
-        await there.Hold(By(Sagatun, "hold"), null, none).Succeeds();
+        await activity.Hold(By(Sagatun, "hold"), null, none).Succeeds();
         await asked.Close(By(Sagatun, "close"), none).Succeeds();
         await written
             .Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig hos oss?", "Mye, **sammen**."), none)

@@ -18,24 +18,30 @@ public class TakingATextOver
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityId id = new("act-tttttttttttt");
     private static readonly PartId table = PartId.OfTable(1, 2);
-    private static readonly ConsultationId hearing = new("con-tttttttttttt");
+    private static readonly ConsultationId consultationId = new("con-tttttttttttt");
 
     [Theory, OnDatabases]
     public async Task a_section_copied_from_minutes_records_the_source_version(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         var (first, second) = await Written(silo);
-        var there = silo.Grains.Consultation(hearing);
-        await Begun(there, [new("Fra bordet", null, null, new(id, table, 1))]);
+        var consultation = silo.Grains.Consultation(consultationId);
+        await Begun(consultation, [new("Fra bordet", null, null, new(id, table, 1))]);
 
-        var taken = (await there.Section(Editor(Sagatun), 1, none)).Value!;
+        var taken = (await consultation.Section(Editor(Sagatun), 1, none)).Value!;
         Assert.Equal("Husmøter der alle bestemmer.\n", taken.Text);
         Assert.Equal(new Provenance(id, table, 1, first.Part.Hash), taken.Section.Source);
 
-        var changed = await there.WriteSection(By(Sagatun, "change"), 1, 1, new("Fra bordet", "Husmøter.", null), none);
+        var changed = await consultation.WriteSection(
+            By(Sagatun, "change"),
+            1,
+            1,
+            new("Fra bordet", "Husmøter.", null),
+            none
+        );
         Assert.Equal(taken.Section.Source, changed.Value!.Section.Source);
-        var again = await there.WriteSection(
+        var again = await consultation.WriteSection(
             By(Sagatun, "again"),
             1,
             2,
@@ -43,13 +49,16 @@ public class TakingATextOver
             none
         );
         Assert.Equal(("Husmøter hver uke.\n", second.Part.Hash), (again.Value!.Text, again.Value.Section.Source!.Hash));
-        Assert.Equal(first.Part.Hash, (await there.SectionAt(Editor(Sagatun), 1, 2, none)).Value!.Section.Source!.Hash);
+        Assert.Equal(
+            first.Part.Hash,
+            (await consultation.SectionAt(Editor(Sagatun), 1, 2, none)).Value!.Section.Source!.Hash
+        );
     }
 
     [Theory, OnDatabases]
     public async Task an_update_drafted_from_minutes_copies_the_text_unless_one_is_given(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         await Written(silo);
         UpdateDraft draft = new(Sagatun, new([], [], [], []), [], Source: new(id, table, null));
@@ -70,7 +79,7 @@ public class TakingATextOver
     [Theory, OnDatabases]
     public async Task other_centres_can_copy_from_minutes_only_after_the_report_is_published(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Written(silo);
@@ -119,13 +128,13 @@ public class TakingATextOver
     [Theory, OnDatabases]
     public async Task a_section_or_update_without_a_text_or_a_source_is_refused(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
-        var there = silo.Grains.Consultation(hearing);
-        await Begun(there, [new("En", "Vi støtter det.", null)]);
+        var consultation = silo.Grains.Consultation(consultationId);
+        await Begun(consultation, [new("En", "Vi støtter det.", null)]);
         Assert.Equal(
             "section.no_text",
-            (await there.WriteSection(By(Sagatun, "none"), 1, 1, new("En", null, null), none)).Refusal?.Code
+            (await consultation.WriteSection(By(Sagatun, "none"), 1, 1, new("En", null, null), none)).Refusal?.Code
         );
         Assert.Equal(
             "update.no_text",
@@ -139,7 +148,7 @@ public class TakingATextOver
         );
     }
 
-    private static Command By(OrganisationId of, string id) => new(Editor(of), id, "");
+    private static Command By(OrganisationId organisation, string id) => new(Editor(organisation), id, "");
 
     /// <summary>A conference with a question and two versions of what a table wrote.</summary>
     private static async Task<(PartView First, PartView Second)> Written(SiloHost silo)
@@ -147,21 +156,27 @@ public class TakingATextOver
         var activity = silo.Grains.Activity(id);
         await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [] }, none).Succeeds();
         await activity.Confirm(By(Sagatun, "confirm"), null, none).Succeeds();
-        var there = silo.Grains.Proceedings(id);
-        await there.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none).Succeeds();
-        var first = await there.Write(By(Sagatun, "t1"), table, 0, new("Bord 2", "Husmøter der alle bestemmer."), none);
-        var second = await there.Write(By(Sagatun, "t2"), table, 1, new("Bord 2", "Husmøter hver uke."), none);
+        var proceedings = silo.Grains.Proceedings(id);
+        await proceedings.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none).Succeeds();
+        var first = await proceedings.Write(
+            By(Sagatun, "t1"),
+            table,
+            0,
+            new("Bord 2", "Husmøter der alle bestemmer."),
+            none
+        );
+        var second = await proceedings.Write(By(Sagatun, "t2"), table, 1, new("Bord 2", "Husmøter hver uke."), none);
         return (first.Value!, second.Value!);
     }
 
-    private static async Task Begun(IConsultationGrain there, SectionText[] sections)
+    private static async Task Begun(IConsultationGrain consultation, SectionText[] sections)
     {
         ConsultationProfile profile = new("NOU", "Departementet", null, [], []);
-        await there
+        await consultation
             .Discover(By(Sagatun, "discover"), new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual), none)
             .Succeeds();
-        await there.Open(By(Sagatun, "open-it"), none).Succeeds();
-        var begun = await there.BeginResponse(
+        await consultation.Open(By(Sagatun, "open-it"), none).Succeeds();
+        var begun = await consultation.BeginResponse(
             By(Sagatun, "begin"),
             new(Sagatun, [Kbt], "nb", new(1, [], IfMissed.SubmitForSigners), false, [.. sections]),
             none

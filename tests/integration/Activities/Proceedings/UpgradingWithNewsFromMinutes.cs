@@ -15,8 +15,8 @@ public sealed class UpgradingWithNewsFromMinutes(RunningGateway shared)
     public Task the_migration_finds_the_news_made_from_each_activitys_minutes(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, shared, async gateway =>
         {
-            var centre = await gateway.Centre();
-            using var staff = await Visitor.For(gateway, centre);
+            var centre = await gateway.CreateCentre();
+            using var staff = await Visitor.SignInAt(gateway, centre);
             var first = await PublishNewsFromMinutes(gateway, staff, centre);
             var second = await PublishNewsFromMinutes(gateway, staff, centre);
             var database = gateway.Services.GetRequiredService<IDatabase>();
@@ -51,8 +51,8 @@ public sealed class UpgradingWithNewsFromMinutes(RunningGateway shared)
     {
         var queries = gateway.Services.GetRequiredService<IGrainFactory>().UpdateQueries;
         var filter = UpdateFilter.Published with { MadeFrom = new(activity) };
-        var found = await queries.List(Caller.Public, filter, before: null, limit: 5, CancellationToken.None);
-        return found.Select(it => it.Update.Id.Value);
+        var summaries = await queries.List(Caller.Public, filter, before: null, limit: 5, CancellationToken.None);
+        return summaries.Select(it => it.Update.Id.Value);
     }
 
     private static Task<bool> Run(IDatabase database, string script) =>

@@ -38,7 +38,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     [Fact]
     public async Task dashboard_routes_for_grain_state_reminders_and_logs_give_operators_404()
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         foreach (var path in withheld.Select(Filled).SelectMany(it => new[] { it, it.ToLowerInvariant() }))
         {
             Assert.Equal((path, 404), (path, (await Get(path, visitor.Cookies)).Status));
@@ -52,7 +52,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     [Fact]
     public async Task the_dashboard_shows_operators_calls_by_method_but_no_grain_keys()
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         await visitor.Open("/drift");
         await visitor.Follow("Åpne Orleans-dashbordet");
         Assert.Equal((200, "Orleans Dashboard"), (visitor.Status, visitor.Page.Title));
@@ -63,7 +63,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
         // Calls are counted from the moment when somebody looks.
         await Waiting.Until(async () =>
         {
-            await gateway.Centre();
+            await gateway.CreateCentre();
             return (await Get(Filled("/GrainStats/{*grainName}"), visitor.Cookies)).Text.Contains(
                 "CentreGrain.Put",
                 StringComparison.Ordinal
@@ -81,8 +81,8 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     [Fact]
     public async Task the_dashboard_refuses_every_caller_except_a_signed_in_operator()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         var limited = await gateway.Operator.Post(
             "/v1/keys",
             new
@@ -96,7 +96,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
         [
             "",
             leader.Cookies,
-            $"desk={(await gateway.KeyFor(centre, "leader")).Key}",
+            $"desk={(await gateway.IssueKeyFor(centre, "leader")).Key}",
             $"desk={limited.Text("key")}",
         ];
         foreach (var cookies in others)
@@ -116,7 +116,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     [InlineData("/SiloStats")]
     public async Task a_dashboard_route_with_an_invalid_silo_address_gets_404(string path)
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         Assert.Equal(404, (await Get(path, visitor.Cookies)).Status);
     }
 

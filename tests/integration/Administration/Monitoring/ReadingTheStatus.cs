@@ -18,7 +18,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     [Fact]
     public async Task the_status_of_a_single_process_shows_one_silo_and_no_ids_or_paths()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
 
         var reply = await gateway.Operator.Get("/v1/status").IsStatus(200);
 
@@ -39,7 +39,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             Assert.DoesNotContain(it, text, StringComparison.Ordinal)
         );
 
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         await visitor.Open("/drift");
         Assert.Contains(
             $"Silo {silo.GetProperty("address").GetString()}",
@@ -53,7 +53,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     public async Task the_status_needs_an_operator_key_and_a_status_scope_is_enough()
     {
         Assert.Equal(401, (await gateway.Public.Get("/v1/status")).Status);
-        await (await gateway.KeyFor(await gateway.Centre(), "leader"))
+        await (await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader"))
             .Get("/v1/status")
             .IsProblem(403, "status.not_operator");
 
@@ -75,7 +75,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     public async Task the_database_probe_reports_the_outbox_backlog_and_the_last_backup(DatabaseKind kind)
     {
         // Without a silo, nobody delivers the messages meanwhile.
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         var stored = storage.Database;
         var probe = storage.Get<IDatabaseProbe>();
@@ -107,7 +107,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     public Task the_status_shows_the_last_trial_restore_and_an_overdue_erasure() =>
         GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async own =>
         {
-            using var visitor = await SignedInOperator.At(own);
+            using var visitor = await SignedInOperator.OpenBrowser(own);
             await visitor.Open("/drift");
             visitor.Shows("Ingen kopi er gjenopprettet på prøve");
             visitor.Shows("Ingen slettinger venter");
@@ -131,13 +131,13 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     public async Task the_status_shows_since_when_the_mail_server_has_been_failing()
     {
         Assert.Equal("working", (await Part("mail")).GetProperty("state").GetString());
-        var centre = await gateway.Centre();
-        using var editor = await Visitor.For(gateway, centre);
-        gateway.Post.Refused["kari@example.org"] = MailFault.Server;
+        var centre = await gateway.CreateCentre();
+        using var editor = await Visitor.SignInAt(gateway, centre);
+        gateway.MailRecorder.Refused["kari@example.org"] = MailFault.Server;
 
         await editor.Follow("Meg");
         await editor.Press("Lagre", ("epost", "kari@example.org"), ("epostvalg", "AtOnce"));
-        await RunningGateway.Draft(gateway.Operator, await gateway.Centre(), "Bålkveld", [centre]);
+        await RunningGateway.Draft(gateway.Operator, await gateway.CreateCentre(), "Bålkveld", [centre]);
 
         await Waiting.Until(async () =>
         {
@@ -145,7 +145,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             return (await Part("mail")).GetProperty("state").GetString() == "failing";
         });
         Assert.Equal("no", (await Part("mail")).GetProperty("reason").GetString());
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         await visitor.Open("/drift");
         visitor.Shows("E-postserveren har ikke tatt imot noe siden");
     }
@@ -153,7 +153,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     [Fact]
     public async Task the_status_still_shows_the_silos_during_a_database_outage()
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         await visitor.Open("/drift");
         gateway.IsAway = true;
         try
@@ -183,7 +183,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     [Fact]
     public async Task without_the_dashboard_option_no_dashboard_link_route_or_grain_exists()
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         await visitor.Open("/drift");
         visitor.ShowsNo("Orleans");
         await visitor.Open("/drift/orleans/index.html");
@@ -215,19 +215,19 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
                 );
     }
 
-    private sealed class Failing(WithOutages gateway, IDatabase database, MaintenanceMetrics upkeep)
+    private sealed class Failing(WithOutages gateway, IDatabase database, MaintenanceMetrics metrics)
         : IReadModel,
             IDatabaseProbe
     {
         public DatabaseEngine Engine => DatabaseEngine.Sqlite;
 
-        public DiskStatus Disk => upkeep.ReadDiskStatus();
+        public DiskStatus Disk => metrics.ReadDiskStatus();
 
         private IDatabase Reached =>
             gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;
 
         public Task<DatabaseFacts> ReadDatabaseFacts(CancellationToken cancellation) =>
-            new DatabaseProbe(Reached, upkeep, TestClock.Provider).ReadDatabaseFacts(cancellation);
+            new DatabaseProbe(Reached, metrics, TestClock.Provider).ReadDatabaseFacts(cancellation);
 
         public Task<ImmutableArray<T>> Query<T>(
             FormattableString sql,

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Monitoring;
 internal static class SignedInOperator
 {
     /// <summary>A browser in which an operator has opened a sign-in link.</summary>
-    public static async Task<Visitor> At(RunningGateway gateway)
+    public static async Task<Visitor> OpenBrowser(RunningGateway gateway)
     {
         Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         var link = (

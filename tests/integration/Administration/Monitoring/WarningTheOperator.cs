@@ -12,7 +12,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     [Fact]
     public async Task the_backup_warning_ends_with_a_recent_backup_or_a_declared_external_backup()
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         visitor.Shows("Ta den første sikkerhetskopien");
         Assert.Equal("missing", await StateOf("backup"));
 
@@ -41,7 +41,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         DateTimeOffset copied = new(TestClock.Now.UtcDateTime.Date.AddDays(-3));
         await BackupTimestamp.LastCopy.WriteTime(gateway.Services.GetRequiredService<IDatabase>(), copied);
 
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         var aboveSections = visitor.Page.QuerySelectorAll(".troubles > li, .panel").TakeWhile(it => it.TagName == "LI");
         Assert.Contains(aboveSections, it => it.TextContent.Contains(Warning, StringComparison.Ordinal));
         var status = (await gateway.Operator.Get("/v1/status")).Json;
@@ -58,7 +58,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     {
         gateway.Services.GetRequiredService<MaintenanceMetrics>().NoteFullDisk();
 
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         visitor.Shows("Disken er full");
         Assert.Equal("full", await StateOf("disk"));
         await Waiting.Until(async () => (await gateway.Public.Get("/health/ready")).Status == 200);
@@ -71,7 +71,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     [Fact]
     public async Task an_operator_without_a_passkey_is_offered_one_and_shown_the_sign_in_link_command()
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         await visitor.Open("/drift");
 
         Assert.NotNull(visitor.Page.QuerySelector("form[action^='/drift/passnokkel']"));
@@ -84,7 +84,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     {
         await BackupShortfall.WriteAfterRegularBackup(gateway.Services.GetRequiredService<IDatabase>(), 2_500_000);
 
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         var status = (await gateway.Operator.Get("/v1/status")).Json;
 
         visitor.Shows("Disken mangler 3 MB til de neste sikkerhetskopiene");
@@ -95,7 +95,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     [Fact]
     public async Task every_trouble_links_to_an_existing_section_of_the_manual()
     {
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         foreach (var trouble in Enum.GetValues<TroubleKind>())
         {
             var address = OperationPaths.ManualFor(trouble).Split('#');

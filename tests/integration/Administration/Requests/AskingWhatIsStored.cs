@@ -13,11 +13,11 @@ public class AskingWhatIsStored(RunningGateway gateway)
     [Fact]
     public async Task a_leader_can_see_and_erase_all_stored_data_about_a_participant()
     {
-        var centre = await gateway.Centre();
-        var (first, last) = (gateway.Name("Gunnhild"), gateway.Name("Quokkasen"));
+        var centre = await gateway.CreateCentre();
+        var (first, last) = (gateway.UniqueName("Gunnhild"), gateway.UniqueName("Quokkasen"));
         await SignUp(centre, $"{first} {last}", "quokka@example.org", "Rullestol og allergi");
         await SignUp(centre, $"{first} {last}", "quokka@example.org", null);
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Follow("Innsyn og sletting");
         leader.Shows("Dette finner du ikke her");
 
@@ -41,16 +41,16 @@ public class AskingWhatIsStored(RunningGateway gateway)
     [Fact]
     public async Task a_personal_data_search_is_audited_without_the_search_words()
     {
-        var centre = await gateway.Centre();
-        var name = gateway.Name("Sigrid");
+        var centre = await gateway.CreateCentre();
+        var name = gateway.UniqueName("Sigrid");
         await SignUp(centre, name, "91234567", null);
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/innsyn");
         await leader.Press("Søk", ("sok", name));
         await leader.Press("Vis alt");
 
         var log = (
-            await (await gateway.KeyFor(centre, "leader")).Get($"/v1/audit?stream=request/{centre}")
+            await (await gateway.IssueKeyFor(centre, "leader")).Get($"/v1/audit?stream=request/{centre}")
         ).Items.ToArray();
 
         Assert.Equal(
@@ -67,10 +67,10 @@ public class AskingWhatIsStored(RunningGateway gateway)
     [Fact]
     public async Task a_leader_can_neither_see_nor_erase_another_centres_participants()
     {
-        var centre = await gateway.Centre();
-        var name = gateway.Name("Torbjorn");
+        var centre = await gateway.CreateCentre();
+        var name = gateway.UniqueName("Torbjorn");
         var (activity, registration) = await SignUp(centre, name, "torbjorn@example.org", null);
-        using var other = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        using var other = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
         await other.Follow("Innsyn og sletting");
         await other.Press("Søk", ("sok", name));
         other.Shows("Vi fant ingen");
@@ -94,10 +94,10 @@ public class AskingWhatIsStored(RunningGateway gateway)
     [Fact]
     public async Task an_operator_finds_any_person_by_full_name_email_or_phone_number()
     {
-        var centre = await gateway.Centre();
-        var name = gateway.Name("Ragnhild");
+        var centre = await gateway.CreateCentre();
+        var name = gateway.UniqueName("Ragnhild");
         await SignUp(centre, $"{name} Quokkasen", "+47 987 65 432", null);
-        var colleague = gateway.Name("Kollega");
+        var colleague = gateway.UniqueName("Kollega");
         Assert.Equal(
             201,
             (
@@ -137,9 +137,9 @@ public class AskingWhatIsStored(RunningGateway gateway)
     [Fact]
     public async Task removing_a_colleague_erases_the_email_address_and_a_leader_can_then_erase_the_name()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
-        var (name, address) = (gateway.Name("Asbjorn"), $"{gateway.Name("varsel")}@example.org");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
+        var (name, address) = (gateway.UniqueName("Asbjorn"), $"{gateway.UniqueName("varsel")}@example.org");
         await leader.Follow("Kolleger");
         await leader.Press("Lag lenke", ("navn", name));
         using Visitor colleague = new(gateway.Public.Http.BaseAddress!);
@@ -175,10 +175,10 @@ public class AskingWhatIsStored(RunningGateway gateway)
     [Theory, InlineData("leader", 1), InlineData("editor", 0)]
     public async Task only_the_page_that_removes_a_leader_links_to_the_api_keys(string role, int links)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Gudrun" })).Text("id");
         await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role }).IsStatus(200);
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         await leader.Open($"/desk/{centre}/kolleger/{person}/fjern");
 
@@ -189,8 +189,8 @@ public class AskingWhatIsStored(RunningGateway gateway)
     [Fact]
     public async Task erasing_a_centres_only_leader_is_refused()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Follow("Innsyn og sletting");
         await leader.Press("Søk", ("sok", "kari"));
         await leader.Press("Vis alt");
@@ -206,7 +206,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
         string? note
     )
     {
-        var editor = await gateway.KeyFor(centre, "editor");
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var tomorrow = TestClock.Now.AddDays(1);
         var activity = (
             await editor.Post("/v1/activities", ExampleItems.Activity(centre, tomorrow, tomorrow.AddHours(1), seats: 5))
@@ -238,5 +238,5 @@ public class AskingWhatIsStored(RunningGateway gateway)
     }
 
     private Task<IReadOnlyList<string>> Traces(params string[] words) =>
-        EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), words);
+        EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), words);
 }

@@ -27,7 +27,7 @@ internal static class ErasedStory
     /// <summary>Returns the id of the registration.</summary>
     public static async Task<RegistrationId> Write(IGrainFactory grains)
     {
-        var there = grains.Activity(Course);
+        var activity = grains.Activity(Course);
         NewActivity plan = Conference with
         {
             Organisers = [],
@@ -35,11 +35,13 @@ internal static class ErasedStory
             Pools = new(new(1, []), null, null),
             Time = new(new(Starts.AddYears(50), null), new(Ends.AddYears(50), null), null),
         };
-        Done(await there.Propose(By("propose"), plan, default));
-        Done(await there.Confirm(By("confirm"), null, default));
-        Done(await there.Open(By("open"), null, default));
+        Done(await activity.Propose(By("propose"), plan, default));
+        Done(await activity.Confirm(By("confirm"), null, default));
+        Done(await activity.Open(By("open"), null, default));
         RegistrantDetails details = new($"Peter {Names[0]}", "peter@example.org", null, $"Bor hos {Names[0]}", null);
-        var registration = Done(await there.Enter(By("enter"), Come() with { Details = details }, default)).Id;
+        var registration = Done(
+            await activity.Enter(By("enter"), RegisterEach() with { Details = details }, default)
+        ).Id;
 
         PersonDetails colleague = new($"Ulrik {Names[1]}", $"{Names[1]}@example.org");
         Done(await grains.Person(Colleague).Register(new(Caller.System, "person", "p"), colleague, default));
@@ -84,7 +86,7 @@ internal static class ErasedStory
         }
 
         var (server, name) = (
-            await Databases.Server(),
+            await Databases.SuperuserConnection(),
             new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database
         );
         await Databases.Administer(

@@ -22,7 +22,7 @@ public class ErasingFromPostgresFiles
     [PostgresFact]
     public async Task erased_names_leave_the_postgres_data_files_after_the_nightly_rewrite()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Postgres);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);
         var superuser = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
         var folder = await Folder(superuser);
@@ -31,10 +31,10 @@ public class ErasingFromPostgresFiles
         Skipping.Unless(CanRead(folder), "the files of this PostgreSQL server cannot be read");
 
         Assert.Equal(Names, await Found(folder));
-        var tables = silo.Get<PostgresErasurePurger>();
+        var purger = silo.Get<PostgresErasurePurger>();
 
         // While an older transaction writes, even in another database, PostgreSQL copies erased rows to the new files.
-        NpgsqlConnectionStringBuilder otherDatabase = new(await Databases.Server()) { Pooling = false };
+        NpgsqlConnectionStringBuilder otherDatabase = new(await Databases.SuperuserConnection()) { Pooling = false };
         await using (NpgsqlConnection writer = new(otherDatabase.ToString()))
         {
             await writer.OpenAsync();
@@ -42,13 +42,13 @@ public class ErasingFromPostgresFiles
             await begin.ExecuteNonQueryAsync();
             await Erase(silo.Grains, registration);
 
-            await Waiting.Until(() => tables.VacuumFull(PostgresErasurePurger.ErasableTables, default));
+            await Waiting.Until(() => purger.VacuumFull(PostgresErasurePurger.ErasableTables, default));
             await Databases.Administer(superuser, "CHECKPOINT");
             Assert.NotEmpty(await Found(folder));
-            Assert.False(await tables.RewriteTablesIfDue(night, default));
+            Assert.False(await purger.RewriteTablesIfDue(night, default));
         }
 
-        await Waiting.Until(() => tables.RewriteTablesIfDue(night, default));
+        await Waiting.Until(() => purger.RewriteTablesIfDue(night, default));
 
         await Databases.Administer(superuser, "ANALYZE; CHECKPOINT");
         Assert.Empty(await Found(folder));
@@ -57,7 +57,7 @@ public class ErasingFromPostgresFiles
     [PostgresFact]
     public async Task the_table_rewrite_stays_due_until_another_roles_older_transaction_ends()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(
             database.Options with
             {
@@ -65,7 +65,7 @@ public class ErasingFromPostgresFiles
             }
         );
         var superuser = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
-        var tables = storage.Get<PostgresErasurePurger>();
+        var purger = storage.Get<PostgresErasurePurger>();
         await storage.Run("INSERT INTO person (id, name) VALUES ('per-1', 'Navn')");
         await using (
             NpgsqlConnection report = new(new NpgsqlConnectionStringBuilder(superuser) { Pooling = false }.ToString())
@@ -75,26 +75,28 @@ public class ErasingFromPostgresFiles
             await using NpgsqlCommand begin = new("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1", report);
             await begin.ExecuteNonQueryAsync();
             await storage.Run("UPDATE person SET name = NULL");
-            tables.RequestPurge();
+            purger.RequestPurge();
 
-            Assert.False(await tables.RewriteTablesIfDue(night, default));
+            Assert.False(await purger.RewriteTablesIfDue(night, default));
             Assert.True(await Backlog(storage) is { Waiting: 1, Oldest: not null, IsOverdue: false });
         }
 
-        Assert.False(await tables.RewriteTablesIfDue(night.AddHours(12), default));
-        await Waiting.Until(() => tables.RewriteTablesIfDue(night.AddDays(1), default));
-        Assert.True(await tables.RewriteTablesIfDue(night.AddHours(36), default));
+        Assert.False(await purger.RewriteTablesIfDue(night.AddHours(12), default));
+        await Waiting.Until(() => purger.RewriteTablesIfDue(night.AddDays(1), default));
+        Assert.True(await purger.RewriteTablesIfDue(night.AddHours(36), default));
         Assert.Equal(new(Waiting: 0, Oldest: null, IsOverdue: false), await Backlog(storage));
         Assert.Equal(
             [120_000],
-            await storage.Numbers("SELECT setting::bigint AS number FROM pg_settings WHERE name = 'statement_timeout'")
+            await storage.ReadNumbers(
+                "SELECT setting::bigint AS number FROM pg_settings WHERE name = 'statement_timeout'"
+            )
         );
 
         // As another silo does it, which never says so.
         await storage.Run(
             "INSERT INTO person (id, name) VALUES ('per-2', 'Navn'); UPDATE person SET name = NULL WHERE id = 'per-2'"
         );
-        await Waiting.Until(() => tables.RewriteTablesIfDue(night.AddDays(2), default));
+        await Waiting.Until(() => purger.RewriteTablesIfDue(night.AddDays(2), default));
         Assert.Equal(0, (await Backlog(storage))!.Waiting);
     }
 
@@ -102,7 +104,7 @@ public class ErasingFromPostgresFiles
     public async Task an_erased_pictures_key_leaves_the_data_files_without_rewriting_the_picture_bytes()
     {
         const string Parts = "SELECT pg_relation_filenode('file_part')::bigint AS number";
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         var superuser = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
         var folder = await Folder(superuser);
@@ -120,7 +122,7 @@ public class ErasingFromPostgresFiles
             it => it.Text("secret"),
             default
         );
-        var before = (await storage.Numbers(Parts)).Single();
+        var before = (await storage.ReadNumbers(Parts)).Single();
         await storage.Run("ANALYZE picture");
 
         await storage.Events.Write(StoredPictures.EraseStatements(pictures[0]), TestClock.Now, default);
@@ -128,13 +130,13 @@ public class ErasingFromPostgresFiles
 
         await Databases.Administer(superuser, "CHECKPOINT");
         Assert.Equal(keys[1], Assert.Single(await Found(folder, [.. keys, "Forglemmegei"])));
-        Assert.Equal([before], await storage.Numbers(Parts));
+        Assert.Equal([before], await storage.ReadNumbers(Parts));
     }
 
     [PostgresFact]
     public async Task a_manual_rewrite_of_all_tables_completes_only_the_earlier_erasures()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using (var stopped = await OpenStorage.Open(database))
         {
             await ErasePerson(stopped, "per-1");
@@ -154,7 +156,7 @@ public class ErasingFromPostgresFiles
     [PostgresFact]
     public async Task a_manual_rewrite_during_an_older_transaction_completes_no_erasure()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         await using (await Session(database, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1"))
         {
@@ -172,44 +174,44 @@ public class ErasingFromPostgresFiles
     public async Task a_rewrite_blocked_by_a_backup_resumes_with_the_remaining_tables_the_same_night()
     {
         const string Content = "SELECT pg_relation_filenode('content')::bigint AS number";
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
-        var tables = storage.Get<PostgresErasurePurger>();
+        var purger = storage.Get<PostgresErasurePurger>();
         await ErasePerson(storage, "per-1");
         await UntilRemovable(storage);
         await RewriteManually(database, ["content"]);
-        var rewritten = (await storage.Numbers(Content)).Single();
+        var rewritten = (await storage.ReadNumbers(Content)).Single();
         await using (await Session(database, "BEGIN; LOCK TABLE person IN ACCESS SHARE MODE"))
         {
-            Assert.False(await tables.RewriteTablesIfDue(night, default));
+            Assert.False(await purger.RewriteTablesIfDue(night, default));
         }
 
-        await Waiting.Until(() => tables.RewriteTablesIfDue(night, default));
+        await Waiting.Until(() => purger.RewriteTablesIfDue(night, default));
 
         Assert.Equal(0, (await Backlog(storage))!.Waiting);
-        Assert.Equal([rewritten], await storage.Numbers(Content));
+        Assert.Equal([rewritten], await storage.ReadNumbers(Content));
     }
 
     [PostgresFact]
     public async Task a_locked_table_does_not_stop_the_rewrite_of_the_other_tables()
     {
         const string Person = "SELECT pg_relation_filenode('person')::bigint AS number";
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         await using var session = await Session(database, "BEGIN; LOCK TABLE activity_row IN ACCESS SHARE MODE");
-        var tables = storage.Get<PostgresErasurePurger>();
-        var before = (await storage.Numbers(Person)).Single();
+        var purger = storage.Get<PostgresErasurePurger>();
+        var before = (await storage.ReadNumbers(Person)).Single();
 
-        Assert.False(await tables.VacuumFull(["activity_row", "person"], default));
-        Assert.False(await tables.VacuumFull(["activity_row", "person"], default));
+        Assert.False(await purger.VacuumFull(["activity_row", "person"], default));
+        Assert.False(await purger.VacuumFull(["activity_row", "person"], default));
 
-        Assert.NotEqual(before, (await storage.Numbers(Person)).Single());
+        Assert.NotEqual(before, (await storage.ReadNumbers(Person)).Single());
     }
 
     [PostgresFact]
     public async Task the_rewrite_reports_failure_for_a_table_owned_by_another_role()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         await Databases.Administer(
             await Databases.AsSuperuser(database.Options.PostgresConnectionString!),
@@ -227,7 +229,7 @@ public class ErasingFromPostgresFiles
     [PostgresFact]
     public async Task the_rewrite_stays_due_without_throwing_if_pg_stat_activity_is_unreadable()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await Databases.Administer(
             await Databases.AsSuperuser(database.Options.PostgresConnectionString!),
             "REVOKE SELECT ON pg_stat_activity FROM PUBLIC"
@@ -240,7 +242,7 @@ public class ErasingFromPostgresFiles
     [Fact]
     public async Task sqlite_needs_no_table_rewrite_and_has_no_erasure_backlog()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
 
         Assert.True(await storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(TestClock.Now, default));
@@ -260,7 +262,7 @@ public class ErasingFromPostgresFiles
         Waiting.Until(async () =>
         {
             await storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(day, default);
-            var marked = await storage.Numbers(
+            var marked = await storage.ReadNumbers(
                 "SELECT removable AS number FROM table_rewrite WHERE removable = (SELECT max(number) FROM erasure)"
             );
             return marked.Any();

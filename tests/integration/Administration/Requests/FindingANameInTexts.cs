@@ -20,9 +20,9 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task a_corrected_update_is_found_as_a_public_earlier_version_until_that_is_erased()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var update = await Publish(centre, $"Da <b> kom, sang {Name} for oss.");
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         var hit = Assert.Single(await Search(leader, centre));
         Assert.Equal(($"/desk/{centre}/saker/{update}?treff=ja", "Offentlig"), (LinkOf(hit), StateOf(hit)));
         Assert.Equal(["Torunn", "Vikesland"], hit.QuerySelectorAll("mark").Select(it => it.TextContent));
@@ -44,11 +44,11 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task drafts_and_deleted_drafts_are_found_as_not_public()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Publish(centre, Name, publish: false);
         var deleted = await Publish(centre, Name, publish: false);
         await Grains.Update(new(deleted)).Delete(ByEditorOf(centre), default).Succeeds();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hits = await Search(leader, centre);
 
@@ -63,11 +63,11 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task a_text_with_eight_separate_mentions_shows_all_eight()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var pause = string.Concat(Enumerable.Repeat(" Så tok vi en pause.", 10));
         var paragraphs = Enumerable.Range(1, 8).Select(number => $"{Name} sang vers {number}.{pause}");
         await Publish(centre, string.Join("\n\n", paragraphs));
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hit = Assert.Single(await Search(leader, centre));
 
@@ -85,9 +85,9 @@ public class FindingANameInTexts(RunningGateway gateway)
     [InlineData("Vikesland", "[Les mer](https://example.org/torunn-vikesland)")]
     public async Task news_is_found_by_the_same_rules_as_other_texts(string typed, string body)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Publish(centre, body);
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         Assert.Single(await Search(leader, centre, typed));
     }
@@ -95,10 +95,10 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task minutes_and_group_work_link_to_forms_that_have_the_name()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var activity = await ActivityWithMinutes(centre);
         await Write(centre, activity, PartId.OfQuestion(1), $"{Name} ville ha lengre pauser.");
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hits = await Search(leader, centre);
 
@@ -117,11 +117,11 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task an_invited_centre_finds_minutes_only_after_it_has_become_an_organiser()
     {
-        var owner = await gateway.Centre();
-        var invited = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var invited = await gateway.CreateCentre();
         var activity = await ActivityWithMinutes(owner, invited);
         await Publish(owner, Name);
-        using var leader = await Visitor.For(gateway, invited, "leader");
+        using var leader = await Visitor.SignInAt(gateway, invited, "leader");
         Assert.Empty(await Search(leader, invited));
 
         await gateway.Operator.Post($"/v1/activities/{activity}/organisers/{invited}/accept", null).IsStatus(200);
@@ -132,8 +132,8 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task a_page_is_erased_by_following_its_hit()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/sider/ny");
         await leader.Press("Publiser", ("tittel-side", $"{Name} forteller"), ("tekst-side", "Tre år."));
 
@@ -150,7 +150,7 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task the_place_of_an_activity_is_found_although_it_is_in_the_event_log()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var proposal = ExampleItems.Activity(
             centre,
             "2099-11-01T18:00",
@@ -159,7 +159,7 @@ public class FindingANameInTexts(RunningGateway gateway)
             place: $"Hos {Name}"
         );
         await gateway.Operator.Post("/v1/activities", proposal).IsStatus(201);
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         await leader.Open(LinkOf(Assert.Single(await Search(leader, centre))));
 
@@ -169,13 +169,13 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task each_hit_opens_the_folds_around_the_name_and_the_box_that_erases()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Publish(centre, Name);
-        var activity = $"/v1/activities/{await ActivityWithMinutes(centre)}";
-        await gateway.Operator.Post($"{activity}/confirm", null, IfMatch.Any).IsStatus(200);
+        var activityPath = $"/v1/activities/{await ActivityWithMinutes(centre)}";
+        await gateway.Operator.Post($"{activityPath}/confirm", null, IfMatch.Any).IsStatus(200);
         var cancellation = new { to = "cancelled", reason = $"{Name} er bortreist" };
-        await gateway.Operator.Post($"{activity}/shape", cancellation, IfMatch.Any).IsStatus(200);
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        await gateway.Operator.Post($"{activityPath}/shape", cancellation, IfMatch.Any).IsStatus(200);
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/senteret");
         await leader.Press("Lagre", ("om", $"Spør etter {Name}."));
 
@@ -195,7 +195,7 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task a_name_in_an_imported_address_leads_to_erasing_the_whole_update()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         const string Link = "https://example.org/torunn-vikesland-fant-hap/";
         ImportedNews news = new(
             new(centre),
@@ -206,7 +206,7 @@ public class FindingANameInTexts(RunningGateway gateway)
             IsHeld: false
         );
         await Grains.Update(new("upd-namedaddress")).Import(ByEditorOf(centre), news, default).Succeeds();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hit = Assert.Single(await Search(leader, centre));
         leader.Shows("Slett hele saken for godt");
@@ -219,7 +219,7 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task the_reason_for_a_past_day_is_erased_by_following_its_hit_and_the_day_stays()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var day = DateOnly.FromDateTime(TestClock.Now.UtcDateTime).AddDays(-5);
         var week = WeeklyTimes.None with
         {
@@ -231,7 +231,7 @@ public class FindingANameInTexts(RunningGateway gateway)
         var offering = Grains.Offering(new(created.Text("id")));
         var facts = (await offering.Get(Caller.Public, default)).Value!.Facts;
         await offering.Change(ByEditorOf(centre), facts with { Times = week }, default).Succeeds();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hits = await Search(leader, centre);
         Assert.Equal(2, hits.Length);
@@ -250,8 +250,8 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Theory, InlineData(null), InlineData("Nå er det greit.")]
     public async Task a_later_answer_erases_the_words_of_the_earlier_one(string? laterWords)
     {
-        var invited = await gateway.Centre();
-        var draft = ExampleItems.Update(await gateway.Centre(), inviteCentres: [invited]);
+        var invited = await gateway.CreateCentre();
+        var draft = ExampleItems.Update(await gateway.CreateCentre(), inviteCentres: [invited]);
         var id = (await gateway.Operator.Post("/v1/updates", draft).IsStatus(201)).Text("id");
         var update = Grains.Update(new(id));
         InvitationAnswer no = new(new(invited), ConsentAnswer.Decline) { Comment = $"Spør {Name} først." };
@@ -275,15 +275,15 @@ public class FindingANameInTexts(RunningGateway gateway)
     [Fact]
     public async Task the_stored_data_names_no_centre_that_declined_to_organise()
     {
-        var centre = await gateway.Centre();
-        var declining = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
+        var declining = await gateway.CreateCentre();
         var id = await ActivityWithMinutes(centre, declining);
         foreach (var step in new[] { $"organisers/{declining}/leave", "confirm", "open" })
         {
             await gateway.Operator.Post($"/v1/activities/{id}/{step}", null, IfMatch.Any).IsStatus(200);
         }
 
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/aktiviteter/{id}/folk");
         await leader.Press("Legg til", ("navn", Name));
         await Search(leader, centre);

@@ -13,7 +13,7 @@ public class ForgettingFormerColleagues
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_former_colleague_is_erased_a_month_after_the_last_role_ended(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Register(silo, "per-gone0000", "Tidligere", isColleague: true);
@@ -28,20 +28,20 @@ public class ForgettingFormerColleagues
                 default
             )
             .Succeeds();
-        Assert.Equal(["attention", "person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
+        Assert.Equal(["attention", "person"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Tidligere"));
 
         await silo.Grains.Person(new("per-gone0000")).Revoke(new(Caller.System, "revoke", ""), Sagatun, default);
 
-        Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
+        Assert.Equal(["person"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Tidligere"));
         clock.Now = Noon.AddDays(29);
         await silo.Get<FormerStaffErasure>().EraseDueFormerStaff(default);
-        Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
+        Assert.Equal(["person"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Tidligere"));
 
         clock.Now = Noon.AddDays(31);
         await silo.Get<FormerStaffErasure>().EraseDueFormerStaff(default);
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
-        Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Trofast"));
-        Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Ventende"));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Tidligere"));
+        Assert.Equal(["person"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Trofast"));
+        Assert.Equal(["person"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Ventende"));
     }
 
     private static async Task Register(SiloHost silo, string id, string name, bool isColleague)

@@ -14,7 +14,7 @@ public class ForgettingUnsavedTexts
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_unsaved_text_is_deleted_within_a_month(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         Assert.True(await Keep(silo, "1", 1, "Fjellvettreglene"));
@@ -22,21 +22,21 @@ public class ForgettingUnsavedTexts
         await silo.Grains.HelpWords.Write(new(Caller.System, "all", ""), words, default);
         await silo.Grains.HelpWords.Write(new(Caller.System, "fewer", ""), words.RemoveAt(words.Length - 1), default);
         await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
-        Assert.Contains("recent_erasure", await EveryTable.With(silo.Get<IDatabase>(), "hjelpeord"));
+        Assert.Contains("recent_erasure", await EveryTable.FindContaining(silo.Get<IDatabase>(), "hjelpeord"));
         clock.Now = Noon.AddDays(8);
         await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
-        Assert.DoesNotContain("recent_erasure", await EveryTable.With(silo.Get<IDatabase>(), "hjelpeord"));
+        Assert.DoesNotContain("recent_erasure", await EveryTable.FindContaining(silo.Get<IDatabase>(), "hjelpeord"));
 
         clock.Now = Noon.AddDays(28);
         Assert.True(await Keep(silo, "2", 1, "Sjøvettreglene"));
 
         await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
-        Assert.Equal(["unsaved_text"], await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
+        Assert.Equal(["unsaved_text"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Fjellvettreglene"));
 
         clock.Now = Noon.AddDays(30);
         await silo.Get<AbandonedContentCleanup>().DeleteExpiredContent(default);
 
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Fjellvettreglene"));
         Assert.Equal(
             ["Sjøvettreglene"],
             (await silo.Grains.UnsavedTexts.List(kari, Sagatun, default)).Select(it => it.Title)
@@ -49,7 +49,7 @@ public class ForgettingUnsavedTexts
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_newest_unsaved_text_is_kept_when_requests_arrive_out_of_order(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         Assert.True(await Keep(silo, "1", 2, "Ny"));
         Assert.False(await Keep(silo, "1", 1, "Gammel"));

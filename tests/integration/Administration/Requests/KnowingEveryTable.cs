@@ -27,7 +27,7 @@ public class KnowingEveryTable
     [PostgresFact]
     public async Task every_table_with_text_is_listed_as_rewritten_after_erasure_or_as_exempt()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         var tables = await storage.Rows.Query(
             new Statement(

@@ -14,7 +14,7 @@ public class MovingToAnotherCentre
     [Theory, OnDatabases]
     public async Task leaving_a_centre_erases_the_persons_unsaved_texts_at_that_centre_only(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Employ(silo);
         await Type(silo, Sagatun, "Fjellvettreglene");
@@ -23,14 +23,14 @@ public class MovingToAnotherCentre
         await Leave(silo);
         await Type(silo, Sagatun, "Fjellvettreglene"); // it was on its way
 
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
-        Assert.Equal(["unsaved_text"], await EveryTable.With(silo.Get<IDatabase>(), "Sjøvettreglene"));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Fjellvettreglene"));
+        Assert.Equal(["unsaved_text"], await EveryTable.FindContaining(silo.Get<IDatabase>(), "Sjøvettreglene"));
     }
 
     [Theory, OnDatabases]
     public async Task a_persons_own_export_omits_unsaved_texts_and_keys_of_a_former_centre(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Employ(silo);
         var key = silo.Grains.ApiKey(new("key-moving0000"));

@@ -20,7 +20,7 @@ public class RestoringErasedTexts
 {
     private const string Name = "Huitfeldt";
     private static readonly CancellationToken none = CancellationToken.None;
-    private static readonly ConsultationId hearing = new("con-eeeeeeeeeeee");
+    private static readonly ConsultationId consultationId = new("con-eeeeeeeeeeee");
     private static readonly CentreProfile house = new(
         CentreKind.Regional,
         "Sagatun",
@@ -37,7 +37,7 @@ public class RestoringErasedTexts
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_restore_does_not_bring_back_texts_erased_after_the_backup(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using (var silo = await SiloHost.Start(database))
         {
             await Write(silo.Grains);
@@ -65,7 +65,7 @@ public class RestoringErasedTexts
             );
             Assert.Equal(
                 ("", ""),
-                Text(Done(await silo.Grains.Consultation(hearing).Section(Editor(Sagatun), 1, none)))
+                Text(Done(await silo.Grains.Consultation(consultationId).Section(Editor(Sagatun), 1, none)))
             );
 
             await Correct(silo.Grains, "again");
@@ -76,7 +76,7 @@ public class RestoringErasedTexts
     [Theory, OnDatabases]
     public async Task an_interrupted_replay_of_erasures_resumes_at_the_next_start(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using (var silo = await SiloHost.Start(database))
         {
             await Write(silo.Grains);
@@ -94,7 +94,7 @@ public class RestoringErasedTexts
             var storage = await OpenStorage.Open(database.Options with { WasRestored = true, IsSingleProcess = true })
         )
         {
-            Assert.Empty(await EveryTable.With(storage.Database, Name)); // and no grain runs yet
+            Assert.Empty(await EveryTable.FindContaining(storage.Database, Name)); // and no grain runs yet
             Assert.NotNull((await storage.Verify()).Break);
         }
 
@@ -121,7 +121,7 @@ public class RestoringErasedTexts
 
     private static async Task Clean(SiloHost silo)
     {
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
     }
 
@@ -144,15 +144,15 @@ public class RestoringErasedTexts
                 .Write(By("minutes"), PartId.Minutes, 0, new($"Referat om {Name}", $"{Name} fortalte."), none)
         );
 
-        var there = grains.Consultation(hearing);
-        NewConsultation found = new(
+        var consultation = grains.Consultation(consultationId);
+        NewConsultation foundConsultation = new(
             Sagatun,
             new("NOU 2026: 1", "Departementet", null, [], []),
             new(TestClock.Now.AddDays(200), null),
             PlanRule.Usual
         );
-        Done(await there.Discover(By("discover"), found, none));
-        Done(await there.Open(By("open"), none));
+        Done(await consultation.Discover(By("discover"), foundConsultation, none));
+        Done(await consultation.Open(By("open"), none));
         NewResponse response = new(
             Sagatun,
             [Sagatun],
@@ -161,9 +161,9 @@ public class RestoringErasedTexts
             false,
             [new($"{Name} mener", $"{Name} vil ha mer tid.\n", null)]
         );
-        Done(await there.BeginResponse(By("begin"), response, none));
-        Done(await there.Comment(By("comment"), 1, null, $"Er det {Name}?", none));
-        Done(await there.Propose(By("amend"), 1, new(1, 0, 0, $"{Name}! "), none));
+        Done(await consultation.BeginResponse(By("begin"), response, none));
+        Done(await consultation.Comment(By("comment"), 1, null, $"Er det {Name}?", none));
+        Done(await consultation.Propose(By("amend"), 1, new(1, 0, 0, $"{Name}! "), none));
 
         Done(await grains.Person(Colleague).Register(new(Caller.System, "person", "p"), new("Ulrik", null), none));
         Done(await grains.Person(Colleague).Grant(new(Caller.System, "grant", ""), Sagatun, Role.Editor, none));
@@ -207,7 +207,7 @@ public class RestoringErasedTexts
         );
         Done(
             await grains
-                .Consultation(hearing)
+                .Consultation(consultationId)
                 .WriteSection(By($"correct-section{how}"), 1, 1, new("Vi mener", "Vi vil ha mer tid.\n", null), none)
         );
     }
@@ -229,7 +229,7 @@ public class RestoringErasedTexts
         {
             Done(
                 await grains
-                    .Consultation(hearing)
+                    .Consultation(consultationId)
                     .Redact(By($"erase-{part}"), new(part, number, null, null, "Et navn"), none)
             );
         }

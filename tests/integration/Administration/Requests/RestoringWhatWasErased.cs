@@ -16,7 +16,7 @@ public class RestoringWhatWasErased
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_restore_does_not_bring_back_people_erased_after_the_backup(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         RegistrationId registration;
         await using (var silo = await SiloHost.Start(database))
         {
@@ -29,7 +29,7 @@ public class RestoringWhatWasErased
         {
             await Erase(silo.Grains, registration);
             await ErasedFiles.Erase(silo);
-            await ErasedFiles.AreGone(silo);
+            await ErasedFiles.AssertGone(silo);
             await Waiting.Until(() =>
                 Task.FromResult(Lines(database).Count(it => LoggedRemoval.Parse(it) is null) == 6)
             );
@@ -38,8 +38,8 @@ public class RestoringWhatWasErased
         await restore();
         await using (var silo = await StartRestored(database))
         {
-            Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Names));
-            await ErasedFiles.AreGone(silo);
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Names));
+            await ErasedFiles.AssertGone(silo);
             Assert.Equal(0, (await silo.Grains.Activity(Course).Get(Caller.Public, default)).Value!.Pools[0].Taken);
             Assert.Empty((await silo.Grains.Person(Colleague).Get(Caller.System, default)).Value!.Authorities);
             Assert.Single((await silo.Grains.Update(Update).Get(Caller.System, default)).Value!.Redactions);
@@ -58,7 +58,7 @@ public class RestoringWhatWasErased
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_erasure_log_contains_ids_but_no_names(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Erase(silo.Grains, await Write(silo.Grains));
         await silo.Get<ErasureLog>().WriteMissingEntries(default);
@@ -76,13 +76,13 @@ public class RestoringWhatWasErased
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         RegistrationId registration;
         await using (var silo = await SiloHost.Start(database))
         {
             registration = await Write(silo.Grains);
             var colleague = TestCaller.Editor(Sagatun, Colleague);
-            await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), Come(), default).Succeeds();
+            await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), RegisterEach(), default).Succeeds();
             await Note(silo, "");
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
             await Note(silo, "Snakk med Holberg");
@@ -99,7 +99,7 @@ public class RestoringWhatWasErased
         await restore();
         await using (var silo = await StartRestored(database))
         {
-            Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Names[1], "Holberg"));
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Names[1], "Holberg"));
             var left = (
                 await silo.Grains.Activity(Course).Registrations(Editor(Sagatun), null, null, 9, default)
             ).Value;

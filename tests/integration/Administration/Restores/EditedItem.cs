@@ -5,30 +5,30 @@ namespace NetworkBackend.Tests.Restores;
 /// </summary>
 internal sealed class EditedItem(RestartedServer server, string address)
 {
-    private readonly string[] current = ["Vaffeltreff", "Vi har kaffe."];
-    private readonly string[] expected = ["Vaffeltreff", "Vi har kaffe."];
+    private readonly string[] _current = ["Vaffeltreff", "Vi har kaffe."];
+    private readonly string[] _expected = ["Vaffeltreff", "Vi har kaffe."];
 
     public async Task Edit(Random random)
     {
         var field = random.Next(2);
         if (random.Next(3) == 0)
         {
-            current[field] = $"Nytt {random.Next()}";
-            expected[field] = field == 0 ? "Uten tittel" : "";
+            _current[field] = $"Nytt {random.Next()}";
+            _expected[field] = field == 0 ? "Uten tittel" : "";
         }
         else
         {
-            current[field] = $"Hei, {current[field].ToLowerInvariant()}";
+            _current[field] = $"Hei, {_current[field].ToLowerInvariant()}";
         }
 
-        await server.Do("PATCH", address, new { texts = ExampleItems.InBokmal(current[0], current[1]) });
+        await server.Do("PATCH", address, new { texts = ExampleItems.InBokmal(_current[0], _current[1]) });
     }
 
-    public async Task IsRestored()
+    public async Task AssertRestored()
     {
         var text = (await server.Gateway.Public.Get(address)).IsStatus(200).Json.GetProperty("texts")[0];
         Assert.Equal(
-            (expected[0], expected[1]),
+            (_expected[0], _expected[1]),
             (text.GetProperty("title").GetString(), text.GetProperty("body").GetString()!.Trim())
         );
     }

@@ -10,10 +10,10 @@ public class EndingWhatNobodyNeeds
     public async Task unused_pictures_and_roles_at_closed_centres_are_deleted_after_a_year(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
-        var owner = await server.Gateway.Centre();
-        var closed = await server.Gateway.Centre();
-        var unused = await server.Picture(owner);
-        var picture = await server.Picture(owner);
+        var owner = await server.Gateway.CreateCentre();
+        var closed = await server.Gateway.CreateCentre();
+        var unused = await server.UploadPicture(owner);
+        var picture = await server.UploadPicture(owner);
         var person = (await server.Do("POST", "/v1/persons", new { name = "Kari" })).Text("id");
         await server.Make(
             "/v1/updates",

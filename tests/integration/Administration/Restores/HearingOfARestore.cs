@@ -14,13 +14,13 @@ public class HearingOfARestore
     {
         await using var receiver = await Receiver.Start();
         await using var server = await RestartedServer.Start(kind);
-        var owner = await server.Gateway.Centre();
-        var offering = await server.Offering(owner);
-        var tomorrow = await server.Activity(owner, days: 1);
+        var owner = await server.Gateway.CreateCentre();
+        var offering = await server.CreateOffering(owner);
+        var tomorrow = await server.CreateActivity(owner, days: 1);
         var mistyped = await server.Enter(tomorrow, "Feilskrevet");
         await server.Enter(tomorrow, "kari");
-        await server.Enter(await server.Activity(owner, days: 2), "per");
-        await server.Enter(await server.Activity(await server.Gateway.Centre(), days: 9), "liv");
+        await server.Enter(await server.CreateActivity(owner, days: 2), "per");
+        await server.Enter(await server.CreateActivity(await server.Gateway.CreateCentre(), days: 9), "liv");
         await server.Make("/v1/webhooks", new { url = receiver.Address(), types = (string[])["member.created"] });
         var report = await server.Make(
             "/v1/updates",
@@ -31,8 +31,8 @@ public class HearingOfARestore
                 byline = "Kari",
             }
         );
-        var course = await server.Activity(owner, days: 20);
-        await server.Subjects("kari");
+        var course = await server.CreateActivity(owner, days: 20);
+        await server.SendMailAndReadSubjects("kari");
         await server.BackUp();
         await server.Do("PATCH", report, new { byline = "Styret", eraseEarlier = true });
         await server.Do("PATCH", course, new { title = "Kurs", eraseEarlier = true });
@@ -50,17 +50,17 @@ public class HearingOfARestore
             .Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!))
             .IsStatus(200);
         Assert.Equal("Spør oss om prisen", restored.Text("price"));
-        Assert.Contains("Vaffeltreff", await server.Text("/v1/agenda?place=hamar"), StringComparison.Ordinal);
+        Assert.Contains("Vaffeltreff", await server.ReadText("/v1/agenda?place=hamar"), StringComparison.Ordinal);
         foreach (var (calendar, before) in calendars.Zip(sequences))
         {
             Assert.True((await Sequences(server, calendar)).Min() > before.Max(), calendar);
         }
 
         await Waiting.Until(() => receiver.Told.Any(it => it.Data.GetProperty("type").GetString() == "webhook.resync"));
-        Assert.EndsWith("Ring først", (await server.Subjects("kari"))[^1], StringComparison.Ordinal);
-        Assert.Empty(await server.Subjects("Feilskrevet"));
+        Assert.EndsWith("Ring først", (await server.SendMailAndReadSubjects("kari"))[^1], StringComparison.Ordinal);
+        Assert.Empty(await server.SendMailAndReadSubjects("Feilskrevet"));
 
-        using var operating = await SignedInOperator.At(server.Gateway);
+        using var operating = await SignedInOperator.OpenBrowser(server.Gateway);
         await operating.Follow("Dette ble fjernet på nytt");
         string[] steps = ["Slettede tekster.*Tur", "Tømte felt.*Vaffeltreff.*pris", "Gamle e-postadresser.*Fagdag"];
         var list = operating.Text.ReplaceLineEndings(" ");
@@ -71,11 +71,11 @@ public class HearingOfARestore
         const string Emptied =
             "Aktivitet datert 23.11.2026: det dere rettet; Sak datert 3.11.2026, Tur: det dere rettet; "
             + "Sak datert 3.11.2026: det dere rettet; Tilbud datert 3.11.2026, Vaffeltreff: pris";
-        using var reader = await Visitor.For(server.Gateway, owner, "reader");
+        using var reader = await Visitor.SignInAt(server.Gateway, owner, "reader");
         await reader.Follow(Emptied);
         reader.ShowsNo("Feilskrevet");
 
-        using var editor = await Visitor.For(server.Gateway, owner);
+        using var editor = await Visitor.SignInAt(server.Gateway, owner);
         Assert.Matches(@"Tapt: 3.11.2026 kl. 9.\d\d – 3.11.2026 kl. 12.\d\d", editor.Text);
         await editor.Follow(Emptied);
         editor.Shows("Fagdag: Feilskrevet");
@@ -89,13 +89,13 @@ public class HearingOfARestore
 
         // One centre has answered, and the other one lets the week pass.
         server.Clock.Jump(TimeSpan.FromDays(1));
-        Assert.Matches("^I morgen.*14.00$", (await server.Subjects("per"))[^1]);
+        Assert.Matches("^I morgen.*14.00$", (await server.SendMailAndReadSubjects("per"))[^1]);
         server.Clock.Jump(TimeSpan.FromDays(7));
-        Assert.Matches("^I morgen.*14.00$", (await server.Subjects("liv"))[^1]);
+        Assert.Matches("^I morgen.*14.00$", (await server.SendMailAndReadSubjects("liv"))[^1]);
     }
 
     private static async Task<IEnumerable<int>> Sequences(RestartedServer server, string calendar) =>
-        from line in (await server.Text(calendar)).Split("\r\n")
+        from line in (await server.ReadText(calendar)).Split("\r\n")
         where line.StartsWith("SEQUENCE:", StringComparison.Ordinal)
         select int.Parse(line.Split(':')[1], CultureInfo.InvariantCulture);
 }

@@ -3,9 +3,9 @@ namespace NetworkBackend.Tests.Restores;
 /// <summary>A running clock that somebody can set. It begins on an ordinary day at nine in Norway.</summary>
 internal sealed class JumpingClock : TimeProvider
 {
-    private TimeSpan shift = TestClock.OrdinaryDay - TestClock.Now;
+    private TimeSpan _shift = TestClock.OrdinaryDay - TestClock.Now;
 
-    public void Jump(TimeSpan by) => shift += by;
+    public void Jump(TimeSpan by) => _shift += by;
 
-    public override DateTimeOffset GetUtcNow() => TestClock.Now + shift;
+    public override DateTimeOffset GetUtcNow() => TestClock.Now + _shift;
 }

@@ -33,13 +33,13 @@ internal sealed class LostPosts(RestartedServer server, string owner)
         }
     }
 
-    public async Task StayAway()
+    public async Task AssertNotReimported()
     {
         await Import();
         Assert.Equal("ignored", (await Mirror("withdrawn")).Text("result"));
         Assert.Equal("ignored", (await Mirror("erased")).Text("result"));
         Assert.Empty((await server.Gateway.Public.Get($"/v1/updates?centre={owner}")).Items);
-        Assert.Empty(await EveryTable.With(server.Service<IDatabase>(), "Navngitt"));
+        Assert.Empty(await EveryTable.FindContaining(server.Service<IDatabase>(), "Navngitt"));
 
         // The program may undo its own deletion.
         Assert.Equal("created", (await Mirror("deleted")).Text("result"));

@@ -16,19 +16,19 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
         await Task.WhenAll(afterBackup.Select(Import));
         foreach (var id in inBackup.Concat(afterBackup))
         {
-            var update = $"/v1/updates/{(await Mirror(id)).IsStatus(200).Text("id")}";
+            var updatePath = $"/v1/updates/{(await Mirror(id)).IsStatus(200).Text("id")}";
             await (
                 id.Split('-')[1] switch
                 {
                     "deleted" => server.Do("DELETE", $"/v1/external-updates/{owner}/{id}"),
-                    "withdrawn" => server.Do("POST", $"{update}/withdraw", new { reason = "Hun angrer" }),
-                    _ => server.Do("PATCH", update, new { texts = ExampleItems.InBokmal(id, "Vår tekst.") }),
+                    "withdrawn" => server.Do("POST", $"{updatePath}/withdraw", new { reason = "Hun angrer" }),
+                    _ => server.Do("PATCH", updatePath, new { texts = ExampleItems.InBokmal(id, "Vår tekst.") }),
                 }
             );
         }
     }
 
-    public async Task StayAway()
+    public async Task AssertNotReimported()
     {
         foreach (var id in new[] { "old-withdrawn", "new-withdrawn", "old-edited" })
         {

@@ -5,11 +5,11 @@ namespace NetworkBackend.Tests.Restores;
 /// <summary>Parts that are taken away while their item stays.</summary>
 internal sealed partial class RemovableThings
 {
-    private async Task<Removable[]> Pictures()
+    private async Task<Removable[]> CreatePictures()
     {
-        var logo = await server.Picture(owner);
-        var erased = await server.Picture(owner);
-        var kept = await server.Picture(owner);
+        var logo = await server.UploadPicture(owner);
+        var erased = await server.UploadPicture(owner);
+        var kept = await server.UploadPicture(owner);
         var gallery = await Publish(new { id = erased, caption = "Kari ler" }, new { id = kept, caption = "Bålet" });
         var captioned = await Publish(new { id = kept, caption = "Kari ler" });
         await server.Do("PATCH", $"/v1/centres/{owner}", new { logo });
@@ -51,7 +51,7 @@ internal sealed partial class RemovableThings
             );
     }
 
-    private async Task<Removable[]> Plans()
+    private async Task<Removable[]> CreatePlans()
     {
         var delayed = await server.Make(
             "/v1/updates",
@@ -107,34 +107,34 @@ internal sealed partial class RemovableThings
         Func<Task> Schedule(string day) => Sends("PUT", $"{delayed}/schedule", new { publishAt = $"{day}T09:00" });
     }
 
-    private async Task<Removable[]> Successors()
+    private async Task<Removable[]> CreateSuccessors()
     {
-        var centre = $"/v1/centres/{await server.Gateway.Centre()}";
+        var centrePath = $"/v1/centres/{await server.Gateway.CreateCentre()}";
         var created = await server.Do(
             "POST",
             "/v1/webhooks",
             new { url = receiver.Address(), types = (string[])["member.created"] }
         );
-        var webhook = $"/v1/webhooks/{created.Text("id")}";
+        var webhookPath = $"/v1/webhooks/{created.Text("id")}";
         var newest = created.Text("secret");
         return
         [
             new(
                 "centre without a successor",
-                async () => !await Has(centre, $"\"{other}\"")(),
-                Sends("POST", $"{centre}/close", new { successor = other }),
-                Sends("POST", $"{centre}/reopen")
+                async () => !await Has(centrePath, $"\"{other}\"")(),
+                Sends("POST", $"{centrePath}/close", new { successor = other }),
+                Sends("POST", $"{centrePath}/reopen")
             ),
             new("webhook's secret", SignsWithFirst, Rotate),
         ];
 
         async Task Rotate() =>
-            newest = (await server.Do("POST", $"{webhook}/rotate", new { overlapHours = 0 })).Text("secret");
+            newest = (await server.Do("POST", $"{webhookPath}/rotate", new { overlapHours = 0 })).Text("secret");
 
         async Task<bool> SignsWithFirst()
         {
             var earlier = receiver.Told.Count;
-            await server.Do("POST", $"{webhook}/test");
+            await server.Do("POST", $"{webhookPath}/test");
             var deliveries = receiver.Told.Skip(earlier).ToArray();
             Assert.Contains(deliveries, it => it.SignedWith(newest) > 0);
             return deliveries.Any(it => it.SignedWith(created.Text("secret")) > 0);

@@ -5,12 +5,12 @@ internal sealed partial class RemovableThings
 {
     private static readonly object[] story = ExampleItems.InBokmal("Veien ut", "Kari forteller.");
 
-    private async Task<Removable[]> Members()
+    private async Task<Removable[]> CreateMembers()
     {
-        var member = await server.Gateway.Member();
-        var invited = await server.Gateway.Member();
-        var profile = $"/v1/members/{member}";
-        var activity = await server.Activity(owner, days: 20);
+        var member = await server.Gateway.CreateMember();
+        var invited = await server.Gateway.CreateMember();
+        var profilePath = $"/v1/members/{member}";
+        var activity = await server.CreateActivity(owner, days: 20);
         var update = await server.Make(
             "/v1/updates",
             new
@@ -25,7 +25,7 @@ internal sealed partial class RemovableThings
         await consent();
         await Organise();
         await server.Do("PATCH", activity, new { inviteMembers = new[] { invited } });
-        await server.Do("PATCH", profile, new { summary = "Vi bygger", recoveryContacts = "Kari svarer" });
+        await server.Do("PATCH", profilePath, new { summary = "Vi bygger", recoveryContacts = "Kari svarer" });
         return
         [
             new(
@@ -47,11 +47,11 @@ internal sealed partial class RemovableThings
             ),
             new(
                 "recovery contacts",
-                Shows(profile, "Kari svarer"),
-                Sends("PATCH", profile, new { recoveryContacts = "Ring oss" })
+                Shows(profilePath, "Kari svarer"),
+                Sends("PATCH", profilePath, new { recoveryContacts = "Ring oss" })
             ),
-            new("member's summary", Shows(profile, "bygger"), Sends("PATCH", profile, new { summary = "Vi" })),
-            await OpEd(),
+            new("member's summary", Shows(profilePath, "bygger"), Sends("PATCH", profilePath, new { summary = "Vi" })),
+            await CreateOpEd(),
         ];
 
         async Task Organise()
@@ -61,18 +61,18 @@ internal sealed partial class RemovableThings
         }
     }
 
-    private async Task<Removable[]> InNetworks()
+    private async Task<Removable[]> CreateInNetworks()
     {
-        var id = await server.Gateway.Network();
-        var network = $"/v1/networks/{id}";
-        var member = await server.Gateway.Member();
-        var next = await server.Gateway.Network();
+        var id = await server.Gateway.CreateNetwork();
+        var networkPath = $"/v1/networks/{id}";
+        var member = await server.Gateway.CreateMember();
+        var next = await server.Gateway.CreateNetwork();
         string[] networks = [id];
-        var allow = Sends("PATCH", network, new { membersPublish = true });
+        var allow = Sends("PATCH", networkPath, new { membersPublish = true });
         await allow();
         await server.Do(
             "PUT",
-            $"{network}/members:sync",
+            $"{networkPath}/members:sync",
             new { members = new[] { owner, member }.Select(it => new { member = it, role = "member" }) }
         );
         var update = await server.Make(
@@ -85,9 +85,9 @@ internal sealed partial class RemovableThings
                 publish = true,
             }
         );
-        var removed = await server.Activity(owner, days: 20);
-        var left = await server.Activity(owner, days: 20);
-        var offering = await server.Offering(owner);
+        var removed = await server.CreateActivity(owner, days: 20);
+        var left = await server.CreateActivity(owner, days: 20);
+        var offering = await server.CreateOffering(owner);
         var show = Sends("PATCH", offering, new { shownIn = networks });
         await show();
         await Join(removed)();
@@ -96,8 +96,8 @@ internal sealed partial class RemovableThings
         [
             new(
                 "members' publishing",
-                Has(network, "\"membersPublish\":true"),
-                Sends("PATCH", network, new { membersPublish = false }),
+                Has(networkPath, "\"membersPublish\":true"),
+                Sends("PATCH", networkPath, new { membersPublish = false }),
                 allow
             ),
             new("member's update", Works(key: null, update), Remove(update)),
@@ -114,10 +114,10 @@ internal sealed partial class RemovableThings
         Func<Task> Join(string activity) => Sends("PATCH", activity, new { network = id });
 
         Func<Task> Remove(string item) =>
-            Sends("POST", $"{network}{item["/v1".Length..]}/remove", new { reason = "Kari klaget" });
+            Sends("POST", $"{networkPath}{item["/v1".Length..]}/remove", new { reason = "Kari klaget" });
     }
 
-    private async Task<Removable[]> Mirrored()
+    private async Task<Removable[]> CreateMirrored()
     {
         var deleted = $"/v1/external-updates/{owner}/1";
         var edited = $"/v1/external-updates/{owner}/2";
@@ -135,7 +135,7 @@ internal sealed partial class RemovableThings
         ];
     }
 
-    private async Task<Removable> OpEd()
+    private async Task<Removable> CreateOpEd()
     {
         var text = await server.Make(
             "/v1/consultations",
@@ -156,11 +156,11 @@ internal sealed partial class RemovableThings
             }
         );
         await server.Do("PUT", $"{text}/response/lead", new { lead = other });
-        var key = (await Leader()).Key;
-        var party = $"{text}/response/centres/{owner}";
-        return new("founder of an op-ed", Works(key, text), Leave, Sends("PUT", party));
+        var key = (await CreateLeader()).Key;
+        var partyPath = $"{text}/response/centres/{owner}";
+        return new("founder of an op-ed", Works(key, text), Leave, Sends("PUT", partyPath));
 
         async Task Leave() =>
-            Assert.InRange((await server.Gateway.Public.With(key).Send("DELETE", party, null)).Status, 200, 204);
+            Assert.InRange((await server.Gateway.Public.With(key).Send("DELETE", partyPath, null)).Status, 200, 204);
     }
 }

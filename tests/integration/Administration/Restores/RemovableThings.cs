@@ -11,21 +11,21 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
 {
     public async Task<Removable[]> Make() =>
         [
-            .. await Access(),
-            .. await Organisations(),
-            .. await News(),
-            .. await Activities(),
-            .. await Participants(),
-            .. await Weekly(),
-            .. await Members(),
-            .. await InNetworks(),
-            .. await Pictures(),
-            .. await Mirrored(),
-            .. await Plans(),
-            .. await Successors(),
+            .. await CreateAccess(),
+            .. await CreateOrganisations(),
+            .. await CreateNews(),
+            .. await CreateActivities(),
+            .. await CreateParticipants(),
+            .. await CreateWeekly(),
+            .. await CreateMembers(),
+            .. await CreateInNetworks(),
+            .. await CreatePictures(),
+            .. await CreateMirrored(),
+            .. await CreatePlans(),
+            .. await CreateSuccessors(),
         ];
 
-    private async Task<Removable[]> Access()
+    private async Task<Removable[]> CreateAccess()
     {
         var revoked = await server.Do(
             "POST",
@@ -37,8 +37,8 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
                 role = "editor",
             }
         );
-        var removed = await Leader();
-        var lowered = await Leader();
+        var removed = await CreateLeader();
+        var lowered = await CreateLeader();
         var disabled = await server.Make("/v1/webhooks", Webhook());
         var deleted = await server.Make("/v1/webhooks", Webhook());
         return
@@ -72,42 +72,47 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         object Webhook() => new { url = receiver.Address(), types = (string[])["member.created"] };
     }
 
-    private async Task<Removable[]> Organisations()
+    private async Task<Removable[]> CreateOrganisations()
     {
-        var network = $"/v1/networks/{await server.Gateway.Network()}";
-        var centre = $"/v1/centres/{await server.Gateway.Centre()}";
+        var networkPath = $"/v1/networks/{await server.Gateway.CreateNetwork()}";
+        var centrePath = $"/v1/centres/{await server.Gateway.CreateCentre()}";
         await Join();
-        await server.Do("PATCH", network, new { purpose = "Vi lærer sammen", contact = "Kari svarer" });
+        await server.Do("PATCH", networkPath, new { purpose = "Vi lærer sammen", contact = "Kari svarer" });
         return
         [
             new(
                 "membership",
-                Is($"{network}/members/{other}", "active"),
-                Sends("POST", $"{network}/members/{other}/leave"),
+                Is($"{networkPath}/members/{other}", "active"),
+                Sends("POST", $"{networkPath}/members/{other}/leave"),
                 Join
             ),
             new(
                 "network's contact",
-                Shows(network, "Kari svarer"),
-                Sends("PATCH", network, new { contact = "Ring oss" })
+                Shows(networkPath, "Kari svarer"),
+                Sends("PATCH", networkPath, new { contact = "Ring oss" })
             ),
-            new("network's purpose", Shows(network, "sammen"), Sends("PATCH", network, new { purpose = "Vi lærer" })),
+            new(
+                "network's purpose",
+                Shows(networkPath, "sammen"),
+                Sends("PATCH", networkPath, new { purpose = "Vi lærer" })
+            ),
             new(
                 "centre",
-                async () => !await server.Service<IGrainFactory>().Centre(new(centre.Split('/')[^1])).IsClosed(default),
-                Sends("POST", $"{centre}/close", new { }),
-                Sends("POST", $"{centre}/reopen")
+                async () =>
+                    !await server.Service<IGrainFactory>().Centre(new(centrePath.Split('/')[^1])).IsClosed(default),
+                Sends("POST", $"{centrePath}/close", new { }),
+                Sends("POST", $"{centrePath}/reopen")
             ),
         ];
 
         async Task Join()
         {
-            await server.Do("POST", $"{network}/invitations", new { member = other, role = "member" });
-            await server.Do("POST", $"{network}/members/{other}/accept");
+            await server.Do("POST", $"{networkPath}/invitations", new { member = other, role = "member" });
+            await server.Do("POST", $"{networkPath}/members/{other}/accept");
         }
     }
 
-    private async Task<Removable[]> News()
+    private async Task<Removable[]> CreateNews()
     {
         var texts = ExampleItems.InBokmal("Veien ut", "Kari forteller.");
         var withdrawn = await server.Make(
@@ -130,12 +135,12 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
             }
         );
         var scheduled = await server.Make("/v1/updates", new { owner, texts });
-        var page = $"/v1/pages/{server.Gateway.Name("side")}";
+        var pagePath = $"/v1/pages/{server.Gateway.UniqueName("side")}";
         var accept = Sends("POST", $"{joint}/consents/{other}", new { answer = "accept" });
         var schedule = Sends("PUT", $"{scheduled}/schedule", new { publishAt = "2099-12-01T09:00" });
         await accept();
         await schedule();
-        await server.Do("PUT", page, new { texts });
+        await server.Do("PUT", pagePath, new { texts });
         return
         [
             new(
@@ -150,21 +155,21 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
                 accept
             ),
             new("schedule", Has(scheduled, "2099-12-01"), Sends("DELETE", $"{scheduled}/schedule"), schedule),
-            new("page", Works(key: null, page), Sends("DELETE", page)),
+            new("page", Works(key: null, pagePath), Sends("DELETE", pagePath)),
         ];
 
         Func<Task<bool>> InFeed(string centre, string update) =>
             Shows($"/v1/feeds/centres/{centre}", update.Split('/')[^1]);
     }
 
-    private async Task<Removable[]> Activities()
+    private async Task<Removable[]> CreateActivities()
     {
-        var cancelled = await server.Activity(owner, days: 20);
-        var postponed = await server.Activity(owner, days: 20);
-        var joint = await server.Activity(owner, days: 20, organisers: other);
+        var cancelled = await server.CreateActivity(owner, days: 20);
+        var postponed = await server.CreateActivity(owner, days: 20);
+        var joint = await server.CreateActivity(owner, days: 20, organisers: other);
 
         // An organiser that leaves ends the door link too, so that has an activity of its own.
-        var staffed = await server.Activity(owner, days: 20);
+        var staffed = await server.CreateActivity(owner, days: 20);
         var door = (await server.Do("POST", $"{staffed}/door-link")).Text("link").Split('/')[^1];
         var id = joint.Split('/')[^1];
         await server.Enter(cancelled, "kari");
@@ -193,9 +198,9 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
             Sends("POST", $"{activity}/shape", new { to, reason = "Kari er syk" });
     }
 
-    private async Task<Removable[]> Participants()
+    private async Task<Removable[]> CreateParticipants()
     {
-        var activity = await server.Activity(owner, days: 20);
+        var activity = await server.CreateActivity(owner, days: 20);
         var left = await server.Enter(activity, "kari");
         var mistyped = await server.Enter(activity, "feil");
         var linked = await server.Enter(activity, "per");
@@ -215,13 +220,13 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         }
     }
 
-    private async Task<Removable[]> Weekly()
+    private async Task<Removable[]> CreateWeekly()
     {
-        var ended = await server.Offering(owner);
-        var paused = await server.Offering(owner);
-        var date = $"{paused}/dates/{Day(7)}";
-        var hours = $"/v1/centres/{owner}/hours";
-        await server.Do("PUT", hours, new { visits = "walk-in", times = Daily });
+        var ended = await server.CreateOffering(owner);
+        var paused = await server.CreateOffering(owner);
+        var datePath = $"{paused}/dates/{Day(7)}";
+        var hoursPath = $"/v1/centres/{owner}/hours";
+        await server.Do("PUT", hoursPath, new { visits = "walk-in", times = Daily });
         object[] closing =
         [
             new
@@ -243,25 +248,25 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
             new(
                 "date",
                 async () => !await Has(paused, Day(7))(),
-                Sends("PUT", date, new { reason = "Kari er syk" }),
-                Sends("DELETE", date)
+                Sends("PUT", datePath, new { reason = "Kari er syk" }),
+                Sends("DELETE", datePath)
             ),
             new(
                 "open days",
-                async () => !await Has(hours, Day(5))(),
-                Sends("PATCH", hours, new { exceptions = closing }),
-                Sends("PATCH", hours, new { exceptions = Array.Empty<object>() })
+                async () => !await Has(hoursPath, Day(5))(),
+                Sends("PATCH", hoursPath, new { exceptions = closing }),
+                Sends("PATCH", hoursPath, new { exceptions = Array.Empty<object>() })
             ),
         ];
     }
 
-    private async Task<(string Role, string Key)> Leader()
+    private async Task<(string Role, string Key)> CreateLeader()
     {
         var person = (await server.Do("POST", "/v1/persons", new { name = "Kari" })).Text("id");
-        var role = $"/v1/centres/{owner}/staff/{person}";
-        await server.Do("PUT", role, new { role = "leader" });
+        var rolePath = $"/v1/centres/{owner}/staff/{person}";
+        await server.Do("PUT", rolePath, new { role = "leader" });
         return (
-            role,
+            rolePath,
             (
                 await server.Do(
                     "POST",
@@ -283,10 +288,10 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
     private Func<Task<bool>> Works(string? key, string path) =>
         async () => (await server.Gateway.Public.With(key).Get(path)).Status == 200;
 
-    private Func<Task<bool>> Is(string path, string state) => async () => await server.State(path) == state;
+    private Func<Task<bool>> Is(string path, string state) => async () => await server.ReadState(path) == state;
 
     private Func<Task<bool>> Has(string path, string text) =>
-        async () => (await server.Text(path)).Contains(text, StringComparison.Ordinal);
+        async () => (await server.ReadText(path)).Contains(text, StringComparison.Ordinal);
 
     private Func<Task<bool>> Shows(string path, string text) =>
         async () =>

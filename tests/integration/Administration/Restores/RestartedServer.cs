@@ -17,21 +17,21 @@ namespace NetworkBackend.Tests.Restores;
 /// </summary>
 internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 {
-    private Run? run;
-    private Func<Task>? putBack;
+    private Run? _run;
+    private Func<Task>? _putBack;
 
     public JumpingClock Clock { get; } = new();
 
     /// <summary>Applies from the next start.</summary>
     public bool NoMailSignIn { get; set; }
 
-    public RunningGateway Gateway => run!;
+    public RunningGateway Gateway => _run!;
 
     public string Log => File.ReadAllText(Path.Combine(database.Folder, DataFiles.Erased));
 
     public static async Task<RestartedServer> Start(DatabaseKind kind)
     {
-        RestartedServer server = new(await Databases.Fresh(kind));
+        RestartedServer server = new(await Databases.CreateWithSchema(kind));
         await server.Begin(isRestored: false);
         return server;
     }
@@ -45,7 +45,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     public async Task BackUp()
     {
         await Stop();
-        putBack = await ErasedStory.Copy(database);
+        _putBack = await ErasedStory.Copy(database);
         await Begin(isRestored: false);
     }
 
@@ -53,7 +53,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     {
         await Service<ErasureLog>().WriteMissingEntries(default);
         await Stop();
-        await putBack!();
+        await _putBack!();
         Clock.Jump(later);
         await Begin(isRestored: true);
     }
@@ -89,11 +89,11 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     /// <summary>Creates something, and returns its address.</summary>
     public async Task<string> Make(string list, object body) => $"{list}/{(await Do("POST", list, body)).Text("id")}";
 
-    public async Task<string> Text(string path) => Encoding.UTF8.GetString((await Gateway.Operator.Get(path)).Body);
+    public async Task<string> ReadText(string path) => Encoding.UTF8.GetString((await Gateway.Operator.Get(path)).Body);
 
-    public async Task<string> State(string path) => (await Gateway.Operator.Get(path)).IsStatus(200).Text("state");
+    public async Task<string> ReadState(string path) => (await Gateway.Operator.Get(path)).IsStatus(200).Text("state");
 
-    public async Task<string> Activity(string owner, int days, int seats = 10, params string[] organisers)
+    public async Task<string> CreateActivity(string owner, int days, int seats = 10, params string[] organisers)
     {
         var activity = await Make(
             "/v1/activities",
@@ -127,7 +127,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
             }
         );
 
-    public Task<string> Offering(string owner) =>
+    public Task<string> CreateOffering(string owner) =>
         Make(
             "/v1/offerings",
             new
@@ -143,7 +143,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
             }
         );
 
-    public async Task<string> Picture(string owner) =>
+    public async Task<string> UploadPicture(string owner) =>
         (await Upload("pictures", $"owner={owner}&alt=")).IsStatus(201).Text("id");
 
     public async Task<Reply> Upload(string list, string query)
@@ -167,7 +167,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     public Task Wake(string activity) => Service<IGrainFactory>().Activity(new(activity.Split('/')[^1])).Act(default);
 
     /// <summary>Sends what is due, and returns the subjects that somebody has got since the last start.</summary>
-    public async Task<string[]> Subjects(string name)
+    public async Task<string[]> SendMailAndReadSubjects(string name)
     {
         await Service<MailWriters>().QueuePersonalMails(default);
         await Waiting.Until(async () =>
@@ -179,7 +179,9 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         });
         return
         [
-            .. Gateway.Post.Sent.Where(it => it.RecipientAddress == $"{name}@example.org").Select(it => it.Subject),
+            .. Gateway
+                .MailRecorder.Sent.Where(it => it.RecipientAddress == $"{name}@example.org")
+                .Select(it => it.Subject),
         ];
     }
 
@@ -191,16 +193,16 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 
     private Task Begin(bool isRestored)
     {
-        run = new(database, Clock, isRestored, NoMailSignIn);
-        return run.InitializeAsync();
+        _run = new(database, Clock, isRestored, NoMailSignIn);
+        return _run.InitializeAsync();
     }
 
     private async Task Stop()
     {
-        if (run is not null)
+        if (_run is not null)
         {
-            await run.DisposeAsync();
-            run = null;
+            await _run.DisposeAsync();
+            _run = null;
         }
     }
 

@@ -10,8 +10,8 @@ public class RestoringAMovedActivity
     public async Task after_a_restore_a_moved_course_says_ring_first_until_staff_enter_its_next_start()
     {
         await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
-        var owner = await server.Gateway.Centre();
-        var activity = await server.Activity(owner, days: 10);
+        var owner = await server.Gateway.CreateCentre();
+        var activity = await server.CreateActivity(owner, days: 10);
         string[] days = [RestartedServer.Day(10), RestartedServer.Day(17)];
         var programme = days.Select(day => new
             {
@@ -35,14 +35,14 @@ public class RestoringAMovedActivity
         await server.BackUp();
         await server.Do("PATCH", activity, new { place = "Elverum" });
         await server.Restore();
-        Assert.Contains("schedule-lost", await server.Text(activity), StringComparison.Ordinal);
-        using var staff = await Visitor.For(server.Gateway, owner);
+        Assert.Contains("schedule-lost", await server.ReadText(activity), StringComparison.Ordinal);
+        using var staff = await Visitor.SignInAt(server.Gateway, owner);
         await staff.Follow("Fagdag");
         await staff.Follow("Legg inn tid og sted på nytt");
 
         await staff.ChangeActivity("Flom", ($"start-{days[0]}", "14:00"), ("sted", "Elverum"));
 
-        Assert.DoesNotContain("schedule-lost", await server.Text(activity), StringComparison.Ordinal);
+        Assert.DoesNotContain("schedule-lost", await server.ReadText(activity), StringComparison.Ordinal);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -51,19 +51,19 @@ public class RestoringAMovedActivity
     )
     {
         await using var server = await RestartedServer.Start(kind);
-        var owner = await server.Gateway.Centre();
-        var activity = await server.Activity(owner, days: 10);
+        var owner = await server.Gateway.CreateCentre();
+        var activity = await server.CreateActivity(owner, days: 10);
         var id = activity.Split('/')[^1];
         await server.Enter(activity, "kari");
-        await server.Subjects("kari");
+        await server.SendMailAndReadSubjects("kari");
         await server.BackUp();
         await server.Do("PATCH", activity, new { place = "Elverum" });
 
         await server.Restore();
 
-        Assert.Empty(await server.Subjects("kari"));
+        Assert.Empty(await server.SendMailAndReadSubjects("kari"));
         await AssertDoubt(true);
-        using var staff = await Visitor.For(server.Gateway, owner);
+        using var staff = await Visitor.SignInAt(server.Gateway, owner);
         staff.Shows("Med en gang");
         await staff.Follow("Fagdag");
         foreach (var (place, aspects) in new[] { ("", "(tid"), ("Elverum", "(sted, om det blir noe av)") })
@@ -73,7 +73,7 @@ public class RestoringAMovedActivity
             await staff.ChangeActivity("Flom", ("fra", starts), ("sted", place));
 
             await AssertDoubt(place.Length == 0);
-            Assert.Contains(aspects, (await server.Subjects("kari"))[^1], StringComparison.Ordinal);
+            Assert.Contains(aspects, (await server.SendMailAndReadSubjects("kari"))[^1], StringComparison.Ordinal);
         }
 
         async Task AssertDoubt(bool isInDoubt)
@@ -91,7 +91,7 @@ public class RestoringAMovedActivity
             ];
             foreach (var (path, sign) in outputs)
             {
-                Assert.True(isInDoubt == (await server.Text(path)).Contains(sign, StringComparison.Ordinal), path);
+                Assert.True(isInDoubt == (await server.ReadText(path)).Contains(sign, StringComparison.Ordinal), path);
             }
         }
     }

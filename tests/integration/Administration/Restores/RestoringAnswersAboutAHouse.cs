@@ -11,7 +11,7 @@ public class RestoringAnswersAboutAHouse
     )
     {
         await using var server = await RestartedServer.Start(kind);
-        var host = await server.Gateway.Centre();
+        var host = await server.Gateway.CreateCentre();
         var refused = await Items.Create(server, host);
         var allowed = await Items.Create(server, host);
         await refused.Press("Det går likevel");
@@ -37,7 +37,7 @@ public class RestoringAnswersAboutAHouse
     {
         public static async Task<Items> Create(RestartedServer server, string host)
         {
-            var owner = await server.Gateway.Centre();
+            var owner = await server.Gateway.CreateCentre();
             var offering = await server.Make(
                 "/v1/offerings",
                 new
@@ -52,7 +52,7 @@ public class RestoringAnswersAboutAHouse
                     texts = ExampleItems.InBokmal("Vaffeltreff", "Vi har kaffe."),
                 }
             );
-            var activity = await server.Activity(owner, days: 10);
+            var activity = await server.CreateActivity(owner, days: 10);
             await server.Do("PATCH", activity, new { location = new { kind = "house", centre = owner } });
             var exceptions = new[] { new { date = RestartedServer.Day(10) } };
             var hours = new
@@ -67,15 +67,15 @@ public class RestoringAnswersAboutAHouse
 
         public async Task Press(string button)
         {
-            using var staff = await Visitor.For(Server.Gateway, Owner);
+            using var staff = await Visitor.SignInAt(Server.Gateway, Owner);
             await staff.Open($"/desk/{Owner}/aktiviteter/{ActivityId}");
             await staff.Press(button);
         }
 
         public async Task<(bool OfOffering, bool OfActivity)> Doubts()
         {
-            var agenda = await Server.Text($"/v1/agenda?centre={Owner}");
-            var calendar = await Server.Text($"/calendars/appointments/{ActivityId}.ics");
+            var agenda = await Server.ReadText($"/v1/agenda?centre={Owner}");
+            var calendar = await Server.ReadText($"/calendars/appointments/{ActivityId}.ics");
             return (
                 agenda.Contains("host-declined", StringComparison.Ordinal),
                 calendar.Contains("TENTATIVE", StringComparison.Ordinal)

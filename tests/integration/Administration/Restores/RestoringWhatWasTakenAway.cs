@@ -19,22 +19,27 @@ public class RestoringWhatWasTakenAway
         List<EditedItem> items = [];
         for (var i = 0; i < Trials.Size(1, 8, 30); i++)
         {
-            var owner = await server.Gateway.Centre();
-            things.AddRange(await new RemovableThings(server, receiver, owner, await server.Gateway.Centre()).Make());
+            var owner = await server.Gateway.CreateCentre();
+            things.AddRange(
+                await new RemovableThings(server, receiver, owner, await server.Gateway.CreateCentre()).Make()
+            );
             await server.Do(
                 "PUT",
                 $"/v1/pages/{owner}",
                 new { texts = ExampleItems.InBokmal("Vaffeltreff", "Vi har kaffe.") }
             );
-            items.AddRange(new EditedItem(server, $"/v1/pages/{owner}"), new(server, await server.Offering(owner)));
+            items.AddRange(
+                new EditedItem(server, $"/v1/pages/{owner}"),
+                new(server, await server.CreateOffering(owner))
+            );
         }
 
-        LostPosts posts = new(server, await server.Gateway.Centre());
-        LostTakeovers takeovers = new(server, await server.Gateway.Centre());
+        LostPosts posts = new(server, await server.Gateway.CreateCentre());
+        LostTakeovers takeovers = new(server, await server.Gateway.CreateCentre());
         await takeovers.Import();
-        var merged = $"/v1/centres/{await server.Gateway.Centre()}";
+        var merged = $"/v1/centres/{await server.Gateway.CreateCentre()}";
         Assert.Empty((await Missing(things)).Select(it => it.Name));
-        await server.Subjects("kari");
+        await server.SendMailAndReadSubjects("kari");
         await server.BackUp();
 
         var taken = await TakeSome(things, random);
@@ -53,14 +58,14 @@ public class RestoringWhatWasTakenAway
 
         taken.SymmetricExceptWith(await Missing(things));
         Assert.True(taken.Count == 0, $"Seed {Trials.Seed}: {string.Join(", ", taken.Select(it => it.Name))}");
-        await Task.WhenAll(items.Select(it => it.IsRestored()));
-        await posts.StayAway();
-        await takeovers.StayAway();
-        Assert.DoesNotContain(LostCentre, await server.Text(merged), StringComparison.Ordinal);
+        await Task.WhenAll(items.Select(it => it.AssertRestored()));
+        await posts.AssertNotReimported();
+        await takeovers.AssertNotReimported();
+        Assert.DoesNotContain(LostCentre, await server.ReadText(merged), StringComparison.Ordinal);
         var listed = await server.Service<IGrainFactory>().Restores.Repeated(Caller.System, "en", default);
         Assert.NotEmpty(listed);
         Assert.All(listed, it => Assert.Matches("^[A-Z]", it.What));
-        Assert.Empty(await server.Subjects("kari"));
+        Assert.Empty(await server.SendMailAndReadSubjects("kari"));
         Assert.DoesNotMatch("Kari |example|Vaffel", server.Log);
         Assert.Null((await server.Service<JournalVerifier>().Verify(default)).Break);
         Trials.Note($"Restore on {kind}: {things.Count} things and {items.Count} edited items, seed {Trials.Seed}");

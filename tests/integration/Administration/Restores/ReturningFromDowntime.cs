@@ -7,19 +7,19 @@ public class ReturningFromDowntime
     public async Task a_seat_offer_that_expired_during_downtime_is_renewed_once(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
-        var activity = await server.Activity(await server.Gateway.Centre(), days: 25, seats: 1);
+        var activity = await server.CreateActivity(await server.Gateway.CreateCentre(), days: 25, seats: 1);
         var seated = await server.Enter(activity, "per");
         var waiting = await server.Enter(activity, "kari");
         await server.Do("POST", $"{seated}/cancel");
-        await server.Subjects("kari");
+        await server.SendMailAndReadSubjects("kari");
 
         await server.Restart(TimeSpan.FromDays(7));
-        await Waiting.Until(async () => (await server.Subjects("kari")).Length > 0);
-        Assert.StartsWith("Ledig plass", (await server.Subjects("kari"))[^1], StringComparison.Ordinal);
-        Assert.Equal("offered", await server.State(waiting));
+        await Waiting.Until(async () => (await server.SendMailAndReadSubjects("kari")).Length > 0);
+        Assert.StartsWith("Ledig plass", (await server.SendMailAndReadSubjects("kari"))[^1], StringComparison.Ordinal);
+        Assert.Equal("offered", await server.ReadState(waiting));
 
         server.Clock.Jump(TimeSpan.FromDays(7));
         await server.Wake(activity);
-        await Waiting.Until(async () => await server.State(waiting) == "cancelled");
+        await Waiting.Until(async () => await server.ReadState(waiting) == "cancelled");
     }
 }

@@ -9,8 +9,8 @@ public class RewritingAnEmptiedUpdate
     public async Task the_task_gives_kind_date_and_link_and_the_desk_calls_the_update_removed(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
-        var owner = await server.Gateway.Centre();
-        var invited = await server.Gateway.Centre();
+        var owner = await server.Gateway.CreateCentre();
+        var invited = await server.Gateway.CreateCentre();
         var body = ExampleItems.Update(
             owner,
             "Gunnvor på tur",
@@ -26,7 +26,7 @@ public class RewritingAnEmptiedUpdate
         await server.Restore(TimeSpan.FromHours(3));
 
         const string task = "Sak datert 3.11.2026: det dere rettet";
-        using var editor = await Visitor.For(server.Gateway, owner);
+        using var editor = await Visitor.SignInAt(server.Gateway, owner);
         editor.ShowsNo("Gunnvor");
         await editor.Follow(task);
         await editor.Follow(task);
@@ -43,7 +43,7 @@ public class RewritingAnEmptiedUpdate
         await editor.Open($"/desk/{owner}/saker?vis=trukket");
         Assert.NotNull(editor.Page.QuerySelector($"main a[href*='{id}']"));
 
-        using var invitedEditor = await Visitor.For(server.Gateway, invited);
+        using var invitedEditor = await Visitor.SignInAt(server.Gateway, invited);
         await invitedEditor.Open($"/desk/{invited}/saker/{id}");
         invitedEditor.Shows("Teksten i saken er slettet.");
     }

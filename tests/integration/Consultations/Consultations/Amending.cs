@@ -15,16 +15,16 @@ public class Amending
     [Theory, OnDatabases]
     public async Task an_accepted_amendment_is_merged_with_later_edits_and_a_colliding_one_is_refused(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
-        var there = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
+        var consultation = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
         var (beside, inTheWay, twice) = (
-            await Propose(there, "mer tid", "god tid"),
-            await Propose(there, "støtter", "liker"),
-            await Propose(there, "mer tid", "god tid")
+            await Propose(consultation, "mer tid", "god tid"),
+            await Propose(consultation, "støtter", "liker"),
+            await Propose(consultation, "mer tid", "god tid")
         );
 
-        await there
+        await consultation
             .WriteSection(
                 Does(centres[1]),
                 1,
@@ -33,37 +33,42 @@ public class Amending
                 none
             )
             .Succeeds();
-        var preview = (await there.Amendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
+        var preview = (await consultation.Amendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
         Assert.StartsWith("Vi avviser", preview[0].Text, StringComparison.Ordinal);
-        var outdated = await there.AcceptPreviewedAmendment(Does(centres[0]), beside, version: 1, none);
+        var outdated = await consultation.AcceptPreviewedAmendment(Does(centres[0]), beside, version: 1, none);
         Assert.Equal("verdict.text_changed", outdated.Refusal?.Code);
-        var accepted = (await there.AcceptAmendment(Does(centres[0]), beside, none)).Value!;
+        var accepted = (await consultation.AcceptAmendment(Does(centres[0]), beside, none)).Value!;
 
         Assert.Equal(AmendmentState.Accepted, accepted.Amendment.State);
-        Assert.Equal("Vi avviser forslaget. Vi ber om god tid. Vi takker.\n", await Now(there));
-        var refused = await there.AcceptAmendment(Does(centres[0]), inTheWay, none);
+        Assert.Equal("Vi avviser forslaget. Vi ber om god tid. Vi takker.\n", await Now(consultation));
+        var refused = await consultation.AcceptAmendment(Does(centres[0]), inTheWay, none);
         Assert.Equal("amendment.collides", refused.Refusal?.Code);
-        var collision = (await there.Amendment(Editor(centres[2]), inTheWay, none)).Value!.Collision!;
+        var collision = (await consultation.Amendment(Editor(centres[2]), inTheWay, none)).Value!.Collision!;
         Assert.Equal(("Vi støtter forslaget.", "Vi avviser forslaget."), (collision.Wanted, collision.Now));
-        Assert.Equal("amendment.decided", (await there.AcceptAmendment(Does(centres[0]), beside, none)).Refusal?.Code);
+        Assert.Equal(
+            "amendment.decided",
+            (await consultation.AcceptAmendment(Does(centres[0]), beside, none)).Refusal?.Code
+        );
 
         // Somebody did the same: it is accepted, and the text stays as it is.
         Assert.Equal(
             AmendmentState.Accepted,
-            (await there.AcceptAmendment(Does(centres[0]), twice, none)).Value!.Amendment.State
+            (await consultation.AcceptAmendment(Does(centres[0]), twice, none)).Value!.Amendment.State
         );
-        Assert.Equal(3, (await there.Section(Editor(centres[0]), 1, none)).Value!.Section.Version);
-        Assert.Equal("response.amendments_open", await Signed(there));
-        var rejected = (await there.RejectAmendment(Does(centres[0]), inTheWay, "Det står bedre nå", none)).Value!;
+        Assert.Equal(3, (await consultation.Section(Editor(centres[0]), 1, none)).Value!.Section.Version);
+        Assert.Equal("response.amendments_open", await Signed(consultation));
+        var rejected = (
+            await consultation.RejectAmendment(Does(centres[0]), inTheWay, "Det står bedre nå", none)
+        ).Value!;
         Assert.Equal(
             (AmendmentState.Rejected, "Det står bedre nå\n"),
             (rejected.Amendment.State, rejected.Amendment.Reason)
         );
-        Assert.Null(await Signed(there));
+        Assert.Null(await Signed(consultation));
         Assert.Equal(
             [1, 3],
-            (await there.Amendments(Editor(centres[2]), AmendmentState.Accepted, 0, 10, none)).Value!.Select(it =>
-                it.Id
+            (await consultation.Amendments(Editor(centres[2]), AmendmentState.Accepted, 0, 10, none)).Value!.Select(
+                it => it.Id
             )
         );
     }
@@ -72,47 +77,50 @@ public class Amending
     [Theory, OnDatabases]
     public async Task a_collision_is_reported_only_to_callers_allowed_to_accept_the_amendment(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
-        var there = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
-        var inTheWay = await Propose(there, "støtter", "liker");
+        var consultation = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
+        var inTheWay = await Propose(consultation, "støtter", "liker");
         SectionText narrowed = new("En", Text.Replace("støtter", "avviser", StringComparison.Ordinal), [centres[1]]);
-        await there.WriteSection(Does(centres[0]), 1, 1, narrowed, none).Succeeds();
+        await consultation.WriteSection(Does(centres[0]), 1, 1, narrowed, none).Succeeds();
 
         Assert.Equal(
             "amendment.collides",
-            (await there.AcceptAmendment(Does(centres[1]), inTheWay, none)).Refusal?.Code
+            (await consultation.AcceptAmendment(Does(centres[1]), inTheWay, none)).Refusal?.Code
         );
         Assert.Equal(
             "section.not_contributor",
-            (await there.AcceptAmendment(Does(centres[2]), inTheWay, none)).Refusal?.Code
+            (await consultation.AcceptAmendment(Does(centres[2]), inTheWay, none)).Refusal?.Code
         );
         Command byReader = new(Editor(centres[1]) with { Role = Role.Reader }, "reader", "");
-        Assert.Equal("role.editor_required", (await there.AcceptAmendment(byReader, inTheWay, none)).Refusal?.Code);
-        await there.Abandon(Does(centres[0]), "Ble for sent", none).Succeeds();
+        Assert.Equal(
+            "role.editor_required",
+            (await consultation.AcceptAmendment(byReader, inTheWay, none)).Refusal?.Code
+        );
+        await consultation.Abandon(Does(centres[0]), "Ble for sent", none).Succeeds();
         Assert.Equal(
             "response.not_discussed",
-            (await there.AcceptAmendment(Does(centres[1]), inTheWay, none)).Refusal?.Code
+            (await consultation.AcceptAmendment(Does(centres[1]), inTheWay, none)).Refusal?.Code
         );
     }
 
     [Theory, OnDatabases]
     public async Task two_amendments_give_the_same_text_in_either_order(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         List<string> texts = [];
         foreach (var (id, first, second) in new[] { ("con-aaaaaaaaaaaa", 1, 2), ("con-bbbbbbbbbbbb", 2, 1) })
         {
-            var there = await Begun(silo.Grains, new(id));
-            await Propose(there, "Vi ber", "Vi ber og ber");
-            await Propose(there, "Vi takker", "", insertAtEnd: " mye");
+            var consultation = await Begun(silo.Grains, new(id));
+            await Propose(consultation, "Vi ber", "Vi ber og ber");
+            await Propose(consultation, "Vi takker", "", insertAtEnd: " mye");
             foreach (var one in new[] { first, second })
             {
-                await there.AcceptAmendment(Does(centres[0]), one, none).Succeeds();
+                await consultation.AcceptAmendment(Does(centres[0]), one, none).Succeeds();
             }
 
-            texts.Add(await Now(there));
+            texts.Add(await Now(consultation));
         }
 
         Assert.Equal(texts[0], texts[1]);
@@ -122,14 +130,14 @@ public class Amending
     [Theory, OnDatabases]
     public async Task concurrent_acceptances_apply_an_amendment_once_and_lose_no_edit(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
-        var there = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
-        var amendment = await Propose(there, "mer tid", "god tid");
+        var consultation = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
+        var amendment = await Propose(consultation, "mer tid", "god tid");
         var accepting = Task.WhenAll(
-            Enumerable.Range(0, 6).Select(_ => there.AcceptAmendment(Does(centres[0]), amendment, none))
+            Enumerable.Range(0, 6).Select(_ => consultation.AcceptAmendment(Does(centres[0]), amendment, none))
         );
-        var writing = there.WriteSection(Does(centres[1]), 1, 1, new("En", $"Innledning. {Text}", null), none);
+        var writing = consultation.WriteSection(Does(centres[1]), 1, 1, new("En", $"Innledning. {Text}", null), none);
 
         var outcomes = await accepting;
         var written = (await writing).Succeeded;
@@ -138,33 +146,42 @@ public class Amending
         Assert.All(outcomes.Where(it => !it.Succeeded), it => Assert.Equal("amendment.decided", it.Refusal!.Code));
         Assert.Equal(
             $"{(written ? "Innledning. " : "")}{Text.Replace("mer tid", "god tid", StringComparison.Ordinal)}",
-            await Now(there)
+            await Now(consultation)
         );
     }
 
     [Theory, OnDatabases]
     public async Task comments_form_threads_and_a_resolved_thread_refuses_replies(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
-        var there = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
-        Assert.Equal(1, (await there.Comment(Does(centres[1]), 1, null, "Er vi enige?", none)).Value!.Id);
+        var consultation = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
+        Assert.Equal(1, (await consultation.Comment(Does(centres[1]), 1, null, "Er vi enige?", none)).Value!.Id);
         var again = Does(centres[2]);
-        var answer = (await there.Comment(again, 1, 1, "Ja.", none)).Value!;
+        var answer = (await consultation.Comment(again, 1, 1, "Ja.", none)).Value!;
         Assert.Equal((2, (int?)1, "Ja.\n"), (answer.Id, answer.Thread, answer.Text));
-        Assert.Equal(2, (await there.Comment(again, 1, 1, "Ja.", none)).Value!.Id);
+        Assert.Equal(2, (await consultation.Comment(again, 1, 1, "Ja.", none)).Value!.Id);
         Assert.Equal(
             "comment.no_open_thread",
-            (await there.Comment(Does(centres[2]), 1, 2, "Svar på svar", none)).Refusal?.Code
+            (await consultation.Comment(Does(centres[2]), 1, 2, "Svar på svar", none)).Refusal?.Code
         );
-        Assert.Equal("comment.not_found", (await there.Comment(Does(centres[2]), 1, 7, "Hvor?", none)).Refusal?.Code);
-        Assert.NotNull((await there.ResolveThread(Does(centres[0]), 1, none)).Value!.Resolved);
+        Assert.Equal(
+            "comment.not_found",
+            (await consultation.Comment(Does(centres[2]), 1, 7, "Hvor?", none)).Refusal?.Code
+        );
+        Assert.NotNull((await consultation.ResolveThread(Does(centres[0]), 1, none)).Value!.Resolved);
         Assert.Equal(
             "comment.no_open_thread",
-            (await there.Comment(Does(centres[2]), 1, 1, "For sent", none)).Refusal?.Code
+            (await consultation.Comment(Does(centres[2]), 1, 1, "For sent", none)).Refusal?.Code
         );
-        Assert.Equal("comment.no_open_thread", (await there.ResolveThread(Does(centres[0]), 1, none)).Refusal?.Code);
-        Assert.Equal([1, 2], (await there.Comments(Editor(centres[0]), 1, 0, 10, none)).Value!.Select(it => it.Id));
+        Assert.Equal(
+            "comment.no_open_thread",
+            (await consultation.ResolveThread(Does(centres[0]), 1, none)).Refusal?.Code
+        );
+        Assert.Equal(
+            [1, 2],
+            (await consultation.Comments(Editor(centres[0]), 1, 0, 10, none)).Value!.Select(it => it.Id)
+        );
     }
 
     private static async Task<IConsultationGrain> Begun(IGrainFactory grains, ConsultationId id)
@@ -182,16 +199,16 @@ public class Amending
                 .Succeeds();
         }
 
-        var there = grains.Consultation(id);
+        var consultation = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
-        await there
+        await consultation
             .Discover(
                 Does(centres[0]),
                 new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none
             )
             .Succeeds();
-        await there.Open(Does(centres[0]), none).Succeeds();
+        await consultation.Open(Does(centres[0]), none).Succeeds();
         NewResponse response = new(
             centres[0],
             [.. centres],
@@ -200,13 +217,13 @@ public class Amending
             false,
             [new("En", Text, null)]
         );
-        await there.BeginResponse(Does(centres[0]), response, none).Succeeds();
-        return there;
+        await consultation.BeginResponse(Does(centres[0]), response, none).Succeeds();
+        return consultation;
     }
 
     /// <summary>Suggests to put something in the place of words of the first version, or after them.</summary>
     private static async Task<int> Propose(
-        IConsultationGrain there,
+        IConsultationGrain consultation,
         string words,
         string instead,
         string? insertAtEnd = null
@@ -216,19 +233,20 @@ public class Amending
         ProposedAmendment amendment = insertAtEnd is null
             ? new(1, from, from + words.Length, instead)
             : new(1, from + words.Length, from + words.Length, insertAtEnd);
-        var outcome = await there.Propose(Does(centres[2]), 1, amendment, none);
+        var outcome = await consultation.Propose(Does(centres[2]), 1, amendment, none);
         Assert.True(outcome.Succeeded, outcome.Refusal?.Code);
         return outcome.Value.Amendment.Id;
     }
 
-    private static async Task<string> Now(IConsultationGrain there) =>
-        (await there.Section(Editor(centres[0]), 1, none)).Value!.Text;
+    private static async Task<string> Now(IConsultationGrain consultation) =>
+        (await consultation.Section(Editor(centres[0]), 1, none)).Value!.Text;
 
-    private static async Task<string?> Signed(IConsultationGrain there)
+    private static async Task<string?> Signed(IConsultationGrain consultation)
     {
-        await there.Freeze(Does(centres[0]), none);
-        return (await there.BeginSigning(Does(centres[0]), none)).Refusal?.Code;
+        await consultation.Freeze(Does(centres[0]), none);
+        return (await consultation.BeginSigning(Does(centres[0]), none)).Refusal?.Code;
     }
 
-    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId organisation) =>
+        new(Leader(organisation), Guid.NewGuid().ToString(), "");
 }

@@ -6,15 +6,15 @@ public class AnsweringTogether(RunningGateway gateway)
     [Fact]
     public async Task an_unsubmitted_response_is_invisible_to_the_public_and_other_centres()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (lead, stranger) = (
-            await gateway.KeyFor(owner, "leader"),
-            await gateway.KeyFor(await gateway.Centre(), "leader")
+            await gateway.IssueKeyFor(owner, "leader"),
+            await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader")
         );
-        var there = await Found(lead, owner);
+        var path = await Found(lead, owner);
         string[] pages =
         [
-            there,
+            path,
             "/v1/consultations",
             $"/v1/consultations?centre={owner}",
             $"/v1/consultations?centre={other}",
@@ -24,13 +24,13 @@ public class AnsweringTogether(RunningGateway gateway)
         ];
         var before = await Seen(pages, gateway.Public, stranger);
 
-        await Begin(lead, there, owner, other, hides: false);
-        var mine = await gateway.KeyFor(other, "leader");
-        await Judge(mine, there, other, "sign");
+        await Begin(lead, path, owner, other, hides: false);
+        var mine = await gateway.IssueKeyFor(other, "leader");
+        await Judge(mine, path, other, "sign");
 
         Assert.Equal(before, await Seen(pages, gateway.Public, stranger));
         Assert.Contains(
-            there[^20..],
+            path[^20..],
             (await mine.Get($"/v1/consultations?centre={other}")).Json.GetRawText(),
             StringComparison.Ordinal
         );
@@ -48,18 +48,18 @@ public class AnsweringTogether(RunningGateway gateway)
             }
         )
         {
-            await stranger.Get($"{there}/response{address}").IsProblem(404, "response.not_found");
+            await stranger.Get($"{path}/response{address}").IsProblem(404, "response.not_found");
         }
 
         await stranger
-            .Put($"{there}/response/sections/1", new { title = "t", text = "x" }, ("If-Match", "\"1\""))
+            .Put($"{path}/response/sections/1", new { title = "t", text = "x" }, ("If-Match", "\"1\""))
             .IsProblem(404, "response.not_found");
         await stranger
-            .Post($"{there}/response/sections/1/comments", new { text = "x" })
+            .Post($"{path}/response/sections/1/comments", new { text = "x" })
             .IsProblem(404, "response.not_found");
         await stranger
             .Post(
-                $"{there}/response/sections/1/amendments",
+                $"{path}/response/sections/1/amendments",
                 new
                 {
                     basedOn = 1,
@@ -69,10 +69,10 @@ public class AnsweringTogether(RunningGateway gateway)
                 }
             )
             .IsProblem(404, "response.not_found");
-        await stranger.Post($"{there}/response/freeze", null).IsProblem(404, "response.not_found");
+        await stranger.Post($"{path}/response/freeze", null).IsProblem(404, "response.not_found");
         await stranger
             .Post(
-                $"{there}/response",
+                $"{path}/response",
                 new
                 {
                     lead = owner,
@@ -81,19 +81,19 @@ public class AnsweringTogether(RunningGateway gateway)
                 }
             )
             .IsProblem(403, "consultation.not_owner");
-        Assert.Empty((await stranger.Get($"/v1/audit?stream=consultation/{there.Split('/')[^1]}")).Items);
+        Assert.Empty((await stranger.Get($"/v1/audit?stream=consultation/{path.Split('/')[^1]}")).Items);
     }
 
     [Fact]
     public async Task hidden_verdicts_are_revealed_only_after_all_parties_have_answered()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        var (lead, mine) = (await gateway.KeyFor(owner, "leader"), await gateway.KeyFor(other, "leader"));
-        var there = await Found(lead, owner);
-        await Begin(lead, there, owner, other, hides: true);
-        await Judge(mine, there, other, "abstain");
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var (lead, mine) = (await gateway.IssueKeyFor(owner, "leader"), await gateway.IssueKeyFor(other, "leader"));
+        var path = await Found(lead, owner);
+        await Begin(lead, path, owner, other, hides: true);
+        await Judge(mine, path, other, "abstain");
 
-        var seen = (await lead.Get($"{there}/response")).Json;
+        var seen = (await lead.Get($"{path}/response")).Json;
         var hidden = seen.GetProperty("verdicts")
             .EnumerateArray()
             .Single(it => it.GetProperty("centre").GetString() == other);
@@ -101,58 +101,58 @@ public class AnsweringTogether(RunningGateway gateway)
         Assert.Equal(System.Text.Json.JsonValueKind.Null, hidden.GetProperty("verdict").ValueKind);
         Assert.Equal(
             System.Text.Json.JsonValueKind.Null,
-            (await lead.Get(there)).Json.GetProperty("forecast").GetProperty("signed").ValueKind
+            (await lead.Get(path)).Json.GetProperty("forecast").GetProperty("signed").ValueKind
         );
         Assert.DoesNotContain(
             "abstain",
-            (await lead.Get($"/v1/audit?stream=consultation/{there.Split('/')[^1]}&limit=100")).Json.GetRawText(),
+            (await lead.Get($"/v1/audit?stream=consultation/{path.Split('/')[^1]}&limit=100")).Json.GetRawText(),
             StringComparison.Ordinal
         );
-        Assert.Contains("abstain", (await mine.Get($"{there}/response")).Json.GetRawText(), StringComparison.Ordinal);
+        Assert.Contains("abstain", (await mine.Get($"{path}/response")).Json.GetRawText(), StringComparison.Ordinal);
 
         // What is found in hidden words is hidden too, and that somebody looked at it.
-        var person = await gateway.PersonFor(other, "leader");
+        var person = await gateway.CreatePersonFor(other, "leader");
         Assert.Equal(
             200,
             (
                 await person.Put(
-                    $"{there}/response/verdicts/{other}",
+                    $"{path}/response/verdicts/{other}",
                     new { verdict = "dissent", text = "Ring 22 33 44 55." }
                 )
             ).Status
         );
-        Assert.Empty((await lead.Get($"{there}/response/findings")).Items);
-        Assert.Equal(0, (await lead.Get($"{there}/response")).Json.GetProperty("openFindings").GetInt32());
+        Assert.Empty((await lead.Get($"{path}/response/findings")).Items);
+        Assert.Equal(0, (await lead.Get($"{path}/response")).Json.GetProperty("openFindings").GetInt32());
         var finding = Assert
-            .Single((await person.Get($"{there}/response/findings")).Items)
+            .Single((await person.Get($"{path}/response/findings")).Items)
             .GetProperty("id")
             .GetString()!;
-        await (await gateway.PersonFor(owner, "leader"))
-            .Post($"{there}/response/findings/{finding}/confirm", null)
+        await (await gateway.CreatePersonFor(owner, "leader"))
+            .Post($"{path}/response/findings/{finding}/confirm", null)
             .IsProblem(404, "finding.not_found");
-        Assert.Equal(200, (await person.Post($"{there}/response/findings/{finding}/confirm", null)).Status);
+        Assert.Equal(200, (await person.Post($"{path}/response/findings/{finding}/confirm", null)).Status);
         var audit = (
-            await lead.Get($"/v1/audit?stream=consultation/{there.Split('/')[^1]}&limit=100")
+            await lead.Get($"/v1/audit?stream=consultation/{path.Split('/')[^1]}&limit=100")
         ).Json.GetRawText();
         Assert.DoesNotContain("fnd-", audit, StringComparison.Ordinal);
         Assert.DoesNotContain("telephone", audit, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("finding_confirmed", audit, StringComparison.Ordinal);
-        await Judge(mine, there, other, "abstain");
+        await Judge(mine, path, other, "abstain");
 
-        await Judge(lead, there, owner, "sign");
-        Assert.Contains("abstain", (await lead.Get($"{there}/response")).Json.GetRawText(), StringComparison.Ordinal);
+        await Judge(lead, path, owner, "sign");
+        Assert.Contains("abstain", (await lead.Get($"{path}/response")).Json.GetRawText(), StringComparison.Ordinal);
     }
 
     private static async Task<string> Found(Client by, string owner)
     {
         var found = await by.Post("/v1/consultations", ExampleItems.Consultation(owner));
         Assert.Equal(201, found.Status);
-        var there = $"/v1/consultations/{found.Text("id")}";
-        Assert.Equal(200, (await by.Post($"{there}/open", null)).Status);
-        return there;
+        var path = $"/v1/consultations/{found.Text("id")}";
+        Assert.Equal(200, (await by.Post($"{path}/open", null)).Status);
+        return path;
     }
 
-    private static async Task Begin(Client by, string there, string owner, string other, bool hides)
+    private static async Task Begin(Client by, string path, string owner, string other, bool hides)
     {
         object[] sections = [new { title = "En", text = "Vi støtter det." }];
         var response = new
@@ -163,19 +163,19 @@ public class AnsweringTogether(RunningGateway gateway)
             hidesVerdicts = hides,
             sections,
         };
-        Assert.Equal(201, (await by.Post($"{there}/response", response)).Status);
-        Assert.Equal(200, (await by.Post($"{there}/response/freeze", null)).Status);
-        Assert.Equal(200, (await by.Post($"{there}/response/signing", null)).Status);
+        Assert.Equal(201, (await by.Post($"{path}/response", response)).Status);
+        Assert.Equal(200, (await by.Post($"{path}/response/freeze", null)).Status);
+        Assert.Equal(200, (await by.Post($"{path}/response/signing", null)).Status);
     }
 
-    private static async Task Judge(Client by, string there, string centre, string verdict)
+    private static async Task Judge(Client by, string path, string centre, string verdict)
     {
-        var section = (await by.Get($"{there}/response/sections/1")).Text("hash");
+        var section = (await by.Get($"{path}/response/sections/1")).Text("hash");
         Assert.Equal(
             200,
             (
                 await by.Put(
-                    $"{there}/response/verdicts/{centre}",
+                    $"{path}/response/verdicts/{centre}",
                     new { verdict, read = new[] { new { section = 1, hash = section } } }
                 )
             ).Status

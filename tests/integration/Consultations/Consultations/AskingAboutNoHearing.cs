@@ -7,10 +7,10 @@ public class AskingAboutNoHearing(RunningGateway gateway)
     [Fact]
     public async Task signing_or_commenting_on_an_unknown_consultation_gets_404()
     {
-        const string response = "/v1/consultations/con-k3v9x2m7q4w9/response";
-        await gateway.Operator.Post($"{response}/signing", null).IsProblem(404, "response.not_found");
+        const string responsePath = "/v1/consultations/con-k3v9x2m7q4w9/response";
+        await gateway.Operator.Post($"{responsePath}/signing", null).IsProblem(404, "response.not_found");
         await gateway
-            .Operator.Post($"{response}/sections/1/comments", new { text = "Hei" })
+            .Operator.Post($"{responsePath}/sections/1/comments", new { text = "Hei" })
             .IsProblem(404, "response.not_found");
     }
 }

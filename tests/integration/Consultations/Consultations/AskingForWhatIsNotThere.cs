@@ -17,21 +17,21 @@ public class AskingForWhatIsNotThere
         DatabaseKind kind
     )
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         var nowhere = silo.Grains.Consultation(new("con-nnnnnnnnnnnn"));
         Assert.Equal("consultation.not_found", Code(await nowhere.Get(Caller.System, none)));
         Assert.Equal("consultation.not_found", Code(await nowhere.Response(Caller.System, none)));
         Assert.Equal(
             "consultation.not_found",
-            Code(await nowhere.WriteSection(Does(Kbt), 1, 0, new("En", "Tekst.", null), none))
+            Code(await nowhere.WriteSection(CommandBy(Kbt), 1, 0, new("En", "Tekst.", null), none))
         );
 
-        var there = await Begun(silo, id, false);
-        var before = Done(await there.Response(Leader(Kbt), none)).Version;
+        var consultation = await Begun(silo, id, false);
+        var before = AssertSucceeded(await consultation.Response(Leader(Kbt), none)).Version;
         Assert.Equal(
             "consultation.exists",
-            Code(await there.Discover(Does(Kbt), Found with { Deadline = new(InTime(), null) }, none))
+            Code(await consultation.Discover(CommandBy(Kbt), Found with { Deadline = new(InTime(), null) }, none))
         );
         Assert.Equal(
             "consultation.not_a_centre",
@@ -47,19 +47,22 @@ public class AskingForWhatIsNotThere
                 )
             )
         );
-        Assert.Equal("section.not_found", Code(await there.Section(Leader(Kbt), 2, none)));
-        Assert.Equal("section.no_version", Code(await there.SectionAt(Leader(Kbt), 1, 2, none)));
-        Assert.Equal("section.no_version", Code(await there.SectionDifference(Leader(Kbt), 1, 1, 2, none)));
-        Assert.Equal("section.no_version", Code(await there.Propose(Does(Varres), 1, new(2, 0, 1, "N"), none)));
-        Assert.Equal("comment.no_text", Code(await there.Comment(Does(Varres), 1, null, " ", none)));
-        Assert.Equal("amendment.not_found", Code(await there.Amendment(Leader(Kbt), 1, none)));
-        Assert.Equal("amendment.not_found", Code(await there.AcceptAmendment(Does(Kbt), 1, none)));
-        Assert.Equal("amendment.not_found", Code(await there.RejectAmendment(Does(Kbt), 1, "Nei", none)));
+        Assert.Equal("section.not_found", Code(await consultation.Section(Leader(Kbt), 2, none)));
+        Assert.Equal("section.no_version", Code(await consultation.SectionAt(Leader(Kbt), 1, 2, none)));
+        Assert.Equal("section.no_version", Code(await consultation.SectionDifference(Leader(Kbt), 1, 1, 2, none)));
+        Assert.Equal(
+            "section.no_version",
+            Code(await consultation.Propose(CommandBy(Varres), 1, new(2, 0, 1, "N"), none))
+        );
+        Assert.Equal("comment.no_text", Code(await consultation.Comment(CommandBy(Varres), 1, null, " ", none)));
+        Assert.Equal("amendment.not_found", Code(await consultation.Amendment(Leader(Kbt), 1, none)));
+        Assert.Equal("amendment.not_found", Code(await consultation.AcceptAmendment(CommandBy(Kbt), 1, none)));
+        Assert.Equal("amendment.not_found", Code(await consultation.RejectAmendment(CommandBy(Kbt), 1, "Nei", none)));
         Assert.Equal(
             "submission.nothing_asked",
             Code(
-                await there.RecordOutcome(
-                    Does(Kbt),
+                await consultation.RecordOutcome(
+                    CommandBy(Kbt),
                     null,
                     [new("Det", OutcomeOfPoint.Adopted, null), new(" ", OutcomeOfPoint.Partly, null)],
                     none
@@ -68,9 +71,11 @@ public class AskingForWhatIsNotThere
         );
         Assert.Equal(
             "submission.not_found",
-            Code(await there.RecordOutcome(Does(Kbt), null, [new("Det", OutcomeOfPoint.Adopted, null)], none))
+            Code(
+                await consultation.RecordOutcome(CommandBy(Kbt), null, [new("Det", OutcomeOfPoint.Adopted, null)], none)
+            )
         );
-        Assert.Equal(before, Done(await there.Response(Leader(Kbt), none)).Version);
+        Assert.Equal(before, AssertSucceeded(await consultation.Response(Leader(Kbt), none)).Version);
         Assert.Equal("consultation.not_found", Code(await nowhere.Get(Caller.System, none)));
     }
 
@@ -78,26 +83,32 @@ public class AskingForWhatIsNotThere
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_hidden_verdict_is_refused_like_a_missing_verdict(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         var (shown, hidden) = (await Begun(silo, id, false), await Begun(silo, new("con-bbbbbbbbbbbb"), true));
-        foreach (var there in new[] { shown, hidden })
+        foreach (var consultation in new[] { shown, hidden })
         {
-            await there.BeginSigning(Kbt);
-            await there.Says(Varres);
-            Assert.Equal("verdict.not_found", Code(await there.DifferenceSinceVerdict(Leader(Kbt), Bikuben, none)));
-            Assert.Equal("verdict.not_found", Code(await there.DifferenceSinceVerdict(Leader(Kbt), Sagatun, none)));
-            Assert.Empty(Done(await there.DifferenceSinceVerdict(Leader(Varres), Varres, none)));
+            await consultation.BeginSigning(Kbt);
+            await consultation.GiveVerdict(Varres);
+            Assert.Equal(
+                "verdict.not_found",
+                Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Bikuben, none))
+            );
+            Assert.Equal(
+                "verdict.not_found",
+                Code(await consultation.DifferenceSinceVerdict(Leader(Kbt), Sagatun, none))
+            );
+            Assert.Empty(AssertSucceeded(await consultation.DifferenceSinceVerdict(Leader(Varres), Varres, none)));
         }
 
-        Assert.Empty(Done(await shown.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
+        Assert.Empty(AssertSucceeded(await shown.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
         Assert.Equal("verdict.not_found", Code(await hidden.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
     }
 
-    private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId which, bool hides) =>
+    private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId consultationId, bool hides) =>
         Begin(
             silo.Grains,
-            which,
+            consultationId,
             InTime(),
             new(Kbt, [Kbt, Varres, Bikuben], "nb", TwoOfThree, hides, [new("En", "Vi støtter forslaget.", null)])
         );

@@ -17,7 +17,7 @@ public class AtOnce
     [Theory, OnDatabases]
     public async Task concurrent_edits_of_one_section_lose_no_edit(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         string text;
         await using (var silo = await SiloHost.Start(database))
         {
@@ -45,7 +45,7 @@ public class AtOnce
     [Theory, OnDatabases]
     public async Task an_outdated_section_edit_is_refused_with_the_difference(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains);
         var grain = silo.Grains.Consultation(id);
@@ -66,7 +66,7 @@ public class AtOnce
     [Theory, OnDatabases]
     public async Task only_the_centre_whose_signature_lapsed_is_notified(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains);
         var grain = silo.Grains.Consultation(id);
@@ -155,7 +155,8 @@ public class AtOnce
         return refused;
     }
 
-    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId organisation) =>
+        new(Leader(organisation), Guid.NewGuid().ToString(), "");
 
     private static Command ByOperator() => new(Caller.System, Guid.NewGuid().ToString(), "");
 }

@@ -19,44 +19,44 @@ internal static class InASilo
         foreach (var centre in response.Centres)
         {
             Command byOperator = new(Caller.System, $"centre-{centre}", "");
-            Done(
+            AssertSucceeded(
                 await grains
                     .Centre(centre)
                     .Put(byOperator, new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null), none)
             );
         }
 
-        var there = grains.Consultation(id);
-        Done(
-            await there.Discover(
-                Does(response.Lead),
+        var consultation = grains.Consultation(id);
+        AssertSucceeded(
+            await consultation.Discover(
+                CommandBy(response.Lead),
                 new(response.Lead, Example.Profile, new(deadline, null), PlanRule.Usual),
                 none
             )
         );
-        Done(await there.Open(Does(response.Lead), none));
-        Done(await there.BeginResponse(Does(response.Lead), response, none));
-        return there;
+        AssertSucceeded(await consultation.Open(CommandBy(response.Lead), none));
+        AssertSucceeded(await consultation.BeginResponse(CommandBy(response.Lead), response, none));
+        return consultation;
     }
 
-    public static async Task BeginSigning(this IConsultationGrain there, OrganisationId lead)
+    public static async Task BeginSigning(this IConsultationGrain consultation, OrganisationId lead)
     {
-        await there.Freeze(Does(lead), none);
-        Done(await there.BeginSigning(Does(lead), none));
+        await consultation.Freeze(CommandBy(lead), none);
+        AssertSucceeded(await consultation.BeginSigning(CommandBy(lead), none));
     }
 
     /// <summary>A centre says something about the text as it is.</summary>
-    public static async Task Says(
-        this IConsultationGrain there,
+    public static async Task GiveVerdict(
+        this IConsultationGrain consultation,
         OrganisationId centre,
         Verdict verdict = Verdict.Sign,
         string? text = null
     )
     {
-        var sections = Done(await there.Response(Example.Leader(centre), none)).Sections;
-        Done(
-            await there.Judge(
-                Does(centre),
+        var sections = AssertSucceeded(await consultation.Response(Example.Leader(centre), none)).Sections;
+        AssertSucceeded(
+            await consultation.Judge(
+                CommandBy(centre),
                 centre,
                 new(verdict, [], text, [.. sections.Select(it => new ReadSection(it.Number, it.Hash))]),
                 none
@@ -64,9 +64,10 @@ internal static class InASilo
         );
     }
 
-    public static Command Does(OrganisationId of) => new(Example.Leader(of), Guid.NewGuid().ToString(), "");
+    public static Command CommandBy(OrganisationId organisation) =>
+        new(Example.Leader(organisation), Guid.NewGuid().ToString(), "");
 
-    public static T Done<T>(Outcome<T> outcome)
+    public static T AssertSucceeded<T>(Outcome<T> outcome)
     {
         Assert.Null(outcome.Refusal?.Code);
         return outcome.Value!;

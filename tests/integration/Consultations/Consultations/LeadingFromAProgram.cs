@@ -11,20 +11,20 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 {
     private const string Draft = "Vi støtter forslaget.";
 
-    private string leadId = "";
-    private string partyId = "";
-    private string consultation = "";
-    private Client lead = null!;
-    private Client party = null!;
+    private string _leadId = "";
+    private string _partyId = "";
+    private string _consultation = "";
+    private Client _lead = null!;
+    private Client _party = null!;
 
-    private string Response => $"{consultation}/response";
+    private string Response => $"{_consultation}/response";
 
     public async Task InitializeAsync()
     {
-        leadId = await gateway.Centre();
-        partyId = await gateway.Centre();
-        lead = await gateway.KeyFor(leadId, "leader");
-        party = await gateway.KeyFor(partyId, "leader");
+        _leadId = await gateway.CreateCentre();
+        _partyId = await gateway.CreateCentre();
+        _lead = await gateway.IssueKeyFor(_leadId, "leader");
+        _party = await gateway.IssueKeyFor(_partyId, "leader");
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -41,18 +41,18 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         var begun = await Begin(Draft).IsStatus(201);
 
         Assert.Equal("signing", begun.Text("state"));
-        Assert.Equal("open", (await lead.Get(consultation)).Text("state"));
+        Assert.Equal("open", (await _lead.Get(_consultation)).Text("state"));
         Assert.Equal(["response.signature"], await TasksOfParty());
         Assert.Contains("putSection", Allowed(begun));
         Assert.DoesNotContain("submitResponse", Allowed(begun));
         Assert.Equal(
             ["writeComment", "proposeAmendment", "putVerdict", "leaveResponse"],
-            Allowed(await party.Get(Response))
+            Allowed(await _party.Get(Response))
         );
 
-        var onlyReads = await gateway.KeyFor(leadId, "leader", "responses.read");
+        var onlyReads = await gateway.IssueKeyFor(_leadId, "leader", "responses.read");
         Assert.Empty(Allowed(await onlyReads.Get(Response)));
-        Assert.Contains("submitResponse", Allowed(await Answer(lead, leadId, "sign")));
+        Assert.Contains("submitResponse", Allowed(await Answer(_lead, _leadId, "sign")));
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     {
         await Begin(Draft, hidesVerdicts: true).IsProblem(422, "response.verdicts_cannot_be_hidden");
 
-        Assert.Equal("discovered", (await lead.Get(consultation)).Text("state"));
+        Assert.Equal("discovered", (await _lead.Get(_consultation)).Text("state"));
     }
 
     [Theory]
@@ -72,15 +72,15 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         var begun = await Begin(text).IsStatus(201);
         Assert.Equal("drafting", begun.Text("state"));
         Assert.DoesNotContain("beginSigning", Allowed(begun));
-        await lead.Post($"{Response}/signing", null).IsProblem(409, "response.findings_open");
+        await _lead.Post($"{Response}/signing", null).IsProblem(409, "response.findings_open");
 
-        var finding = Assert.Single((await lead.Get($"{Response}/findings")).Items).GetProperty("id");
-        var person = await gateway.PersonFor(leadId, "editor");
+        var finding = Assert.Single((await _lead.Get($"{Response}/findings")).Items).GetProperty("id");
+        var person = await gateway.CreatePersonFor(_leadId, "editor");
         await person.Post($"{Response}/findings/{finding}/confirm", null).IsStatus(200);
         Assert.Empty(await TasksOfParty());
-        Assert.Contains("beginSigning", Allowed(await lead.Get(Response)));
+        Assert.Contains("beginSigning", Allowed(await _lead.Get(Response)));
 
-        await lead.Post($"{Response}/signing", null).IsStatus(200);
+        await _lead.Post($"{Response}/signing", null).IsStatus(200);
         Assert.Equal(["response.signature"], await TasksOfParty());
     }
 
@@ -88,18 +88,18 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     public async Task a_correction_with_new_personal_data_gets_409_and_the_error_points_to_the_desk()
     {
         await Begin(Draft);
-        var section = $"{Response}/sections/1";
-        var before = await lead.Get(section);
+        var sectionPath = $"{Response}/sections/1";
+        var before = await _lead.Get(sectionPath);
 
-        var refused = await lead.Put(
-            section,
+        var refused = await _lead.Put(
+            sectionPath,
             new { title = "Svar", text = "Ring 22 33 44 55." },
             ("If-Match", before.Header("ETag")!)
         );
 
         refused.IsProblem(409, "response.findings_open");
         Assert.Contains("at the desk", refused.Text("detail"), StringComparison.Ordinal);
-        Assert.Equal(before.Text("hash"), (await lead.Get(section)).Text("hash"));
+        Assert.Equal(before.Text("hash"), (await _lead.Get(sectionPath)).Text("hash"));
     }
 
     [Theory]
@@ -118,12 +118,12 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     {
         const string statement = "Fristen er for kort";
         await Begin(Draft, kind);
-        await Answer(lead, leadId, "sign");
-        await Answer(party, partyId, verdict, statement, except);
-        await lead.Post($"{Response}/submit", new { channel = "post", format = "html" }).IsStatus(201);
+        await Answer(_lead, _leadId, "sign");
+        await Answer(_party, _partyId, verdict, statement, except);
+        await _lead.Post($"{Response}/submit", new { channel = "post", format = "html" }).IsStatus(201);
 
-        Assert.Equal(isPrinted, await Shows($"{consultation}/submission/file", statement));
-        Assert.Equal(isPrinted, await Shows($"{consultation}/submission", statement));
+        Assert.Equal(isPrinted, await Shows($"{_consultation}/submission/file", statement));
+        Assert.Equal(isPrinted, await Shows($"{_consultation}/submission", statement));
         foreach (
             var path in new[]
             {
@@ -134,38 +134,39 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
             }
         )
         {
-            var list = $"{path}?centre={leadId}&kind={kind}";
+            var list = $"{path}?centre={_leadId}&kind={kind}";
             Assert.Equal(verdict == "sign-except", await Shows(list, "(med forbehold) har"));
             Assert.False(await Shows(list, statement));
         }
 
-        await lead.Post(
+        await _lead
+            .Post(
                 $"{Response}/redactions",
                 new
                 {
                     part = "verdict",
-                    centre = partyId,
+                    centre = _partyId,
                     reason = "Et navn",
                 }
             )
             .IsStatus(200);
-        Assert.False(await Shows($"{consultation}/submission", "\"text\""));
+        Assert.False(await Shows($"{_consultation}/submission", "\"text\""));
     }
 
     private async Task<Reply> Begin(string text, string kind = "response", bool hidesVerdicts = false)
     {
-        var registered = await lead.Post(
+        var registered = await _lead.Post(
             "/v1/consultations",
-            ExampleItems.Consultation(leadId, "Ny lov", kind, deadline: "2099-03-01T23:59")
+            ExampleItems.Consultation(_leadId, "Ny lov", kind, deadline: "2099-03-01T23:59")
         );
-        consultation = registered.IsStatus(201).Header("Location")!;
+        _consultation = registered.IsStatus(201).Header("Location")!;
         var sections = new[] { new { title = "Svar", text }, new { title = "Til slutt", text = "Takk." } };
-        return await lead.Post(
+        return await _lead.Post(
             Response,
             new
             {
-                lead = leadId,
-                centres = new[] { partyId },
+                lead = _leadId,
+                centres = new[] { _partyId },
                 leadFinishes = true,
                 hidesVerdicts,
                 sections,
@@ -199,7 +200,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 
     private async Task<IEnumerable<string>> TasksOfParty()
     {
-        var tasks = (await party.Get($"/v1/centres/{partyId}/waiting")).Items;
+        var tasks = (await _party.Get($"/v1/centres/{_partyId}/waiting")).Items;
         return tasks
             .Select(it => $"{it.GetProperty("type")}")
             .Where(it => it.StartsWith("response.", StringComparison.Ordinal));

@@ -31,7 +31,7 @@ public class ManyCentresAtOnce
         for (; tried < trials || (!EnoughHappened() && tried < 10 * trials); tried++) // chance may leave one without a signature
         {
             var seed = Trials.Seed + tried;
-            await using var database = await Databases.Fresh(kind);
+            await using var database = await Databases.CreateWithSchema(kind);
             await using var silo = await SiloHost.Start(database);
             await Begin(silo.Grains);
             var written = new ConcurrentBag<SectionView>();
@@ -55,7 +55,7 @@ public class ManyCentresAtOnce
                     .Select(it => $"{it.Section}")
             );
             Assert.Equal(model.Sections, submission.Sections.Select(it => it.Hash));
-            await IsWhatWasSigned(silo.Grains);
+            await AssertFileMatchesSignedText(silo.Grains);
             commands += journal.Length;
         }
 
@@ -77,27 +77,27 @@ public class ManyCentresAtOnce
         ConcurrentDictionary<string, int> done
     )
     {
-        var there = grains.Consultation(id);
+        var consultation = grains.Consultation(id);
         for (var i = 0; i < Steps; i++)
         {
             var by = Leader(centres[random.Next(centres.Length)]);
-            var now = (await there.Response(by, none)).Value!;
+            var now = (await consultation.Response(by, none)).Value!;
             var section = now.Sections[random.Next(now.Sections.Length)];
             var (what, refusal) = (now.State, random.Next(12)) switch
             {
                 (ResponseState.Signing or ResponseState.Ready, < 8) => (
                     "sign",
-                    (await there.Judge(Does(by), by.Organisation!.Value, Signs(now), none)).Refusal
+                    (await consultation.Judge(Does(by), by.Organisation!.Value, Signs(now), none)).Refusal
                 ),
                 (not ResponseState.Drafting, 8) => (
                     "reopen",
-                    (await there.Reopen(Does(Leader(centres[0])), "Nytt", none)).Refusal
+                    (await consultation.Reopen(Does(Leader(centres[0])), "Nytt", none)).Refusal
                 ),
-                (ResponseState.Frozen, < 3) => ("signing", await BeginSigning(there)),
+                (ResponseState.Frozen, < 3) => ("signing", await BeginSigning(consultation)),
                 (_, 9) => (
                     "move",
                     (
-                        await there.Change(
+                        await consultation.Change(
                             Does(Leader(centres[0])),
                             null,
                             new(
@@ -113,11 +113,11 @@ public class ManyCentresAtOnce
                         )
                     ).Refusal
                 ),
-                (_, 10) => ("freeze", (await there.Freeze(Does(Leader(centres[0])), none)).Refusal),
+                (_, 10) => ("freeze", (await consultation.Freeze(Does(Leader(centres[0])), none)).Refusal),
                 (_, 3 or 4) => (
                     "propose",
                     (
-                        await there.Propose(
+                        await consultation.Propose(
                             Does(by),
                             section.Number,
                             new(section.Version, 0, random.Next(8), $"Nytt {writer}-{i}"),
@@ -125,8 +125,11 @@ public class ManyCentresAtOnce
                         )
                     ).Refusal
                 ),
-                (_, 5 or 6) => ("accept", (await there.AcceptAmendment(Does(by), await Open(there), none)).Refusal),
-                _ => ("write", await Write(there, by, section, $"Setning {writer}-{i} om noe.", written)),
+                (_, 5 or 6) => (
+                    "accept",
+                    (await consultation.AcceptAmendment(Does(by), await Open(consultation), none)).Refusal
+                ),
+                _ => ("write", await Write(consultation, by, section, $"Setning {writer}-{i} om noe.", written)),
             };
             if (refusal is null)
             {
@@ -136,14 +139,14 @@ public class ManyCentresAtOnce
     }
 
     private static async Task<Refusal?> Write(
-        IConsultationGrain there,
+        IConsultationGrain consultation,
         Caller by,
         SectionSummary section,
         string text,
         ConcurrentBag<SectionView> written
     )
     {
-        var outcome = await there.WriteSection(
+        var outcome = await consultation.WriteSection(
             Does(by),
             section.Number,
             section.Version,
@@ -160,36 +163,43 @@ public class ManyCentresAtOnce
     }
 
     /// <summary>The amendment that was proposed last, which somebody else may decide meanwhile.</summary>
-    private static async Task<int> Open(IConsultationGrain there) =>
-        (await there.Amendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value is [.., var last]
+    private static async Task<int> Open(IConsultationGrain consultation) =>
+        (await consultation.Amendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value is [.., var last]
             ? last.Id
             : 1;
 
     /// <summary>What is proposed keeps it from being signed, so somebody says no to it.</summary>
-    private static async Task<Refusal?> BeginSigning(IConsultationGrain there)
+    private static async Task<Refusal?> BeginSigning(IConsultationGrain consultation)
     {
-        foreach (var open in (await there.Amendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value)
+        foreach (
+            var open in (await consultation.Amendments(Leader(centres[0]), AmendmentState.Open, 0, 1000, none)).Value
+        )
         {
-            await there.RejectAmendment(Does(Leader(centres[0])), open.Id, "Ikke nå", none);
+            await consultation.RejectAmendment(Does(Leader(centres[0])), open.Id, "Ikke nå", none);
         }
 
-        return (await there.BeginSigning(Does(Leader(centres[0])), none)).Refusal;
+        return (await consultation.BeginSigning(Does(Leader(centres[0])), none)).Refusal;
     }
 
     private static async Task<SubmissionView> Finish(IGrainFactory grains)
     {
-        var there = grains.Consultation(id);
-        await there.Freeze(Does(Leader(centres[0])), none);
-        Assert.Null(await BeginSigning(there));
+        var consultation = grains.Consultation(id);
+        await consultation.Freeze(Does(Leader(centres[0])), none);
+        Assert.Null(await BeginSigning(consultation));
         foreach (var centre in centres)
         {
-            await there
-                .Judge(Does(Leader(centre)), centre, Signs((await there.Response(Leader(centre), none)).Value!), none)
+            await consultation
+                .Judge(
+                    Does(Leader(centre)),
+                    centre,
+                    Signs((await consultation.Response(Leader(centre), none)).Value!),
+                    none
+                )
                 .Succeeds();
         }
 
         return (
-            await there.Submit(
+            await consultation.Submit(
                 Does(Leader(centres[0])),
                 new(ResponseFormat.Markdown, "E-post", null, null, null, null),
                 none
@@ -198,7 +208,7 @@ public class ManyCentresAtOnce
     }
 
     /// <summary>The file has the text of each section.</summary>
-    private static async Task IsWhatWasSigned(IGrainFactory grains)
+    private static async Task AssertFileMatchesSignedText(IGrainFactory grains)
     {
         var file = Encoding.UTF8.GetString(
             (await grains.Consultation(id).SubmittedFile(Caller.Public, none)).Value!.Content.AsSpan()
@@ -227,9 +237,9 @@ public class ManyCentresAtOnce
                 .Succeeds();
         }
 
-        var there = grains.Consultation(id);
+        var consultation = grains.Consultation(id);
         var kbt = Leader(centres[0]);
-        await there
+        await consultation
             .Discover(
                 Does(kbt),
                 new(
@@ -241,7 +251,7 @@ public class ManyCentresAtOnce
                 none
             )
             .Succeeds();
-        await there.Open(Does(kbt), none).Succeeds();
+        await consultation.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
             centres[0],
             [.. centres],
@@ -250,7 +260,7 @@ public class ManyCentresAtOnce
             false,
             [new("En", "Vi mener dette.", null), new("To", "Og dette.", null), new("Tre", "Sist dette.", null)]
         );
-        await there.BeginResponse(Does(kbt), response, none).Succeeds();
+        await consultation.BeginResponse(Does(kbt), response, none).Succeeds();
     }
 
     private static GivenVerdict Signs(ResponseView read) =>

@@ -19,96 +19,99 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
     };
     private static readonly string longLine = new('a', 2001);
 
-    private OrganisationId lead;
-    private OrganisationId party;
+    private OrganisationId _lead;
+    private OrganisationId _party;
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
     public async Task a_verdict_is_checked_for_date_signer_headline_and_closed_centre_in_that_order()
     {
-        var text = await Create(TextStage.Ready);
-        var response = await text.Response(Example.Leader(party), none);
+        var grain = await Create(TextStage.Ready);
+        var response = await grain.Response(Example.Leader(_party), none);
         var read = response.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash));
         GivenVerdict yes = new(Verdict.Sign, Except: [], Text: null, [.. read]);
         var outdated = yes with { Title = "En annen sak" };
         var backdated = outdated with { At = Example.Noon };
-        await Close(party);
+        await Close(_party);
 
-        await Refuses(NoResponse, text.Judge(By(unknown), party, backdated, none));
-        await Refuses(BackdatingNotAllowed, text.Judge(By(lead), party, backdated, none));
-        await Refuses(NotYourCentre, text.Judge(By(lead), party, outdated, none));
-        await Refuses(HeadlineChangedSinceRead(), text.Judge(By(party), party, outdated, none));
-        await Succeeds(text.Judge(By(party), party, yes, none));
-        await Succeeds(text.Judge(By(party), party, yes with { Verdict = Verdict.Abstain }, none));
-        await Refuses(HeadlineChangedSinceRead(), text.Judge(By(party), party, outdated, none));
-        await Refuses(CentreRefusals.Closed, text.Judge(By(party), party, yes, none));
+        await AssertRefused(NoResponse, grain.Judge(By(unknown), _party, backdated, none));
+        await AssertRefused(BackdatingNotAllowed, grain.Judge(By(_lead), _party, backdated, none));
+        await AssertRefused(NotYourCentre, grain.Judge(By(_lead), _party, outdated, none));
+        await AssertRefused(HeadlineChangedSinceRead(), grain.Judge(By(_party), _party, outdated, none));
+        await Succeeds(grain.Judge(By(_party), _party, yes, none));
+        await Succeeds(grain.Judge(By(_party), _party, yes with { Verdict = Verdict.Abstain }, none));
+        await AssertRefused(HeadlineChangedSinceRead(), grain.Judge(By(_party), _party, outdated, none));
+        await AssertRefused(CentreRefusals.Closed, grain.Judge(By(_party), _party, yes, none));
     }
 
     [Fact]
     public async Task a_new_party_or_lead_is_checked_after_the_caller()
     {
-        var text = await Create(TextStage.Empty);
-        await Close(party);
+        var grain = await Create(TextStage.Empty);
+        await Close(_party);
 
-        await Refuses(NotTheLead, text.AddParty(By(party), unknown, none));
-        await Refuses(NotCentres(unknown.Value), text.AddParty(By(lead), unknown, none));
-        await Refuses(NotAParty, text.HandOver(By(lead), unknown, none));
-        await Refuses(NotTheLead, text.HandOver(By(party), party, none));
-        await Refuses(CentreRefusals.Closed, text.HandOver(By(lead), party, none));
-        await Succeeds(text.AddParty(By(lead), party, none));
-        Assert.Null(await text.Leave(By(lead), party, none));
-        await Refuses(CentreRefusals.Closed, text.AddParty(By(lead), party, none));
+        await AssertRefused(NotTheLead, grain.AddParty(By(_party), unknown, none));
+        await AssertRefused(NotCentres(unknown.Value), grain.AddParty(By(_lead), unknown, none));
+        await AssertRefused(NotAParty, grain.HandOver(By(_lead), unknown, none));
+        await AssertRefused(NotTheLead, grain.HandOver(By(_party), _party, none));
+        await AssertRefused(CentreRefusals.Closed, grain.HandOver(By(_lead), _party, none));
+        await Succeeds(grain.AddParty(By(_lead), _party, none));
+        Assert.Null(await grain.Leave(By(_lead), _party, none));
+        await AssertRefused(CentreRefusals.Closed, grain.AddParty(By(_lead), _party, none));
     }
 
     [Fact]
     public async Task a_network_is_checked_after_the_content_and_before_closed_centres()
     {
-        var text = await Create(TextStage.Registered);
-        NewResponse response = new(lead, [party], "nb", Example.TwoOfThree, HidesVerdicts: false, Sections: [])
+        var grain = await Create(TextStage.Registered);
+        NewResponse response = new(_lead, [_party], "nb", Example.TwoOfThree, HidesVerdicts: false, Sections: [])
         {
             OpensConsultation = true,
         };
         var foreign = response with { Change = toForeignNetwork };
-        await Close(lead);
+        await Close(_lead);
 
-        await Refuses(NoTitle, text.Change(By(lead), basedOn: null, toForeignNetwork with { Title = "" }, none));
-        await Refuses(NotYourNetwork, text.Change(By(lead), basedOn: null, toForeignNetwork, none));
-        await Refuses(UnknownLanguage, text.BeginResponse(By(lead), foreign with { Language = "xx" }, none));
-        await Refuses(NotYourNetwork, text.BeginResponse(By(lead), foreign, none));
-        await Refuses(CentreRefusals.Closed, text.BeginResponse(By(lead), response, none));
-        await Refuses(CentreRefusals.Closed, text.Open(By(lead), none));
+        await AssertRefused(
+            NoTitle,
+            grain.Change(By(_lead), basedOn: null, toForeignNetwork with { Title = "" }, none)
+        );
+        await AssertRefused(NotYourNetwork, grain.Change(By(_lead), basedOn: null, toForeignNetwork, none));
+        await AssertRefused(UnknownLanguage, grain.BeginResponse(By(_lead), foreign with { Language = "xx" }, none));
+        await AssertRefused(NotYourNetwork, grain.BeginResponse(By(_lead), foreign, none));
+        await AssertRefused(CentreRefusals.Closed, grain.BeginResponse(By(_lead), response, none));
+        await AssertRefused(CentreRefusals.Closed, grain.Open(By(_lead), none));
     }
 
     [Fact]
     public async Task a_length_is_checked_last_and_also_if_nothing_would_change()
     {
-        var text = await Create(TextStage.Discussed);
+        var grain = await Create(TextStage.Discussed);
         var tooLong = CommandTextFields.ResponseReason.Check(longLine)!;
         SectionText section = new(longLine, "Ja.", Contributors: null);
         string comment = new('a', 20_001);
         ResponseRedaction redaction = new(ResponsePart.Amendment, Number: 1, Version: null, Centre: null, longLine);
 
-        await Refuses(NotAContributor, text.WriteSection(By(party), number: 1, basedOn: 1, section, none));
-        await Refuses(tooLong, text.WriteSection(By(lead), number: 1, basedOn: 1, section, none));
-        await Refuses(NoThread, text.Comment(By(lead), section: 1, thread: 9, comment, none));
-        await Refuses(tooLong, text.ConcludeThread(By(lead), section: 1, thread: 0, comment, none));
-        await Refuses(NoAmendment, text.RejectAmendment(By(lead), id: 9, longLine, none));
-        await Refuses(tooLong, text.RejectAmendment(By(lead), id: 1, longLine, none));
-        await Refuses(NoSuchText, text.Redact(By(lead), redaction with { Number = 9 }, none));
-        await Refuses(tooLong, text.Redact(By(lead), redaction, none));
-        await Refuses(NotTheLead, text.Reopen(By(party), longLine, none));
-        await Refuses(tooLong, text.Reopen(By(lead), longLine, none));
-        await Succeeds(text.Abandon(By(lead), "For sent", none));
-        await Refuses(NotTheLead, text.Abandon(By(party), longLine, none));
-        await Refuses(tooLong, text.Abandon(By(lead), longLine, none));
+        await AssertRefused(NotAContributor, grain.WriteSection(By(_party), number: 1, basedOn: 1, section, none));
+        await AssertRefused(tooLong, grain.WriteSection(By(_lead), number: 1, basedOn: 1, section, none));
+        await AssertRefused(NoThread, grain.Comment(By(_lead), section: 1, thread: 9, comment, none));
+        await AssertRefused(tooLong, grain.ConcludeThread(By(_lead), section: 1, thread: 0, comment, none));
+        await AssertRefused(NoAmendment, grain.RejectAmendment(By(_lead), id: 9, longLine, none));
+        await AssertRefused(tooLong, grain.RejectAmendment(By(_lead), id: 1, longLine, none));
+        await AssertRefused(NoSuchText, grain.Redact(By(_lead), redaction with { Number = 9 }, none));
+        await AssertRefused(tooLong, grain.Redact(By(_lead), redaction, none));
+        await AssertRefused(NotTheLead, grain.Reopen(By(_party), longLine, none));
+        await AssertRefused(tooLong, grain.Reopen(By(_lead), longLine, none));
+        await Succeeds(grain.Abandon(By(_lead), "For sent", none));
+        await AssertRefused(NotTheLead, grain.Abandon(By(_party), longLine, none));
+        await AssertRefused(tooLong, grain.Abandon(By(_lead), longLine, none));
     }
 
     private async Task<IConsultationGrain> Create(TextStage stage)
     {
-        lead = new(await gateway.Centre());
-        party = new(await gateway.Centre());
-        return Grains.Consultation(await new StagedJointText(gateway, lead, party).Create(stage));
+        _lead = new(await gateway.CreateCentre());
+        _party = new(await gateway.CreateCentre());
+        return Grains.Consultation(await new StagedJointText(gateway, _lead, _party).Create(stage));
     }
 
     private Task Close(OrganisationId centre) =>
@@ -116,7 +119,7 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
 
     private static Command By(OrganisationId centre) => new(Example.Leader(centre), $"{Guid.NewGuid()}", "");
 
-    private static async Task Refuses<T>(Refusal expected, Task<Outcome<T>> call)
+    private static async Task AssertRefused<T>(Refusal expected, Task<Outcome<T>> call)
         where T : notnull => Assert.Equal(expected.Code, (await call).Refusal?.Code);
 
     private static async Task Succeeds<T>(Task<Outcome<T>> call)

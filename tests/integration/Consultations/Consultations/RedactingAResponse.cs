@@ -25,101 +25,118 @@ public class RedactingAResponse
     [Theory, OnDatabases]
     public async Task redaction_erases_earlier_versions_comments_amendments_and_reasons(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
-        var there = await Begun(silo, $"{Name} fortalte", $"{Name} fortalte. Vi ber om mer tid.\n");
-        Done(await there.Comment(Does(varres), 1, null, "Enig", none));
-        Done(await there.Comment(Does(varres), 1, null, $"Er det {Name}?", none));
-        Done(await there.Comment(Does(kbt), 1, null, "Enig", none));
+        var consultation = await Begun(silo, $"{Name} fortalte", $"{Name} fortalte. Vi ber om mer tid.\n");
+        Done(await consultation.Comment(Does(varres), 1, null, "Enig", none));
+        Done(await consultation.Comment(Does(varres), 1, null, $"Er det {Name}?", none));
+        Done(await consultation.Comment(Does(kbt), 1, null, "Enig", none));
         var open = Done(
-            await there.Propose(Does(varres), 1, new(1, 0, Name.Length, $"Senterets {Name}"), none)
+            await consultation.Propose(Does(varres), 1, new(1, 0, Name.Length, $"Senterets {Name}"), none)
         ).Amendment.Id;
-        var refused = Done(await there.Propose(Does(varres), 1, new(1, 0, 0, $"{Name}! "), none)).Amendment.Id;
-        Done(await there.RejectAmendment(Does(kbt), refused, $"Ikke {Name}", none));
-        Assert.Equal("response.text_still_stands", (await Redact(there, ResponsePart.Section, 1, 1)).Refusal?.Code);
-        Assert.Equal("response.no_such_text", (await Redact(there, ResponsePart.Section, 1)).Refusal?.Code);
-        Done(await there.WriteSection(Does(kbt), 1, 1, new("En fortalte", Clean, null), none));
+        var refused = Done(await consultation.Propose(Does(varres), 1, new(1, 0, 0, $"{Name}! "), none)).Amendment.Id;
+        Done(await consultation.RejectAmendment(Does(kbt), refused, $"Ikke {Name}", none));
+        Assert.Equal(
+            "response.text_still_stands",
+            (await Redact(consultation, ResponsePart.Section, 1, 1)).Refusal?.Code
+        );
+        Assert.Equal("response.no_such_text", (await Redact(consultation, ResponsePart.Section, 1)).Refusal?.Code);
+        Done(await consultation.WriteSection(Does(kbt), 1, 1, new("En fortalte", Clean, null), none));
 
         Assert.Equal(
             "response.not_lead",
-            (await there.Redact(Does(varres), new(ResponsePart.Comment, 2, null, null, "Navn"), none)).Refusal?.Code
+            (await consultation.Redact(Does(varres), new(ResponsePart.Comment, 2, null, null, "Navn"), none))
+                .Refusal
+                ?.Code
         );
         Assert.Equal(
             "response.not_found",
-            (await there.Redact(Does(sagatun), new(ResponsePart.Comment, 2, null, null, "Navn"), none)).Refusal?.Code
+            (await consultation.Redact(Does(sagatun), new(ResponsePart.Comment, 2, null, null, "Navn"), none))
+                .Refusal
+                ?.Code
         );
-        Done(await Redact(there, ResponsePart.Section, 1));
-        Done(await Redact(there, ResponsePart.Comment, 2));
-        Done(await Redact(there, ResponsePart.Comment, 1));
-        Done(await Redact(there, ResponsePart.Amendment, refused));
+        Done(await Redact(consultation, ResponsePart.Section, 1));
+        Done(await Redact(consultation, ResponsePart.Comment, 2));
+        Done(await Redact(consultation, ResponsePart.Comment, 1));
+        Done(await Redact(consultation, ResponsePart.Amendment, refused));
 
         // The open amendment was based on a text that is gone: a person decides, and can read nothing of it.
-        Assert.Equal("amendment.collides", (await there.AcceptAmendment(Does(kbt), open, none)).Refusal?.Code);
-        Assert.Empty(Done(await there.Amendment(Reader(varres), open, none)).Runs);
-        Done(await Redact(there, ResponsePart.Amendment, open));
-        Assert.Equal("amendment.decided", (await there.AcceptAmendment(Does(kbt), open, none)).Refusal?.Code);
-        Assert.All(Done(await there.Amendments(Reader(varres), null, 0, 9, none)), it =>
+        Assert.Equal("amendment.collides", (await consultation.AcceptAmendment(Does(kbt), open, none)).Refusal?.Code);
+        Assert.Empty(Done(await consultation.Amendment(Reader(varres), open, none)).Runs);
+        Done(await Redact(consultation, ResponsePart.Amendment, open));
+        Assert.Equal("amendment.decided", (await consultation.AcceptAmendment(Does(kbt), open, none)).Refusal?.Code);
+        Assert.All(Done(await consultation.Amendments(Reader(varres), null, 0, 9, none)), it =>
             Assert.Equal((AmendmentState.Rejected, ""), (it.State, it.Amendment.Text))
         );
 
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
-        Assert.Equal(("", ""), Text(Done(await there.SectionAt(Reader(varres), 1, 1, none))));
-        Assert.Equal(("En fortalte", Clean), Text(Done(await there.Section(Reader(varres), 1, none))));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
+        Assert.Equal(("", ""), Text(Done(await consultation.SectionAt(Reader(varres), 1, 1, none))));
+        Assert.Equal(("En fortalte", Clean), Text(Done(await consultation.Section(Reader(varres), 1, none))));
         Assert.Equal(
             ["", "", "Enig\n"],
-            Done(await there.Comments(Reader(varres), 1, 0, 9, none)).Select(it => it.Text)
+            Done(await consultation.Comments(Reader(varres), 1, 0, 9, none)).Select(it => it.Text)
         );
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
         await silo.Get<ReadModelRebuild>().Rebuild(none);
-        Assert.Equal(("", ""), Text(Done(await there.SectionAt(Reader(varres), 1, 1, none))));
+        Assert.Equal(("", ""), Text(Done(await consultation.SectionAt(Reader(varres), 1, 1, none))));
 
         // The same words can be written again.
-        Assert.Equal("Enig\n", Done(await there.Comment(Does(varres), 1, null, "Enig", none)).Text);
-        Done(await there.Abandon(Does(kbt), $"{Name} trakk seg", none));
-        Assert.Null(Done(await Redact(there, ResponsePart.Reason)).Reason is "" ? null : "the reason is still there");
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
+        Assert.Equal("Enig\n", Done(await consultation.Comment(Does(varres), 1, null, "Enig", none)).Text);
+        Done(await consultation.Abandon(Does(kbt), $"{Name} trakk seg", none));
+        Assert.Null(
+            Done(await Redact(consultation, ResponsePart.Reason)).Reason is "" ? null : "the reason is still there"
+        );
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
     }
 
     [Theory, OnDatabases]
     public async Task redacting_a_submitted_response_also_erases_the_text_from_its_file(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (var silo = await SiloHost.Start(database))
         {
-            var there = await Begun(silo, "En", $"{Name} fortalte.\n", Clean);
-            Done(await there.Freeze(Does(kbt), none));
-            var read = Done(await there.BeginSigning(Does(kbt), none))
+            var consultation = await Begun(silo, "En", $"{Name} fortalte.\n", Clean);
+            Done(await consultation.Freeze(Does(kbt), none));
+            var read = Done(await consultation.BeginSigning(Does(kbt), none))
                 .Sections.Select(it => new ReadSection(it.Number, it.Hash))
                 .ToArray();
-            Done(await there.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none));
-            Done(await there.Judge(Does(varres), varres, new(Verdict.Dissent, [], $"{Name} er uenig.", []), none));
-            Done(await there.Judge(Does(varres), varres, new(Verdict.Dissent, [], "Vi er uenige.", []), none));
-            Assert.Equal("response.text_still_stands", (await Redact(there, ResponsePart.Section, 1, 1)).Refusal?.Code);
+            Done(await consultation.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none));
+            Done(
+                await consultation.Judge(Does(varres), varres, new(Verdict.Dissent, [], $"{Name} er uenig.", []), none)
+            );
+            Done(await consultation.Judge(Does(varres), varres, new(Verdict.Dissent, [], "Vi er uenige.", []), none));
+            Assert.Equal(
+                "response.text_still_stands",
+                (await Redact(consultation, ResponsePart.Section, 1, 1)).Refusal?.Code
+            );
             var verdicts = Done(
-                await there.Redact(Does(kbt), new(ResponsePart.Verdict, null, null, varres, "Navn"), none)
+                await consultation.Redact(Does(kbt), new(ResponsePart.Verdict, null, null, varres, "Navn"), none)
             ).Verdicts;
             Assert.Equal("Vi er uenige.\n", verdicts[1].Text);
-            var sent = Done(
-                await there.Submit(
+            var submission = Done(
+                await consultation.Submit(
                     Does(kbt),
                     new(ResponseFormat.Markdown, "regjeringen.no", null, null, null, null),
                     none
                 )
             );
-            await silo.Grains.Teller($"consultation/h:{there.GetPrimaryKeyString()[2..]}").Tell(none);
-            Assert.Contains(Name, await File(there), StringComparison.Ordinal);
+            await silo.Grains.Teller($"consultation/h:{consultation.GetPrimaryKeyString()[2..]}").Tell(none);
+            Assert.Contains(Name, await File(consultation), StringComparison.Ordinal);
 
-            var outside = await there.SectionVersions(Reader(sagatun), 1, 0, 9, none);
+            var outside = await consultation.SectionVersions(Reader(sagatun), 1, 0, 9, none);
             Assert.Equal("response.not_found", outside.Refusal?.Code);
-            Done(await Redact(there, ResponsePart.Section, 1, 1));
+            Done(await Redact(consultation, ResponsePart.Section, 1, 1));
 
-            Assert.Equal(sent.Revision + 1, Done(await there.Submission(Caller.Public, none)).Revision);
-            Assert.Equal("submission.file_redacted", (await there.SubmittedFile(Caller.Public, none)).Refusal?.Code);
-            var left = await File(there);
+            Assert.Equal(submission.Revision + 1, Done(await consultation.Submission(Caller.Public, none)).Revision);
+            Assert.Equal(
+                "submission.file_redacted",
+                (await consultation.SubmittedFile(Caller.Public, none)).Refusal?.Code
+            );
+            var left = await File(consultation);
             Assert.DoesNotContain(Name, left, StringComparison.Ordinal);
             Assert.Contains(Clean.TrimEnd(), left, StringComparison.Ordinal);
             Assert.Contains("Vi er uenige.", left, StringComparison.Ordinal);
-            Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
         }
 
         await using var next = await SiloHost.Start(database);
@@ -131,17 +148,17 @@ public class RedactingAResponse
         Assert.Null((await next.Get<JournalVerifier>().Verify(none)).Break);
     }
 
-    private static async Task<string> File(IConsultationGrain there) =>
+    private static async Task<string> File(IConsultationGrain consultation) =>
         Encoding.UTF8.GetString(
-            Done(await there.Export(Caller.Public, ResponseFormat.Markdown, none)).Content.AsSpan()
+            Done(await consultation.Export(Caller.Public, ResponseFormat.Markdown, none)).Content.AsSpan()
         );
 
     private static Task<Outcome<ResponseView>> Redact(
-        IConsultationGrain there,
+        IConsultationGrain consultation,
         ResponsePart part,
         int? number = null,
         int? version = null
-    ) => there.Redact(Does(kbt), new(part, number, version, null, "Et navn"), none);
+    ) => consultation.Redact(Does(kbt), new(part, number, version, null, "Et navn"), none);
 
     private static async Task<IConsultationGrain> Begun(SiloHost silo, string title, params string[] texts)
     {
@@ -169,17 +186,17 @@ public class RedactingAResponse
             );
         }
 
-        var there = silo.Grains.Consultation(new("con-aaaaaaaaaaaa"));
+        var consultation = silo.Grains.Consultation(new("con-aaaaaaaaaaaa"));
         NewConsultation hearing = new(
             kbt,
             new("NOU 2026: 1", "Departementet", null, [], []),
             new(TestClock.Now.AddDays(200), null),
             PlanRule.Usual
         );
-        Done(await there.Discover(Does(kbt), hearing, none));
-        Done(await there.Open(Does(kbt), none));
+        Done(await consultation.Discover(Does(kbt), hearing, none));
+        Done(await consultation.Open(Does(kbt), none));
         Done(
-            await there.BeginResponse(
+            await consultation.BeginResponse(
                 Does(kbt),
                 new(
                     kbt,
@@ -192,12 +209,13 @@ public class RedactingAResponse
                 none
             )
         );
-        return there;
+        return consultation;
     }
 
     private static (string Title, string Text) Text(SectionView section) => (section.Section.Title, section.Text);
 
-    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId organisation) =>
+        new(Leader(organisation), Guid.NewGuid().ToString(), "");
 
     private static T Done<T>(Outcome<T> outcome) =>
         outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);

@@ -31,7 +31,7 @@ public class SendingIt
     [Theory, OnDatabases]
     public async Task a_submission_keeps_its_exact_bytes_and_is_announced_only_for_the_signatories(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SubmissionView submission;
         ResponseFile markdown;
         await using (var silo = await SiloHost.Start(database))
@@ -48,16 +48,19 @@ public class SendingIt
             submission = (await grain.Submit(Does(kbt), sent, none)).Value!;
             markdown = (await grain.Export(Caller.Public, ResponseFormat.Markdown, none)).Value!;
             Assert.Equal("response.is_submitted", (await grain.Submit(Does(kbt), sent, none)).Refusal?.Code);
-            await IsTold(silo.Grains, submission);
+            await AssertAnnounced(silo.Grains, submission);
         }
 
         await using var again = await SiloHost.Start(database);
-        var there = again.Grains.Consultation(id);
-        var file = (await there.SubmittedFile(Caller.Public, none)).Value!;
+        var consultation = again.Grains.Consultation(id);
+        var file = (await consultation.SubmittedFile(Caller.Public, none)).Value!;
         Assert.Equal(submission.Hash.Value, Convert.ToHexStringLower(SHA256.HashData(file.Content.AsSpan())));
         Assert.Equal(submission.Bytes, file.Content.Length);
-        Assert.Equal(file.Hash, (await there.Export(Caller.Public, ResponseFormat.Html, none)).Value!.Hash);
-        Assert.Equal(markdown.Hash, (await there.Export(Caller.Public, ResponseFormat.Markdown, none)).Value!.Hash);
+        Assert.Equal(file.Hash, (await consultation.Export(Caller.Public, ResponseFormat.Html, none)).Value!.Hash);
+        Assert.Equal(
+            markdown.Hash,
+            (await consultation.Export(Caller.Public, ResponseFormat.Markdown, none)).Value!.Hash
+        );
         Assert.Equal(id, (await again.Grains.ConsultationQueries.OfFile(submission.Hash, none)).Value);
         Assert.Equal(
             "submission.unknown_file",
@@ -66,17 +69,17 @@ public class SendingIt
         Assert.Equal(
             (null, "Mottatt"),
             (
-                (await there.Submission(Caller.Public, none)).Value!.Receipt,
-                (await there.Submission(Editor(varres), none)).Value!.Receipt
+                (await consultation.Submission(Caller.Public, none)).Value!.Receipt,
+                (await consultation.Submission(Editor(varres), none)).Value!.Receipt
             )
         );
-        await IsTold(again.Grains, submission);
+        await AssertAnnounced(again.Grains, submission);
     }
 
     [Theory, OnDatabases]
     public async Task the_submitted_file_has_the_signed_sections_and_each_dissent_verbatim(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
         var grain = silo.Grains.Consultation(id);
@@ -99,7 +102,7 @@ public class SendingIt
     [Theory, OnDatabases]
     public async Task concurrent_submissions_store_exactly_one_submission(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
         var formats = Enum.GetValues<ResponseFormat>();
@@ -122,7 +125,7 @@ public class SendingIt
                     none
                 )
         );
-        await IsTold(silo.Grains, submission);
+        await AssertAnnounced(silo.Grains, submission);
     }
 
     /// <summary>The lead has not signed, so that it is named nowhere, though it led the work.</summary>
@@ -131,7 +134,7 @@ public class SendingIt
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Centres(silo.Grains);
         var grain = silo.Grains.Consultation(id);
@@ -186,7 +189,7 @@ public class SendingIt
     [Theory, OnDatabases]
     public async Task only_operators_can_backdate_a_verdict_or_a_submission(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
         var (grain, now) = (silo.Grains.Consultation(id), TestClock.Now);
@@ -222,13 +225,13 @@ public class SendingIt
             "consultation.not_yet",
             (await grain.Submit(ByOperator(), before with { At = now.AddDays(1) }, none)).Refusal?.Code
         );
-        await IsTold(silo.Grains, (await grain.Submit(ByOperator(), before, none)).Value!);
+        await AssertAnnounced(silo.Grains, (await grain.Submit(ByOperator(), before, none)).Value!);
     }
 
     [Theory, OnDatabases]
     public async Task each_party_gets_a_notice_for_every_stage_from_start_to_submission(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
         await silo.Grains.Consultation(id).Submit(Does(kbt), sent, none).Succeeds();
@@ -248,7 +251,7 @@ public class SendingIt
     }
 
     /// <summary>One joint update, in the feed of each that signed, once.</summary>
-    private static async Task IsTold(IGrainFactory grains, SubmissionView submission)
+    private static async Task AssertAnnounced(IGrainFactory grains, SubmissionView submission)
     {
         await grains.Teller($"consultation/h:{id}").Tell(none);
         var update = (await grains.Update(submission.Update).Get(Caller.Public, none)).Value!;
@@ -354,5 +357,6 @@ public class SendingIt
         }
     }
 
-    private static Command Does(OrganisationId of) => new(Leader(of), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId organisation) =>
+        new(Leader(organisation), Guid.NewGuid().ToString(), "");
 }

@@ -17,7 +17,7 @@ public class TellingHowFarItIs
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_signing_forecast_is_shown_only_to_parties_and_reveals_no_hidden_verdict(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero));
         await using var silo = await SiloHost.Start(database, null, clock.Set);
         var (shown, hidden) = (
@@ -32,11 +32,17 @@ public class TellingHowFarItIs
         Assert.Null(await Of(shown, Leader(new("midtpunktet"))));
 
         // What lapsed is asked for again; that it did is hidden like the verdict.
-        foreach (var there in new[] { shown, hidden })
+        foreach (var consultation in new[] { shown, hidden })
         {
-            InASilo.Done(await there.Reopen(InASilo.Does(Kbt), "Feil tall", none));
-            InASilo.Done(
-                await there.WriteSection(InASilo.Does(Kbt), 1, 1, new("En", "Vi støtter det meste.", null), none)
+            InASilo.AssertSucceeded(await consultation.Reopen(InASilo.CommandBy(Kbt), "Feil tall", none));
+            InASilo.AssertSucceeded(
+                await consultation.WriteSection(
+                    InASilo.CommandBy(Kbt),
+                    1,
+                    1,
+                    new("En", "Vi støtter det meste.", null),
+                    none
+                )
             );
         }
 
@@ -44,15 +50,15 @@ public class TellingHowFarItIs
         Assert.Equal(new Forecast(null, 3, 4, 5, 2), await Of(hidden, Reader(Varres)));
 
         // Nobody is left who could follow others.
-        foreach (var there in new[] { shown, hidden })
+        foreach (var consultation in new[] { shown, hidden })
         {
-            await there.BeginSigning(Kbt);
+            await consultation.BeginSigning(Kbt);
             foreach (var centre in centres.Where(it => it != Sagatun))
             {
-                await there.Says(centre);
+                await consultation.GiveVerdict(centre);
             }
 
-            Assert.Equal(new Forecast(4, 3, 5, 5, 2), await Of(there, Reader(Varres)));
+            Assert.Equal(new Forecast(4, 3, 5, 5, 2), await Of(consultation, Reader(Varres)));
         }
     }
 
@@ -82,17 +88,17 @@ public class TellingHowFarItIs
             hides,
             [new("En", "Vi støtter forslaget.", null)]
         );
-        var there = await InASilo.Begin(silo.Grains, new(id), deadline, response);
-        await there.BeginSigning(Kbt);
+        var consultation = await InASilo.Begin(silo.Grains, new(id), deadline, response);
+        await consultation.BeginSigning(Kbt);
         foreach (var centre in new[] { Kbt, Varres, Bikuben })
         {
-            await there.Says(centre);
+            await consultation.GiveVerdict(centre);
         }
 
-        await there.Says(Sagatun, Verdict.Dissent, "Vi er uenige.");
-        return there;
+        await consultation.GiveVerdict(Sagatun, Verdict.Dissent, "Vi er uenige.");
+        return consultation;
     }
 
-    private static async Task<Forecast?> Of(IConsultationGrain there, Caller by) =>
-        InASilo.Done(await there.Get(by, none)).Forecast;
+    private static async Task<Forecast?> Of(IConsultationGrain consultation, Caller by) =>
+        InASilo.AssertSucceeded(await consultation.Get(by, none)).Forecast;
 }

@@ -13,12 +13,17 @@ public sealed class UpgradingWithReservations
     [Theory, OnDatabases]
     public async Task the_migration_marks_the_signers_whose_last_verdict_has_a_reservation(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         GatewayWithClock gateway = new(database, new(TestClock.Now));
         await gateway.InitializeAsync();
         try
         {
-            string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
+            string[] centres =
+            [
+                await gateway.CreateCentre(),
+                await gateway.CreateCentre(),
+                await gateway.CreateCentre(),
+            ];
             await SubmitWithOneReservationTakenBack(gateway.Operator, centres);
 
             await MigrateAgain(gateway.Services.GetRequiredService<IDatabase>());

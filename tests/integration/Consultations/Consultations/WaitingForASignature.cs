@@ -14,13 +14,13 @@ public class WaitingForASignature
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_signature_task_ends_with_the_signature_and_returns_when_the_text_changes(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(new(2025, 5, 1, 12, 0, 0, TimeSpan.Zero));
         await using var silo = await SiloHost.Start(database, null, clock.Set);
         async Task<string[]> Waiting() =>
             [
                 .. InASilo
-                    .Done(await silo.Grains.WaitingQueries.List(Reader(Varres), Varres, null, 10, none))
+                    .AssertSucceeded(await silo.Grains.WaitingQueries.List(Reader(Varres), Varres, null, 10, none))
                     .Select(it => $"{it.Type} {it.Consultation} {it.Deadline:O}"),
             ];
         NewResponse response = new(
@@ -31,7 +31,7 @@ public class WaitingForASignature
             false,
             [new("En", "Vi støtter forslaget.", null)]
         );
-        var there = await InASilo.Begin(
+        var consultation = await InASilo.Begin(
             silo.Grains,
             new("con-aaaaaaaaaaaa"),
             new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero),
@@ -39,22 +39,30 @@ public class WaitingForASignature
         );
         Assert.StartsWith("response.reading ", Assert.Single(await Waiting()), StringComparison.Ordinal);
 
-        await there.BeginSigning(Kbt);
-        var stop = InASilo.Done(await there.Get(Reader(Varres), none)).Plan.SignOffStop;
+        await consultation.BeginSigning(Kbt);
+        var stop = InASilo.AssertSucceeded(await consultation.Get(Reader(Varres), none)).Plan.SignOffStop;
         string[] one = [$"response.signature con-aaaaaaaaaaaa {stop:O}"];
         Assert.Equal(one, await Waiting());
 
-        Assert.Equal(Varres, Assert.Single(await there.RemovableParties(Editor(Kbt), none)));
-        await there.Says(Varres);
+        Assert.Equal(Varres, Assert.Single(await consultation.RemovableParties(Editor(Kbt), none)));
+        await consultation.GiveVerdict(Varres);
         Assert.Empty(await Waiting());
 
-        InASilo.Done(await there.Reopen(InASilo.Does(Kbt), "Feil tall", none));
-        InASilo.Done(await there.WriteSection(InASilo.Does(Kbt), 1, 1, new("En", "Vi støtter det meste.", null), none));
+        InASilo.AssertSucceeded(await consultation.Reopen(InASilo.CommandBy(Kbt), "Feil tall", none));
+        InASilo.AssertSucceeded(
+            await consultation.WriteSection(
+                InASilo.CommandBy(Kbt),
+                1,
+                1,
+                new("En", "Vi støtter det meste.", null),
+                none
+            )
+        );
         Assert.StartsWith("response.reading ", Assert.Single(await Waiting()), StringComparison.Ordinal);
-        await there.BeginSigning(Kbt);
+        await consultation.BeginSigning(Kbt);
         Assert.Equal(one, await Waiting());
 
-        InASilo.Done(await there.Abandon(InASilo.Does(Kbt), "For sent", none));
+        InASilo.AssertSucceeded(await consultation.Abandon(InASilo.CommandBy(Kbt), "For sent", none));
         Assert.Equal("response.given_up con-aaaaaaaaaaaa ", Assert.Single(await Waiting()));
     }
 }

@@ -74,7 +74,7 @@ public class FollowingStortinget(AnnouncedHearings gateway) : IClassFixture<Anno
         await Coordinator();
         await Read(Oral(7, "Rus E", ask: 5, notes: 7));
         var hearing = Assert.Single(await Found("Rus E", "oral-hearing"));
-        using var editor = await Visitor.For(gateway, $"{hearing.GetProperty("owner")}");
+        using var editor = await Visitor.SignInAt(gateway, $"{hearing.GetProperty("owner")}");
         await editor.Open($"/desk/{hearing.GetProperty("owner")}/svar/{hearing.GetProperty("id")}/rett");
         await editor.Press("Lagre", ("notatfrist", $"{today.AddDays(10):yyyy-MM-dd}"));
 
@@ -107,11 +107,11 @@ public class FollowingStortinget(AnnouncedHearings gateway) : IClassFixture<Anno
 
     private async Task<string> Coordinator()
     {
-        const string network = "/v1/networks/national";
-        var member = await gateway.Centre("regional");
-        await gateway.Operator.Put(network, new { kind = "national", name = "Nettverket" }, ("If-None-Match", "*"));
+        const string networkPath = "/v1/networks/national";
+        var member = await gateway.CreateCentre("regional");
+        await gateway.Operator.Put(networkPath, new { kind = "national", name = "Nettverket" }, ("If-None-Match", "*"));
         var members = new[] { new { member, role = "coordinator" } };
-        Assert.Equal(200, (await gateway.Operator.Put($"{network}/members:sync", new { members })).Status);
+        Assert.Equal(200, (await gateway.Operator.Put($"{networkPath}/members:sync", new { members })).Status);
         return member;
     }
 
@@ -119,7 +119,7 @@ public class FollowingStortinget(AnnouncedHearings gateway) : IClassFixture<Anno
     private async Task Read(params Dictionary<string, object>[] hearings)
     {
         var list = Encoding.UTF8.GetBytes(JsonSerializer.Serialize(new { horinger_liste = hearings }));
-        gateway.Government.Answers("/eksport/horinger", "200 OK\nContent-Type: application/json", list);
+        gateway.Government.SetAnswer("/eksport/horinger", "200 OK\nContent-Type: application/json", list);
         var watch = gateway.Services.GetRequiredService<IGrainFactory>().HearingWatch;
         await watch.AsReference<Orleans.Core.Internal.IGrainManagementExtension>().DeactivateOnIdle();
         await watch.Start(CancellationToken.None);

@@ -13,11 +13,11 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
 {
     public async Task InitializeAsync()
     {
-        const string network = "/v1/networks/national";
+        const string networkPath = "/v1/networks/national";
         gateway.Announce("01.03.2099");
-        await gateway.Operator.Put(network, new { kind = "national", name = "Nettverket" }, ("If-None-Match", "*"));
-        var members = new[] { new { member = await gateway.Centre("regional"), role = "coordinator" } };
-        await gateway.Operator.Put($"{network}/members:sync", new { members }).IsStatus(200);
+        await gateway.Operator.Put(networkPath, new { kind = "national", name = "Nettverket" }, ("If-None-Match", "*"));
+        var members = new[] { new { member = await gateway.CreateCentre("regional"), role = "coordinator" } };
+        await gateway.Operator.Put($"{networkPath}/members:sync", new { members }).IsStatus(200);
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -36,7 +36,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
         string code
     )
     {
-        gateway.Government.Answers(path, head, Encoding.UTF8.GetBytes(body));
+        gateway.Government.SetAnswer(path, head, Encoding.UTF8.GetBytes(body));
 
         await RestartAndExpect($"{gateway.Government.At(path)} ({code})");
     }
@@ -50,7 +50,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
         );
         var checkedYesterday = Statement.Of($"UPDATE hearing_seen SET looked = {TestClock.Now.AddDays(-1)}");
         await gateway.Services.GetRequiredService<IEventStore>().Write([checkedYesterday], TestClock.Now, default);
-        gateway.Government.Answers("/ettervern", "503 Service Unavailable");
+        gateway.Government.SetAnswer("/ettervern", "503 Service Unavailable");
 
         var warning = $"{gateway.Government.At("/ettervern")} (source.unavailable)";
         await RestartAndExpect(warning);
@@ -64,12 +64,12 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     public async Task a_fetch_failure_is_cleared_when_the_page_is_read_or_no_longer_needed()
     {
         var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
-        var site = gateway.Government.Answers("/en", "403 Forbidden").Answers("/to", "403 Forbidden");
+        var site = gateway.Government.SetAnswer("/en", "403 Forbidden").SetAnswer("/to", "403 Forbidden");
         await fetcher.FetchPage(site.At("/en"), default);
         await fetcher.FetchPage(site.At("/to"), default);
         fetcher.ForgetFailuresOfEarlierPass();
 
-        site.Answers("/en", "200 OK", "<p>Høring</p>"u8.ToArray());
+        site.SetAnswer("/en", "200 OK", "<p>Høring</p>"u8.ToArray());
         await fetcher.FetchPage(site.At("/en"), default);
         Assert.Equal(site.At("/to").AbsoluteUri, Assert.Single(fetcher.Failures).Address);
 
@@ -90,7 +90,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     )
     {
         var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
-        var site = gateway.Government.Answers("/side", $"200 OK\nContent-Type: {type}", Encoding.UTF8.GetBytes(body));
+        var site = gateway.Government.SetAnswer("/side", $"200 OK\nContent-Type: {type}", Encoding.UTF8.GetBytes(body));
 
         var page = await fetcher.FetchPage(site.At("/side"), default);
 
@@ -101,7 +101,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     [Theory, InlineData("""{ "horinger_liste": [] }"""), InlineData("<rss><channel></channel></rss>")]
     public async Task an_empty_consultation_list_is_not_reported_as_a_failure(string list)
     {
-        gateway.Government.Answers("/rss", "200 OK", Encoding.UTF8.GetBytes(list));
+        gateway.Government.SetAnswer("/rss", "200 OK", Encoding.UTF8.GetBytes(list));
 
         await RestartAndExpect();
     }
@@ -113,7 +113,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
         await watch.AsReference<Orleans.Core.Internal.IGrainManagementExtension>().DeactivateOnIdle();
         await watch.Start(CancellationToken.None);
 
-        using var visitor = await SignedInOperator.At(gateway);
+        using var visitor = await SignedInOperator.OpenBrowser(gateway);
         await Waiting.Until(async () =>
         {
             await visitor.Open("/drift");

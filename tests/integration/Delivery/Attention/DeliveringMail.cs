@@ -21,37 +21,37 @@ public class DeliveringMail
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityId id = new("act-aaaaaaaaaaaa");
 
-    private readonly RecordingPost post = new();
-    private readonly SetClock clock = new(Noon.AddSeconds(30));
+    private readonly RecordingPost _mailRecorder = new();
+    private readonly SetClock _clock = new(Noon.AddSeconds(30));
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_refused_email_blocks_no_other_email_and_is_given_up_after_five_days(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await Begin(database);
-        post.Refused[Eva] = MailFault.Message;
+        _mailRecorder.Refused[Eva] = MailFault.Message;
         var eva = await SignUp(silo, Eva);
         await Round(silo);
         await SignUp(silo, Ola);
         await Round(silo);
-        Assert.Equal([Ola], post.Sent.Select(it => it.RecipientAddress));
+        Assert.Equal([Ola], _mailRecorder.Sent.Select(it => it.RecipientAddress));
 
-        clock.Now += TimeSpan.FromMinutes(4);
+        _clock.Now += TimeSpan.FromMinutes(4);
         await Round(silo);
         Assert.Equal(1, TriesFor(Eva));
-        clock.Now += TimeSpan.FromMinutes(2);
+        _clock.Now += TimeSpan.FromMinutes(2);
         await Round(silo);
         Assert.Equal(2, TriesFor(Eva));
         Assert.Empty(await silo.Grains.Attention.Undelivered([eva], none));
 
-        clock.Now += TimeSpan.FromHours(1);
+        _clock.Now += TimeSpan.FromHours(1);
         await Round(silo);
         Assert.Equal(
             [MailTrouble.Delayed],
             (await silo.Grains.Attention.Undelivered([eva], none)).Select(it => it.Trouble)
         );
 
-        for (var end = clock.Now.AddDays(6); clock.Now < end; clock.Now += TimeSpan.FromHours(2))
+        for (var end = _clock.Now.AddDays(6); _clock.Now < end; _clock.Now += TimeSpan.FromHours(2))
         {
             await Round(silo);
         }
@@ -62,7 +62,7 @@ public class DeliveringMail
         );
         var tries = TriesFor(Eva);
         Assert.Equal(15, tries);
-        clock.Now += TimeSpan.FromDays(2);
+        _clock.Now += TimeSpan.FromDays(2);
         await Round(silo);
         Assert.Equal((tries, 1), (TriesFor(Eva), TriesFor(Ola)));
     }
@@ -70,32 +70,32 @@ public class DeliveringMail
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task each_participant_gets_one_email_after_a_mail_outage_and_a_restart(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         string[] all = [.. Enumerable.Range(0, 9).Select(i => $"guest{i}@example.org")];
         await using (var silo = await Begin(database))
         {
             foreach (var address in all)
             {
-                post.Refused[address] = MailFault.Server;
+                _mailRecorder.Refused[address] = MailFault.Server;
                 await SignUp(silo, address);
             }
 
             await Round(silo);
             await Round(silo);
-            Assert.InRange(post.Tried.Count, 1, 3);
+            Assert.InRange(_mailRecorder.Tried.Count, 1, 3);
             Assert.NotNull(await silo.Grains.Mailer.Trouble(none));
         }
 
-        post.Refused.Clear();
-        clock.Now += TimeSpan.FromSeconds(1);
+        _mailRecorder.Refused.Clear();
+        _clock.Now += TimeSpan.FromSeconds(1);
         await using var later = await SiloHost.Start(database, with: Set);
-        await Waiting.Until(() => post.Sent.Count >= all.Length);
+        await Waiting.Until(() => _mailRecorder.Sent.Count >= all.Length);
         await Round(later);
-        Assert.Equal(all, post.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
+        Assert.Equal(all, _mailRecorder.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
         Assert.Null(await later.Grains.Mailer.Trouble(none));
 
         // All of them have seats, so each gets what the organisers write, and one reminder on the day before.
-        post.Sent.Clear();
+        _mailRecorder.Sent.Clear();
         await later
             .Grains.Activity(id)
             .SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)
@@ -103,19 +103,21 @@ public class DeliveringMail
         await Round(later);
         Assert.Equal(
             all,
-            post.Sent.Where(it => it.Text.Contains("Ta med varme klær", StringComparison.Ordinal))
+            _mailRecorder
+                .Sent.Where(it => it.Text.Contains("Ta med varme klær", StringComparison.Ordinal))
                 .Select(it => it.RecipientAddress)
                 .Order()
         );
-        post.Sent.Clear();
-        for (clock.Now = Starts.AddDays(-1); clock.Now < Starts; clock.Now += TimeSpan.FromHours(5))
+        _mailRecorder.Sent.Clear();
+        for (_clock.Now = Starts.AddDays(-1); _clock.Now < Starts; _clock.Now += TimeSpan.FromHours(5))
         {
             await Round(later);
         }
 
         Assert.Equal(
             all,
-            post.Sent.Where(it => it.Subject.StartsWith("I morgen", StringComparison.Ordinal))
+            _mailRecorder
+                .Sent.Where(it => it.Subject.StartsWith("I morgen", StringComparison.Ordinal))
                 .Select(it => it.RecipientAddress)
                 .Order()
         );
@@ -124,36 +126,36 @@ public class DeliveringMail
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task failures_for_three_recipients_are_reported_as_mail_trouble_and_retried(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await Begin(database);
         string[] all = [.. Enumerable.Range(0, 3).Select(i => $"guest{i}@example.org")];
         foreach (var address in all)
         {
             Assert.Null(await silo.Grains.Mailer.Trouble(none));
-            post.Refused[address] = MailFault.Message;
+            _mailRecorder.Refused[address] = MailFault.Message;
             await SignUp(silo, address);
             await Round(silo);
         }
 
         Assert.NotNull(await silo.Grains.Mailer.Trouble(none));
 
-        post.Refused.Clear();
-        clock.Now += TimeSpan.FromMinutes(6);
+        _mailRecorder.Refused.Clear();
+        _clock.Now += TimeSpan.FromMinutes(6);
         await Round(silo);
-        Assert.Equal(all, post.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
+        Assert.Equal(all, _mailRecorder.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
         Assert.Null(await silo.Grains.Mailer.Trouble(none));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task refused_mail_stays_a_trouble_after_a_restart_until_a_message_is_accepted(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         MailServerTrouble? trouble;
         await using (var silo = await Begin(database))
         {
             foreach (var address in new[] { Eva, Ola, "kari@example.org" })
             {
-                post.Refused[address] = MailFault.Message;
+                _mailRecorder.Refused[address] = MailFault.Message;
                 await SignUp(silo, address);
                 await Round(silo);
             }
@@ -162,7 +164,7 @@ public class DeliveringMail
             Assert.NotNull(trouble);
         }
 
-        clock.Now += TimeSpan.FromMinutes(6);
+        _clock.Now += TimeSpan.FromMinutes(6);
         await using var restarted = await SiloHost.Start(database, with: Set);
         await Round(restarted);
         Assert.Equal(trouble, await restarted.Grains.Mailer.Trouble(none));
@@ -179,13 +181,13 @@ public class DeliveringMail
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_start_retries_refused_mail_without_using_up_its_attempts(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         string[] all = [Eva, "kari@example.org", Ola];
         await using (var silo = await Begin(database))
         {
             foreach (var address in all)
             {
-                post.Refused[address] = MailFault.Message;
+                _mailRecorder.Refused[address] = MailFault.Message;
                 await SignUp(silo, address);
                 await Round(silo);
             }
@@ -201,24 +203,24 @@ public class DeliveringMail
             Assert.Equal([1L, 1L, 1L], attempts.ToList());
         }
 
-        post.Refused.Clear();
+        _mailRecorder.Refused.Clear();
         await using var repaired = await SiloHost.Start(database, with: Set);
         await Round(repaired);
-        Assert.Equal(all, post.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
+        Assert.Equal(all, _mailRecorder.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
         Assert.Null(await repaired.Grains.Mailer.Trouble(none));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_delayed_email_is_sent_once_with_only_the_latest_state(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await Begin(database);
-        post.Refused[Ola] = MailFault.Message;
+        _mailRecorder.Refused[Ola] = MailFault.Message;
         var ola = await SignUp(silo, Ola);
         await Round(silo);
-        var there = silo.Grains.Activity(id);
+        var activity = silo.Grains.Activity(id);
         Caller by = Editor(Sagatun);
-        clock.Now += TimeSpan.FromSeconds(1);
+        _clock.Now += TimeSpan.FromSeconds(1);
         ShapeChange moved = new(
             ActivityShape.Physical,
             null,
@@ -229,30 +231,30 @@ public class DeliveringMail
             "Lokalet er opptatt"
         );
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
-        await there.Reshape(new(by, "move", ""), null, moved, false, none).Succeeds();
-        await there.Reshape(new(by, "cancel", ""), null, cancelled, false, none).Succeeds();
+        await activity.Reshape(new(by, "move", ""), null, moved, false, none).Succeeds();
+        await activity.Reshape(new(by, "cancel", ""), null, cancelled, false, none).Succeeds();
 
         await Round(silo);
-        post.Refused.Clear();
-        clock.Now += TimeSpan.FromMinutes(6);
+        _mailRecorder.Refused.Clear();
+        _clock.Now += TimeSpan.FromMinutes(6);
         await Round(silo);
-        Assert.Contains("Marit er syk", Assert.Single(post.Sent).Text, StringComparison.Ordinal);
-        Assert.StartsWith("Avlyst", post.Sent.Single().Subject, StringComparison.Ordinal);
+        Assert.Contains("Marit er syk", Assert.Single(_mailRecorder.Sent).Text, StringComparison.Ordinal);
+        Assert.StartsWith("Avlyst", _mailRecorder.Sent.Single().Subject, StringComparison.Ordinal);
 
-        clock.Now += TimeSpan.FromHours(1);
+        _clock.Now += TimeSpan.FromHours(1);
         await Round(silo);
-        Assert.Single(post.Sent);
+        Assert.Single(_mailRecorder.Sent);
         Assert.Empty(await silo.Grains.Attention.Undelivered([ola], none));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task an_undelivered_cancellation_is_a_task_to_call_until_the_email_is_sent(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await Begin(database);
-        post.Refused[Ola] = MailFault.Server;
+        _mailRecorder.Refused[Ola] = MailFault.Server;
         await SignUp(silo, Ola);
-        clock.Now = Starts.AddDays(-4);
+        _clock.Now = Starts.AddDays(-4);
         await Round(silo);
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
         await silo
@@ -261,14 +263,14 @@ public class DeliveringMail
             .Succeeds();
         await Round(silo);
 
-        clock.Now += TimeSpan.FromMinutes(20);
+        _clock.Now += TimeSpan.FromMinutes(20);
         var tasks = (await silo.Grains.WaitingQueries.List(Editor(Sagatun), Sagatun, null, 50, none)).Value;
         Assert.Contains(tasks, it => (it.Type, it.Activity) == ("activity.unheard", id));
 
-        post.Refused.Clear();
-        clock.Now += TimeSpan.FromHours(1);
+        _mailRecorder.Refused.Clear();
+        _clock.Now += TimeSpan.FromHours(1);
         await Round(silo);
-        Assert.StartsWith("Avlyst", Assert.Single(post.Sent).Subject, StringComparison.Ordinal);
+        Assert.StartsWith("Avlyst", Assert.Single(_mailRecorder.Sent).Subject, StringComparison.Ordinal);
         tasks = (await silo.Grains.WaitingQueries.List(Editor(Sagatun), Sagatun, null, 50, none)).Value;
         Assert.DoesNotContain(tasks, it => it.Type == "activity.unheard");
     }
@@ -276,7 +278,7 @@ public class DeliveringMail
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_seat_offer_outlasts_a_mail_outage_and_the_organiser_is_asked_to_call(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         await using var silo = await Begin(database, seats: 1);
         await OfferToEva(silo, MailFault.Server);
         Assert.False(await IsAskedToRing(silo));
@@ -287,10 +289,10 @@ public class DeliveringMail
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
         Assert.Equal(4, silo.Get<MailMetrics>().OldestMailAge.Days);
 
-        post.Refused.Clear();
-        post.Sent.Clear();
+        _mailRecorder.Refused.Clear();
+        _mailRecorder.Sent.Clear();
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(1)));
-        await AssertOneMailWithDeadline(silo, clock.Now.AddHours(48));
+        await AssertOneMailWithDeadline(silo, _clock.Now.AddHours(48));
         Assert.False(await IsAskedToRing(silo));
         Assert.Equal(TimeSpan.Zero, silo.Get<MailMetrics>().OldestMailAge);
         Assert.False(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
@@ -304,15 +306,15 @@ public class DeliveringMail
         int minutes
     )
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, Noon);
         await using var silo = await Begin(database, seats: 1);
         await OfferToEva(silo, isServerDown ? MailFault.Server : MailFault.Message);
-        post.Refused.Clear();
-        post.Sent.Clear();
+        _mailRecorder.Refused.Clear();
+        _mailRecorder.Sent.Clear();
 
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromMinutes(minutes)));
 
-        await AssertOneMailWithDeadline(silo, clock.Now.AddHours(48));
+        await AssertOneMailWithDeadline(silo, _clock.Now.AddHours(48));
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(47)));
         Assert.False(await IsOfferedAfter(silo, TimeSpan.FromHours(1)));
     }
@@ -320,12 +322,12 @@ public class DeliveringMail
     [Fact, Trait("Size", "long")]
     public async Task a_seat_offer_emailed_on_the_last_day_states_the_start_as_its_deadline()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, Noon);
         await using var silo = await Begin(database, seats: 1);
-        clock.Now = Starts.AddHours(-50);
+        _clock.Now = Starts.AddHours(-50);
         await OfferToEva(silo, MailFault.Server);
-        post.Refused.Clear();
-        post.Sent.Clear();
+        _mailRecorder.Refused.Clear();
+        _mailRecorder.Sent.Clear();
 
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(47)));
 
@@ -335,7 +337,7 @@ public class DeliveringMail
     [Fact]
     public async Task a_full_mailbox_holds_an_offered_seat_only_until_its_mail_is_given_up()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, Noon);
         await using var silo = await Begin(database, seats: 1);
         await OfferToEva(silo, MailFault.Message);
 
@@ -355,31 +357,31 @@ public class DeliveringMail
     [Fact]
     public async Task an_unreachable_mail_server_is_reported_from_startup_until_a_message_or_probe_succeeds()
     {
-        post.IsDown = true;
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        _mailRecorder.IsDown = true;
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, Noon);
         await using var silo = await Begin(database);
-        using TroubleWatch watch = new(silo.Grains, new(clock), clock);
+        using TroubleWatch watch = new(silo.Grains, new(_clock), _clock);
         await Round(silo);
         Assert.Contains(TroubleKind.MailFailing, await watch.GetCachedTroubles());
 
         // A message does not wait for the next probe, and the list is cached for a minute.
-        post.IsDown = false;
+        _mailRecorder.IsDown = false;
         await SignUp(silo, Ola);
         await Round(silo);
-        Assert.Single(post.Sent);
+        Assert.Single(_mailRecorder.Sent);
         Assert.Contains(TroubleKind.MailFailing, await watch.GetCachedTroubles());
-        clock.Now += TimeSpan.FromMinutes(1);
+        _clock.Now += TimeSpan.FromMinutes(1);
         Assert.DoesNotContain(TroubleKind.MailFailing, await watch.GetCachedTroubles());
 
-        post.IsDown = true;
+        _mailRecorder.IsDown = true;
         await SignUp(silo, Eva);
         await Round(silo);
         Assert.NotNull(await silo.Grains.Mailer.Trouble(none));
 
         // No message arrives, so only a probe can find that the mail server is back.
-        post.IsDown = false;
-        post.Refused[Eva] = MailFault.Refused;
-        clock.Now += TimeSpan.FromMinutes(2);
+        _mailRecorder.IsDown = false;
+        _mailRecorder.Refused[Eva] = MailFault.Refused;
+        _clock.Now += TimeSpan.FromMinutes(2);
         await Round(silo);
         Assert.Null(await silo.Grains.Mailer.Trouble(none));
     }
@@ -389,14 +391,14 @@ public class DeliveringMail
         var ola = await SignUp(silo, Ola);
         await SignUp(silo, Eva);
         await Round(silo);
-        post.Refused[Eva] = fault;
+        _mailRecorder.Refused[Eva] = fault;
         await silo.Grains.Activity(id).Cancel(new(Editor(Sagatun), "cancel", ""), ola, none).Succeeds();
         await Round(silo);
     }
 
     private async Task<bool> IsOfferedAfter(SiloHost silo, TimeSpan time)
     {
-        clock.Now += time;
+        _clock.Now += time;
         var activity = silo.Grains.Activity(id);
         await activity.AsReference<IActsWhenDue>().Act(none);
         await Round(silo);
@@ -407,7 +409,7 @@ public class DeliveringMail
     {
         await Round(silo);
         Assert.Equal(deadline, await OfferDeadline(silo));
-        var mail = Assert.Single(post.Sent, it => it.RecipientAddress == Eva);
+        var mail = Assert.Single(_mailRecorder.Sent, it => it.RecipientAddress == Eva);
         Assert.Contains(
             $"Svar innen {MailDates.FormatTime(deadline, new("nb"))}.",
             mail.Text,
@@ -426,7 +428,7 @@ public class DeliveringMail
         return tasks.Value.Any(it => (it.Type, it.Activity) == ("activity.call", id));
     }
 
-    private int TriesFor(string address) => post.Tried.Count(it => it == address);
+    private int TriesFor(string address) => _mailRecorder.Tried.Count(it => it == address);
 
     /// <summary>Twice, because the first may only wait for a round that had begun before.</summary>
     private static async Task Round(SiloHost silo)
@@ -441,7 +443,7 @@ public class DeliveringMail
                 .Grains.Activity(id)
                 .SignUp(
                     new(Caller.Public, address, ""),
-                    Come() with
+                    RegisterEach() with
                     {
                         Details = new(address.Split('@')[0], address, null, null, null),
                     },
@@ -454,7 +456,7 @@ public class DeliveringMail
     private async Task<SiloHost> Begin(FreshDatabase database, int seats = 50)
     {
         var silo = await SiloHost.Start(database, with: Set);
-        var there = silo.Grains.Activity(id);
+        var activityGrain = silo.Grains.Activity(id);
         NewActivity activity = Conference with
         {
             Organisers = [],
@@ -462,15 +464,15 @@ public class DeliveringMail
             Pools = new(new(seats, []), null, null),
             Time = new(new(Starts, null), new(Ends, null), null),
         };
-        await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await there.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
+        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
+        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         return silo;
     }
 
     private void Set(IServiceCollection services)
     {
-        clock.Set(services);
-        services.Replace(ServiceDescriptor.Singleton<IMailSender>(post));
+        _clock.Set(services);
+        services.Replace(ServiceDescriptor.Singleton<IMailSender>(_mailRecorder));
     }
 }

@@ -13,11 +13,11 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
     public IEnumerable<string> Subjects => Mails.Select(it => it.Subject);
 
     private IEnumerable<NetworkBackend.Attention.MailMessage> Mails =>
-        Gateway.Post.Sent.Where(it => it.RecipientAddress.EndsWith($"@{Id}.example", StringComparison.Ordinal));
+        Gateway.MailRecorder.Sent.Where(it => it.RecipientAddress.EndsWith($"@{Id}.example", StringComparison.Ordinal));
 
-    public static async Task<MailedCentre> WhereNobodyHasSignedIn(RunningGateway gateway, string name)
+    public static async Task<MailedCentre> CreateWithoutSignIn(RunningGateway gateway, string name)
     {
-        var id = gateway.Name("centre");
+        var id = gateway.UniqueName("centre");
         var contact = new { telephone = "40 00 00 00", email = $"post@{id}.example" };
         var profile = new
         {
@@ -26,25 +26,25 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
             contact,
         };
         await gateway.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*")).IsStatus(201);
-        return new MailedCentre(gateway, id, await gateway.PersonFor(id, "leader"));
+        return new MailedCentre(gateway, id, await gateway.CreatePersonFor(id, "leader"));
     }
 
     /// <param name="pace">The notifications that one of its staff chooses.</param>
-    public static async Task<MailedCentre> WithStaff(RunningGateway gateway, string name, string pace)
+    public static async Task<MailedCentre> CreateWithStaff(RunningGateway gateway, string name, string pace)
     {
-        var centre = await WhereNobodyHasSignedIn(gateway, name);
-        using var staff = await Visitor.For(gateway, centre.Id);
+        var centre = await CreateWithoutSignIn(gateway, name);
+        using var staff = await Visitor.SignInAt(gateway, centre.Id);
         await staff.Open($"/desk/{centre.Id}/meg");
         await staff.Press("Lagre", ("epost", $"kari@{centre.Id}.example"), ("epostvalg", pace));
         return centre;
     }
 
     /// <summary>Asserts the subjects of all its e-mails, in order.</summary>
-    public void WasMailed(string[] subjects) =>
+    public void AssertMailed(string[] subjects) =>
         Assert.True(subjects.SequenceEqual(Subjects), $"{Id} got: {string.Join(" | ", Subjects)}");
 
     /// <summary>Waits for a request to succeed, and then for the e-mails that it causes.</summary>
-    public async Task<Reply> Does(Func<Client, Task<Reply>> request)
+    public async Task<Reply> SendAndWaitForMail(Func<Client, Task<Reply>> request)
     {
         var reply = await request(Key);
         Assert.True(reply.Status < 300, $"{reply.Status} {Encoding.UTF8.GetString(reply.Body)}");
@@ -68,15 +68,15 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
     }
 
     /// <summary>Publishes an update. Returns its id.</summary>
-    public async Task<string> Publishes(string[] invited)
+    public async Task<string> PublishUpdate(string[] invited)
     {
         var body = ExampleItems.Update(Id, "Ny lov", inviteCentres: invited, publish: true);
-        var published = await Does(it => it.Post("/v1/updates", body));
+        var published = await SendAndWaitForMail(it => it.Post("/v1/updates", body));
         return published.Text("id");
     }
 
     /// <summary>Proposes an activity. Returns its path.</summary>
-    public async Task<string> Proposes(string[] invited, string day = "2099-01-19")
+    public async Task<string> ProposeActivity(string[] invited, string day = "2099-01-19")
     {
         var body = ExampleItems.Activity(
             Id,
@@ -86,19 +86,19 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
             format: "digital",
             organisers: invited
         );
-        var proposed = await Does(it => it.Post("/v1/activities", body));
+        var proposed = await SendAndWaitForMail(it => it.Post("/v1/activities", body));
         return proposed.Header("Location")!;
     }
 
     /// <summary>Begins a joint response with an empty section and then writes it. Returns its path.</summary>
-    public async Task<string> Drafts(IEnumerable<MailedCentre> parties, string? deadline = null)
+    public async Task<string> DraftResponse(IEnumerable<MailedCentre> parties, string? deadline = null)
     {
         var consultation = ExampleItems.Consultation(Id, "Ny lov", deadline: deadline);
-        var registered = await Does(it => it.Post("/v1/consultations", consultation));
+        var registered = await SendAndWaitForMail(it => it.Post("/v1/consultations", consultation));
         var response = $"{registered.Header("Location")}/response";
         var sections = new[] { new { title = "Svar", text = "" } };
         var centres = parties.Select(it => it.Id);
-        await Does(it =>
+        await SendAndWaitForMail(it =>
             it.Post(
                 response,
                 new
@@ -110,25 +110,25 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
                 }
             )
         );
-        await Writes(response, "Vi har elleve stillinger.");
+        await WriteSection(response, "Vi har elleve stillinger.");
         return response;
     }
 
-    public async Task Writes(string response, string text)
+    public async Task WriteSection(string response, string text)
     {
-        var section = $"{response}/sections/1";
-        var before = await Key.Get(section);
-        await Does(it => it.Put(section, new { title = "Svar", text }, ("If-Match", before.Tag!)));
+        var sectionPath = $"{response}/sections/1";
+        var before = await Key.Get(sectionPath);
+        await SendAndWaitForMail(it => it.Put(sectionPath, new { title = "Svar", text }, ("If-Match", before.Tag!)));
     }
 
-    public Task Comments(string response) =>
-        Does(it => it.Post($"{response}/sections/1/comments", new { text = "Hva med Gunnvor?" }));
+    public Task Comment(string response) =>
+        SendAndWaitForMail(it => it.Post($"{response}/sections/1/comments", new { text = "Hva med Gunnvor?" }));
 
-    public async Task Answers(string response, string verdict, string? text = null)
+    public async Task Answer(string response, string verdict, string? text = null)
     {
         var sections = (await Key.Get(response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
-        await Does(it =>
+        await SendAndWaitForMail(it =>
             it.Put(
                 $"{response}/verdicts/{Id}",
                 new
@@ -141,6 +141,6 @@ internal sealed record MailedCentre(RunningGateway Gateway, string Id, Client Ke
         );
     }
 
-    public Task Sends(string response) =>
-        Does(it => it.Post($"{response}/submit", new { channel = "post", format = "html" }));
+    public Task Submit(string response) =>
+        SendAndWaitForMail(it => it.Post($"{response}/submit", new { channel = "post", format = "html" }));
 }

@@ -23,11 +23,11 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
 
     public async Task InitializeAsync()
     {
-        _fyret = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
-        _brua = await MailedCentre.WithStaff(gateway, "Brua", "AtOnce");
-        _naustet = await MailedCentre.WithStaff(gateway, "Naustet", "AtOnce");
-        _varden = await MailedCentre.WhereNobodyHasSignedIn(gateway, "Varden");
-        using var lead = await Visitor.For(gateway, _fyret.Id);
+        _fyret = await MailedCentre.CreateWithStaff(gateway, "Fyret", "AtOnce");
+        _brua = await MailedCentre.CreateWithStaff(gateway, "Brua", "AtOnce");
+        _naustet = await MailedCentre.CreateWithStaff(gateway, "Naustet", "AtOnce");
+        _varden = await MailedCentre.CreateWithoutSignIn(gateway, "Varden");
+        using var lead = await Visitor.SignInAt(gateway, _fyret.Id);
         await lead.Open($"/desk/{_fyret.Id}/svar/ny");
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", DayIn(30)));
         string[] parties = [_brua.Id, _naustet.Id, _varden.Id];
@@ -46,12 +46,14 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
     [Fact]
     public async Task each_comment_edit_and_reply_is_mailed_once_and_the_lead_is_still_reminded()
     {
-        await _brua.Comments(Response);
-        using var author = await Visitor.For(gateway, _naustet.Id);
+        await _brua.Comment(Response);
+        using var author = await Visitor.SignInAt(gateway, _naustet.Id);
         await author.Open($"/desk/{_naustet.Id}/svar/{_id}/del/1");
         await author.Press("Foreslå endring", ("tekst-del", "Gi oss tre år.\n\nDet haster nå."));
-        await _naustet.Does(it => it.Put($"{Response}/amendments/2/explanation", new { explanation = "Gunnvor" }));
-        await _naustet.Does(it => it.Post($"{Response}/amendments/1/withdraw", null));
+        await _naustet.SendAndWaitForMail(it =>
+            it.Put($"{Response}/amendments/2/explanation", new { explanation = "Gunnvor" })
+        );
+        await _naustet.SendAndWaitForMail(it => it.Post($"{Response}/amendments/1/withdraw", null));
         Assert.Equal([2, 1, 1, 1], MailCounts);
 
         await ReplyInThread(_naustet);
@@ -67,7 +69,7 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
     [Fact]
     public async Task an_earlier_date_and_reminders_reach_only_those_who_have_not_answered()
     {
-        await _brua.Does(it => it.Post($"{Response}/centres/{_brua.Id}/nothing-to-add", null));
+        await _brua.SendAndWaitForMail(it => it.Post($"{Response}/centres/{_brua.Id}/nothing-to-add", null));
         await MoveReplyDate(days: 10);
         Assert.Equal([0, 1, 1, 1], MailCounts);
 
@@ -78,20 +80,20 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
         await PassDays(4);
         Assert.Equal([0, 1, 3, 2], MailCounts);
 
-        await _fyret.Does(it => it.Post($"{Response}/signing", new { replyBy = DayIn(5) }));
-        await _brua.Answers(Response, "sign");
+        await _fyret.SendAndWaitForMail(it => it.Post($"{Response}/signing", new { replyBy = DayIn(5) }));
+        await _brua.Answer(Response, "sign");
         await PassDays(8);
         Assert.Equal([1, 2, 5, 3], MailCounts);
-        await _naustet.Answers(Response, "sign");
+        await _naustet.Answer(Response, "sign");
     }
 
     [Fact]
     public async Task the_lead_is_reminded_once_of_a_text_that_all_have_signed()
     {
-        await _fyret.Does(it => it.Post($"{Response}/signing", null));
+        await _fyret.SendAndWaitForMail(it => it.Post($"{Response}/signing", null));
         foreach (var party in new[] { _fyret, _brua, _naustet, _varden })
         {
-            await party.Answers(Response, "sign");
+            await party.Answer(Response, "sign");
         }
 
         await PassDays(30);
@@ -101,10 +103,10 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
     }
 
     private Task<Reply> ReplyInThread(MailedCentre centre) =>
-        centre.Does(it => it.Post($"{Response}/sections/1/comments", new { text = "Ja.", thread = 1 }));
+        centre.SendAndWaitForMail(it => it.Post($"{Response}/sections/1/comments", new { text = "Ja.", thread = 1 }));
 
     private Task<Reply> MoveReplyDate(int days) =>
-        _fyret.Does(it => it.Put($"{Response}/reply-by", new { replyBy = DayIn(days) }));
+        _fyret.SendAndWaitForMail(it => it.Put($"{Response}/reply-by", new { replyBy = DayIn(days) }));
 
     private string DayIn(int days) => $"{Oslo.DayOf(gateway.Clock.Now).AddDays(days):O}";
 

@@ -10,13 +10,13 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
     private const string Draft = "Utkast til en sak. Publiser det, eller slett det";
     private const string Reminder = "Dette er en automatisk påminnelse";
 
-    private MailedCentre fyret = null!;
-    private MailedCentre brua = null!;
+    private MailedCentre _fyret = null!;
+    private MailedCentre _brua = null!;
 
     public async Task InitializeAsync()
     {
-        fyret = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
-        brua = await MailedCentre.WhereNobodyHasSignedIn(gateway, "Brua");
+        _fyret = await MailedCentre.CreateWithStaff(gateway, "Fyret", "AtOnce");
+        _brua = await MailedCentre.CreateWithoutSignIn(gateway, "Brua");
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -24,83 +24,91 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
     [Fact]
     public async Task staff_are_reminded_once_of_a_draft_that_has_been_untouched_for_three_days()
     {
-        var draft = await fyret.Does(it => RunningGateway.Draft(it, fyret.Id));
-        await brua.Does(it => RunningGateway.Draft(it, brua.Id));
+        var draft = await _fyret.SendAndWaitForMail(it => RunningGateway.Draft(it, _fyret.Id));
+        await _brua.SendAndWaitForMail(it => RunningGateway.Draft(it, _brua.Id));
         await PassDays(2);
-        await fyret.Does(it => it.Patch(draft.Header("Location")!, new { tags = (string[])["tur"] }, IfMatch.Any));
-        using var staff = await Visitor.For(gateway, fyret.Id);
+        await _fyret.SendAndWaitForMail(it =>
+            it.Patch(draft.Header("Location")!, new { tags = (string[])["tur"] }, IfMatch.Any)
+        );
+        using var staff = await Visitor.SignInAt(gateway, _fyret.Id);
         staff.Shows(Draft);
         await PassDays(2);
-        fyret.WasMailed([]);
+        _fyret.AssertMailed([]);
 
         await PassDays(1);
         await PassDays(4);
 
-        fyret.WasMailed([Draft]);
-        Assert.Contains(Reminder, fyret.MailText, StringComparison.Ordinal);
-        brua.WasMailed([]);
+        _fyret.AssertMailed([Draft]);
+        Assert.Contains(Reminder, _fyret.MailText, StringComparison.Ordinal);
+        _brua.AssertMailed([]);
     }
 
     [Fact]
     public async Task a_draft_with_an_unread_answer_is_mailed_as_news_and_later_as_a_reminder()
     {
-        var draft = await fyret.Does(it => RunningGateway.Draft(it, fyret.Id, "Ny lov", [brua.Id]));
+        var draft = await _fyret.SendAndWaitForMail(it => RunningGateway.Draft(it, _fyret.Id, "Ny lov", [_brua.Id]));
         var path = draft.Header("Location")!;
         await PassDays(4);
-        await brua.Does(it => it.Post($"{path}/consents/{brua.Id}", new { answer = "accept" }));
-        await fyret.Does(it => it.Patch(path, new { tags = (string[])["tur"] }, IfMatch.Any));
-        fyret.WasMailed([Draft]);
-        Assert.DoesNotContain(Reminder, fyret.MailText, StringComparison.Ordinal);
+        await _brua.SendAndWaitForMail(it => it.Post($"{path}/consents/{_brua.Id}", new { answer = "accept" }));
+        await _fyret.SendAndWaitForMail(it => it.Patch(path, new { tags = (string[])["tur"] }, IfMatch.Any));
+        _fyret.AssertMailed([Draft]);
+        Assert.DoesNotContain(Reminder, _fyret.MailText, StringComparison.Ordinal);
 
         await PassDays(3);
 
-        fyret.WasMailed([Draft, Draft]);
-        Assert.Contains(Reminder, fyret.MailText, StringComparison.Ordinal);
+        _fyret.AssertMailed([Draft, Draft]);
+        Assert.Contains(Reminder, _fyret.MailText, StringComparison.Ordinal);
     }
 
     [Theory, InlineData(false), InlineData(true)]
     public async Task a_scheduled_update_that_could_not_be_published_is_mailed_at_once(bool hasUnreadAnswer)
     {
-        var network = await gateway.Network();
-        var membership = $"/v1/networks/{network}/members/{fyret.Id}";
-        await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = fyret.Id }).IsStatus(201);
-        await fyret.Does(it => it.Post($"{membership}/accept", new { }));
-        var body = ExampleItems.Update(fyret.Id, networks: [network], inviteCentres: hasUnreadAnswer ? [brua.Id] : []);
-        var draft = await fyret.Does(it => it.Post("/v1/updates", body));
+        var network = await gateway.CreateNetwork();
+        var membershipPath = $"/v1/networks/{network}/members/{_fyret.Id}";
+        await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = _fyret.Id }).IsStatus(201);
+        await _fyret.SendAndWaitForMail(it => it.Post($"{membershipPath}/accept", new { }));
+        var body = ExampleItems.Update(
+            _fyret.Id,
+            networks: [network],
+            inviteCentres: hasUnreadAnswer ? [_brua.Id] : []
+        );
+        var draft = await _fyret.SendAndWaitForMail(it => it.Post("/v1/updates", body));
         var path = draft.Header("Location")!;
         if (hasUnreadAnswer)
         {
-            await brua.Does(it => it.Post($"{path}/consents/{brua.Id}", new { answer = "accept" }));
+            await _brua.SendAndWaitForMail(it => it.Post($"{path}/consents/{_brua.Id}", new { answer = "accept" }));
         }
 
         var publishAt = gateway.Clock.Now.AddSeconds(2);
-        await fyret.Does(it => it.Put($"{path}/schedule", new { publishAt }, IfMatch.Any));
-        await fyret.Does(it => it.Post($"{membership}/leave", null));
+        await _fyret.SendAndWaitForMail(it => it.Put($"{path}/schedule", new { publishAt }, IfMatch.Any));
+        await _fyret.SendAndWaitForMail(it => it.Post($"{membershipPath}/leave", null));
 
         gateway.Clock.Now = publishAt.AddMinutes(1);
 
         await Waiting.Until(async () =>
         {
-            await fyret.WaitForMail();
-            return fyret.MailText.Contains(Reminder, StringComparison.Ordinal);
+            await _fyret.WaitForMail();
+            return _fyret.MailText.Contains(Reminder, StringComparison.Ordinal);
         });
-        fyret.WasMailed(hasUnreadAnswer ? [Draft, Draft] : [Draft]);
+        _fyret.AssertMailed(hasUnreadAnswer ? [Draft, Draft] : [Draft]);
     }
 
     [Fact]
     public async Task a_lead_is_reminded_of_its_untouched_texts_a_week_before_their_deadline()
     {
         var deadline = $"{DayIn(20)}T12:00";
-        await fyret.Drafts([brua], deadline);
-        await fyret.Does(it => it.Post("/v1/consultations", ExampleItems.Consultation(fyret.Id, deadline: deadline)));
+        await _fyret.DraftResponse([_brua], deadline);
+        await _fyret.SendAndWaitForMail(it =>
+            it.Post("/v1/consultations", ExampleItems.Consultation(_fyret.Id, deadline: deadline))
+        );
         await PassDays(12);
-        fyret.WasMailed([]);
+        _fyret.AssertMailed([]);
 
         await PassDays(2);
         await PassDays(2);
 
-        fyret.WasMailed(["Når teksten er klar, spør de andre om de står bak den (og 1 oppgave til)"]);
-        Assert.Matches($"Vil dere svare på denne høringen\\?\n.+\n.+\n{Reminder}", fyret.MailText);
+        _fyret.AssertMailed(["Når teksten er klar, spør de andre om de står bak den (og 1 oppgave til)"]);
+        Assert.Matches($"Vil dere svare på denne høringen\\?\n.+\n.+\n{Reminder}", _fyret.MailText);
     }
 
     [Fact]
@@ -109,11 +117,11 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
         var activity = await ConfirmedWithBrua();
         await PassDays(3);
 
-        await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/leave", null));
+        await _brua.SendAndWaitForMail(it => it.Post($"{activity}/organisers/{_brua.Id}/leave", null));
 
-        Assert.Contains("Dere har fått nei til aktiviteten deres – fra Brua", fyret.Subjects);
+        Assert.Contains("Dere har fått nei til aktiviteten deres – fra Brua", _fyret.Subjects);
         await PassDays(15);
-        using var staff = await Visitor.For(gateway, fyret.Id);
+        using var staff = await Visitor.SignInAt(gateway, _fyret.Id);
         staff.ShowsNo("Dere har fått nei");
     }
 
@@ -121,11 +129,11 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
     public async Task a_no_shortly_before_the_start_stays_at_the_desk_after_the_start()
     {
         var activity = await ConfirmedWithBrua();
-        await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/leave", null));
+        await _brua.SendAndWaitForMail(it => it.Post($"{activity}/organisers/{_brua.Id}/leave", null));
 
         await PassDays(3);
 
-        using var staff = await Visitor.For(gateway, fyret.Id);
+        using var staff = await Visitor.SignInAt(gateway, _fyret.Id);
         staff.Shows("Dere har fått nei");
     }
 
@@ -133,12 +141,16 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
     public async Task cancelling_a_postponed_activity_after_its_former_date_reaches_the_co_organiser()
     {
         var activity = await ConfirmedWithBrua();
-        await fyret.Does(it => it.Post($"{activity}/shape", new { to = "postponed", reason = "Snø" }, IfMatch.Any));
+        await _fyret.SendAndWaitForMail(it =>
+            it.Post($"{activity}/shape", new { to = "postponed", reason = "Snø" }, IfMatch.Any)
+        );
         await PassDays(3);
 
-        await fyret.Does(it => it.Post($"{activity}/shape", new { to = "cancelled", reason = "Snø" }, IfMatch.Any));
+        await _fyret.SendAndWaitForMail(it =>
+            it.Post($"{activity}/shape", new { to = "cancelled", reason = "Snø" }, IfMatch.Any)
+        );
 
-        brua.WasMailed([
+        _brua.AssertMailed([
             "Vil dere være med og arrangere? – fra Fyret",
             "En aktivitet dere arrangerer, er endret – fra Fyret",
             "En aktivitet dere arrangerer, er avlyst – fra Fyret",
@@ -147,9 +159,9 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
 
     private async Task<string> ConfirmedWithBrua()
     {
-        var activity = await fyret.Proposes([brua.Id], DayIn(1));
-        await brua.Does(it => it.Post($"{activity}/organisers/{brua.Id}/accept", null));
-        await fyret.Does(it => it.Post($"{activity}/confirm", null, IfMatch.Any));
+        var activity = await _fyret.ProposeActivity([_brua.Id], DayIn(1));
+        await _brua.SendAndWaitForMail(it => it.Post($"{activity}/organisers/{_brua.Id}/accept", null));
+        await _fyret.SendAndWaitForMail(it => it.Post($"{activity}/confirm", null, IfMatch.Any));
         return activity;
     }
 
@@ -158,6 +170,6 @@ public sealed class MailingAsTimePasses(AgeingSessions gateway) : IClassFixture<
     private Task PassDays(int days)
     {
         gateway.Clock.Now += TimeSpan.FromDays(days);
-        return fyret.WaitForMail();
+        return _fyret.WaitForMail();
     }
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Attention;
 internal static class TaskMail
 {
     /// <summary>Writes the e-mail about a centre's tasks of one type, without sending it.</summary>
-    public static async Task<MailMessage> About(RunningGateway gateway, string centre, string type)
+    public static async Task<MailMessage> Compose(RunningGateway gateway, string centre, string type)
     {
         var mailer = gateway.Services.GetRequiredService<TaskMailer>();
         TaskMailRecipient recipient = new(new(centre), "kari@fyret.example", "nb");

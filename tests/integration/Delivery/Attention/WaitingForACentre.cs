@@ -10,9 +10,9 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     [Fact]
     public async Task an_invitation_to_co_publish_is_a_task_until_answered()
     {
-        var owner = await Gateway.Centre();
+        var owner = await Gateway.CreateCentre();
         var draft = await Gateway
-            .Operator.Post("/v1/updates", RunningGateway.Drafted(owner, "Åpen dag", invite: [Centre]))
+            .Operator.Post("/v1/updates", RunningGateway.DraftBody(owner, "Åpen dag", invite: [Centre]))
             .IsStatus(201);
         var update = draft.Text("id");
         Assert.Equal(("update.invited", "Åpen dag", update), Said(Assert.Single(await Waiting()), "update"));
@@ -30,11 +30,11 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
         var draft = await Editor
             .Post("/v1/updates", ExampleItems.Update(Centre, "Nytt tilbud", body: "Kommer snart."))
             .IsStatus(201);
-        await Polled(await Registered(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
-        var broken = await Registered(null, "/broken");
+        await PollSource(await RegisterSource(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
+        var broken = await RegisterSource(null, "/broken");
         for (var i = 0; i < 3; i++)
         {
-            await Polled(broken);
+            await PollSource(broken);
         }
 
         List<JsonElement> all = [];
@@ -56,7 +56,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     [Fact]
     public async Task tasks_are_ordered_by_soonest_deadline()
     {
-        var owner = await Gateway.Centre();
+        var owner = await Gateway.CreateCentre();
         foreach (var (title, days) in new[] { ("Senere", 20), ("Snart", 10) })
         {
             var starts = TestClock.Now.AddDays(days);
@@ -81,7 +81,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
 
     [Fact]
     public async Task another_centre_gets_403_for_the_task_list() =>
-        await (await Gateway.KeyFor(await Gateway.Centre(), "leader"))
+        await (await Gateway.IssueKeyFor(await Gateway.CreateCentre(), "leader"))
             .Get($"/v1/centres/{Centre}/waiting")
             .IsProblem(403, "notice.not_your_centre");
 

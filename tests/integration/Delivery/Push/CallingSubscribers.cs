@@ -26,8 +26,8 @@ public class CallingSubscribers
     {
         await using var subscriber = await Subscriber.Start();
         subscriber.Takes = () => Task.FromResult(status);
-        using var calls = Calls();
-        var delivery = await calls.Deliver(
+        using var client = Calls();
+        var delivery = await client.Deliver(
             "https://example.org/feed",
             subscriber.NewCallback(),
             null,
@@ -43,11 +43,11 @@ public class CallingSubscribers
     {
         await using var subscriber = await Subscriber.Start();
         (subscriber.Takes, subscriber.RetryAfter) = (() => Task.FromResult(503), "120");
-        using var calls = Calls();
+        using var client = Calls();
         Assert.Equal(
             TimeSpan.FromMinutes(2),
             (
-                await calls.Deliver(
+                await client.Deliver(
                     "https://example.org/feed",
                     subscriber.NewCallback(),
                     null,
@@ -64,10 +64,10 @@ public class CallingSubscribers
     {
         await using var subscriber = await Subscriber.Start();
         subscriber.Answers = it => (status, it);
-        using var calls = Calls();
+        using var client = Calls();
         Assert.Equal(
             IntentVerification.Unknown,
-            await calls.VerifyIntent(
+            await client.VerifyIntent(
                 "https://example.org/feed",
                 subscriber.NewCallback(),
                 true,
@@ -80,11 +80,11 @@ public class CallingSubscribers
     [Fact]
     public async Task an_unreachable_callback_is_undecided_and_a_private_address_is_never_called()
     {
-        using (var calls = Calls())
+        using (var client = Calls())
         {
             Assert.Equal(
                 IntentVerification.Unknown,
-                await calls.VerifyIntent(
+                await client.VerifyIntent(
                     "https://example.org/feed",
                     "http://127.0.0.1:9/",
                     true,
@@ -94,7 +94,7 @@ public class CallingSubscribers
             );
             Assert.Equal(
                 IntentVerification.Denied,
-                await calls.VerifyIntent(
+                await client.VerifyIntent(
                     "https://example.org/feed",
                     "http://10.0.0.1/",
                     true,

@@ -21,10 +21,10 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     [Fact]
     public async Task a_subscription_to_this_servers_own_hub_imports_an_update_once_and_follows_revisions()
     {
-        var other = await Gateway.Centre();
+        var other = await Gateway.CreateCentre();
         var topic = $"{Gateway.Public.Http.BaseAddress}feeds/centres/{other}.atom";
         await Editor.Post($"/v1/sources/{await Registered(topic)}/poll", null).IsStatus(200);
-        var published = await RunningGateway.Published(Gateway.Operator, other, "Kafé på torsdag");
+        var published = await RunningGateway.PublishUpdate(Gateway.Operator, other, "Kafé på torsdag");
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
         await Gateway
             .Operator.Patch(
@@ -171,7 +171,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Hub.Get(Question(form, "subscribe", Topic));
         TaskCompletionSource asked = new(),
             answered = new();
-        Elsewhere.Answers("/feed", async (stream, _, cancellation) =>
+        Elsewhere.SetAnswer("/feed", async (stream, _, cancellation) =>
         {
             asked.TrySetResult();
             await answered.Task.WaitAsync(cancellation);
@@ -204,7 +204,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
             await Waiting.Until(async () => (await Titles()).Length == i + 1);
         }
 
-        Elsewhere.Answers("/feed", "200 OK", Encoding.UTF8.GetBytes(GivenFeeds.Rss(Item(2) + Item(1) + Item(0))));
+        Elsewhere.SetAnswer("/feed", "200 OK", Encoding.UTF8.GetBytes(GivenFeeds.Rss(Item(2) + Item(1) + Item(0))));
         await Editor.Post($"/v1/sources/{source}/poll", null).IsStatus(200);
         var items = (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}"))
             .Items.Select(it => (it.GetProperty("title").GetString()!, it.GetProperty("revision").GetInt32()))
@@ -262,7 +262,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
 
     private async Task<(string Source, Dictionary<string, string> Form)> Offered()
     {
-        Elsewhere.Answers("/hub", async (stream, request, cancellation) =>
+        Elsewhere.SetAnswer("/hub", async (stream, request, cancellation) =>
         {
             _asked.Enqueue(
                 QueryHelpers
@@ -281,7 +281,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     }
 
     private void Serve(string feed) =>
-        Elsewhere.Answers(
+        Elsewhere.SetAnswer(
             "/feed",
             $"200 OK\nContent-Type: application/rss+xml\nLink: <{Elsewhere.At("/hub")}>; rel=\"hub\", <{Topic}>; rel=\"self\"",
             Encoding.UTF8.GetBytes(feed)

@@ -20,7 +20,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _subscriber = await Subscriber.Start();
-        _centre = await gateway.Centre();
+        _centre = await gateway.CreateCentre();
     }
 
     public async Task DisposeAsync()
@@ -48,9 +48,9 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     public async Task a_subscriber_gets_the_current_feed_and_then_a_signed_push_for_each_change()
     {
         await Asks("subscribe", secret: "hemmelig æøå");
-        await Has(1);
-        var id = (await RunningGateway.Published(gateway.Operator, _centre, "Kafé på torsdag")).Text("id");
-        await Has(2);
+        await WaitForDeliveries(1);
+        var id = (await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé på torsdag")).Text("id");
+        await WaitForDeliveries(2);
         var there = await gateway.Operator.Get($"/v1/updates/{id}");
         there = await gateway.Operator.Patch(
             $"/v1/updates/{id}",
@@ -58,12 +58,12 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
             ("If-Match", there.Tag!)
         );
         there.IsStatus(200);
-        await Has(3);
+        await WaitForDeliveries(3);
         var shown = await gateway.Public.Http.GetByteArrayAsync(Topic);
         await gateway
             .Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", there.Tag!))
             .IsStatus(200);
-        await Has(4);
+        await WaitForDeliveries(4);
         var had = _subscriber.Has.ToArray();
         Assert.Equal(
             [(false, false, false), (true, false, false), (false, true, false), (false, false, true)],
@@ -92,7 +92,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     public async Task the_hub_verifies_a_subscription_with_topic_lease_and_challenge()
     {
         await Asks("subscribe", lease: "86400");
-        await Has(1);
+        await WaitForDeliveries(1);
         var asked = Microsoft.AspNetCore.WebUtilities.QueryHelpers.ParseQuery(Assert.Single(_subscriber.Asked));
         Assert.Equal(
             ("it", "subscribe", Topic, "86400"),
@@ -125,9 +125,9 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await Waiting.Until(() => _subscriber.Asked.Count == 1);
         _subscriber.Answers = it => (200, it);
         await Asks("subscribe"); // another callback, which is told
-        await Has(1);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
-        await Has(2);
+        await WaitForDeliveries(1);
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé");
+        await WaitForDeliveries(2);
         Assert.Equal(2, _subscriber.Tried);
     }
 
@@ -135,20 +135,20 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     public async Task an_unsubscribe_stops_pushes_only_after_the_subscriber_verifies_it()
     {
         var callback = await Asks("subscribe");
-        await Has(1);
+        await WaitForDeliveries(1);
         _subscriber.Answers = _ => (404, "");
         await Asks("unsubscribe", callback);
         await Waiting.Until(() => _subscriber.Asked.Count == 2);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
-        await Has(2);
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé");
+        await WaitForDeliveries(2);
         _subscriber.Answers = it => (200, it);
         await Asks("unsubscribe", callback);
         await Waiting.Until(() => _subscriber.Asked.Count == 3);
         var other = await Asks("subscribe");
-        await Has(3);
+        await WaitForDeliveries(3);
         Assert.NotEqual(callback, other);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé igjen");
-        await Has(4);
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé igjen");
+        await WaitForDeliveries(4);
         Assert.Equal(4, _subscriber.Tried);
     }
 
@@ -156,11 +156,11 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     public async Task renewing_a_subscription_replaces_the_secret_without_resending_the_feed()
     {
         var callback = await Asks("subscribe", secret: "før");
-        await Has(1);
+        await WaitForDeliveries(1);
         await Asks("subscribe", callback, secret: "nå");
         await Waiting.Until(() => _subscriber.Asked.Count == 2);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
-        await Has(2);
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé");
+        await WaitForDeliveries(2);
         Assert.True(_subscriber.Has.Last().IsSignedWith("nå"));
         Assert.Equal(2, _subscriber.Tried);
     }
@@ -171,9 +171,9 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         _subscriber.Takes = () => Task.FromResult(500);
         await Asks("subscribe");
         await Waiting.Until(() => _subscriber.Tried == 1);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé på torsdag");
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé på torsdag");
         _subscriber.Takes = () => Task.FromResult(200);
-        await Has(1);
+        await WaitForDeliveries(1);
         Assert.Contains("på torsdag", Assert.Single(_subscriber.Has).Text, StringComparison.Ordinal);
     }
 
@@ -186,7 +186,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await Waiting.Until(() => _subscriber.Tried == 1);
         await Asks("subscribe", other.NewCallback());
         await Waiting.Until(() => other.Has.Count == 1);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé");
         await Waiting.Until(() => other.Has.Count == 2);
         Assert.Equal(1, _subscriber.Tried);
     }
@@ -200,10 +200,10 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await Asks("subscribe", slow.NewCallback());
         await Waiting.Until(() => slow.Tried == 1);
         await Asks("subscribe");
-        await Has(1);
+        await WaitForDeliveries(1);
         Assert.Equal((1, false, 0), (slow.Tried, slow.IsGivenUp, slow.Has.Count)); // the call to it still goes on
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
-        await Has(2);
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé");
+        await WaitForDeliveries(2);
         release.SetResult(200);
         await Waiting.Until(() => slow.Has.Any(it => it.Text.Contains("Kafé", StringComparison.Ordinal)));
         Assert.Contains("Kafé", slow.Has.Last().Text, StringComparison.Ordinal);
@@ -234,9 +234,9 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         );
         release.SetResult(true);
         await Asks("subscribe");
-        await Has(1);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
-        await Has(2);
+        await WaitForDeliveries(1);
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé");
+        await WaitForDeliveries(2);
         Assert.Equal(2, _subscriber.Tried);
     }
 
@@ -248,9 +248,9 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await Waiting.Until(() => other.Has.Count == 1);
         await Write($"UPDATE push_subscription SET until = {TestClock.Now} WHERE topic = {Topic}");
         await Asks("subscribe");
-        await Has(1);
-        await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
-        await Has(2);
+        await WaitForDeliveries(1);
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Kafé");
+        await WaitForDeliveries(2);
         Assert.Equal(1, other.Tried);
         await Waiting.Until(async () =>
             (
@@ -301,10 +301,10 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     {
         var topic = $"{gateway.Public.Http.BaseAddress}feeds/all.json?centre={_centre}";
         await Asks("subscribe", topic: topic);
-        await Has(1);
-        await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Andres");
-        await RunningGateway.Published(gateway.Operator, _centre, "Vårt");
-        await Has(2);
+        await WaitForDeliveries(1);
+        await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre(), "Andres");
+        await RunningGateway.PublishUpdate(gateway.Operator, _centre, "Vårt");
+        await WaitForDeliveries(2);
         Assert.Contains("Vårt", _subscriber.Has.Last().Text, StringComparison.Ordinal);
         Assert.Equal(("application/feed+json", 2), (_subscriber.Has.Last().Type, _subscriber.Tried));
     }
@@ -366,7 +366,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await Asks("subscribe", "https://crowd.example.org/1");
         await Asks("unsubscribe", "https://crowd.example.org/another");
         await Asks("subscribe");
-        await Has(1);
+        await WaitForDeliveries(1);
     }
 
     [Fact]
@@ -398,7 +398,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         ]);
         using var answer = await gateway.Public.Http.SendAsync(request);
         Assert.Equal(202, (int)answer.StatusCode);
-        await Has(1);
+        await WaitForDeliveries(1);
         Assert.Contains(
             $"{site}/feeds/centres/{_centre}.atom",
             _subscriber.Has.Single().Text,
@@ -462,7 +462,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     /// </summary>
     private Task Fill(string server)
     {
-        var limit = (long)Subscriptions.MostOfOneServer;
+        var limit = (long)Subscriptions.MaxPerServer;
         return Write(
             $"""
             WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < {limit})
@@ -482,5 +482,5 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
                 return true;
             });
 
-    private Task Has(int count) => Waiting.Until(() => _subscriber.Has.Count >= count);
+    private Task WaitForDeliveries(int count) => Waiting.Until(() => _subscriber.Has.Count >= count);
 }

@@ -26,7 +26,7 @@ public class RandomWebhooks
     {
         Random chance = new(Trials.Seed);
         await using var receiver = await Receiver.Start();
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(new(2026, 3, 1, 12, 0, 30, TimeSpan.Zero));
         var silo = await Started(database, clock);
         try

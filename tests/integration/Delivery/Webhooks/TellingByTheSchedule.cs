@@ -39,7 +39,7 @@ public class TellingByTheSchedule
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(500);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -77,7 +77,7 @@ public class TellingByTheSchedule
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -99,7 +99,7 @@ public class TellingByTheSchedule
     public async Task a_change_made_before_the_dispatcher_starts_is_delivered(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.StartQuietly(database, with: With(new(begin)));
         await Registered(silo, receiver);
         await Changes(silo, "En");
@@ -113,7 +113,7 @@ public class TellingByTheSchedule
     {
         await using var receiver = await Receiver.Start();
         (receiver.Answers, receiver.RetryAfter) = (_ => Task.FromResult(429), "7200");
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -140,7 +140,7 @@ public class TellingByTheSchedule
     public async Task completed_deliveries_are_deleted_after_a_month_and_pending_ones_are_kept()
     {
         await using var receiver = await Receiver.Start();
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -161,7 +161,7 @@ public class TellingByTheSchedule
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(500);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -186,7 +186,7 @@ public class TellingByTheSchedule
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(500);
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -204,7 +204,7 @@ public class TellingByTheSchedule
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -232,7 +232,7 @@ public class TellingByTheSchedule
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);
@@ -253,7 +253,7 @@ public class TellingByTheSchedule
         await using var receiver = await Receiver.Start();
         receiver.Answers = it =>
             Task.FromResult(it.Event.GetProperty("subject").GetString() == $"centre/{kbt}" ? 503 : 204);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
         await Registered(silo, receiver);

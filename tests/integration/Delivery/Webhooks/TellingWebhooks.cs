@@ -16,8 +16,8 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _receiver = await Receiver.Start();
-        _centre = await gateway.Centre();
-        _editor = await gateway.KeyFor(_centre, "editor");
+        _centre = await gateway.CreateCentre();
+        _editor = await gateway.IssueKeyFor(_centre, "editor");
     }
 
     public async Task DisposeAsync() => await _receiver.DisposeAsync();
@@ -26,8 +26,8 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task each_delivery_is_signed_and_matches_its_change_log_entry()
     {
         var (_, secret) = await Registered();
-        var here = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
-        var published = await RunningGateway.Published(_editor, _centre, "Kafé på torsdag");
+        var here = await gateway.Public.ReadToEnd("/v1/changes?limit=100");
+        var published = await RunningGateway.PublishUpdate(_editor, _centre, "Kafé på torsdag");
         var id = published.Text("id");
         await _editor
             .Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
@@ -82,9 +82,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task test_and_change_deliveries_match_the_openapi_schema_and_examples()
     {
-        var (there, _) = await Registered();
-        await _editor.Post($"{there}/test", null).IsStatus(200);
-        var id = (await RunningGateway.Published(_editor, _centre, "Kafé")).Text("id");
+        var (path, _) = await Registered();
+        await _editor.Post($"{path}/test", null).IsStatus(200);
+        var id = (await RunningGateway.PublishUpdate(_editor, _centre, "Kafé")).Text("id");
         await Waiting.Until(() => Of(id).Length > 0);
 
         foreach (var (name, told) in new[] { ("trial", _receiver.Told.First()), ("change", Of(id)[0]) })
@@ -158,9 +158,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_webhook_gets_only_its_subscribed_types_and_no_changes_from_before_registration()
     {
-        await RunningGateway.Published(_editor, _centre, "Før");
+        await RunningGateway.PublishUpdate(_editor, _centre, "Før");
         await Registered(types: ["update.withdrawn"]);
-        var published = await RunningGateway.Published(_editor, _centre, "Etter");
+        var published = await RunningGateway.PublishUpdate(_editor, _centre, "Etter");
         await _editor
             .Post($"/v1/updates/{published.Text("id")}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
             .IsStatus(200);
@@ -189,7 +189,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
                 ("If-Match", there.Tag!)
             )
             .IsStatus(200);
-        var second = (await RunningGateway.Published(_editor, _centre, "Den andre")).Text("id");
+        var second = (await RunningGateway.PublishUpdate(_editor, _centre, "Den andre")).Text("id");
         await Waiting.Until(() => Of(second).Length == 1);
         Assert.Empty(Of(first));
         Volatile.Write(ref taking, true);
@@ -208,7 +208,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     {
         var (there, _) = await Registered();
         _receiver.Answers = it => Task.FromResult(it.Data.GetProperty("deleted").GetBoolean() ? 204 : 400);
-        var published = await RunningGateway.Published(_editor, _centre, "Feil");
+        var published = await RunningGateway.PublishUpdate(_editor, _centre, "Feil");
         var id = published.Text("id");
         await Waiting.Until(() => _receiver.Tried.Any(it => it.Status == 400));
         await _editor
@@ -232,19 +232,19 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_paused_webhook_shows_paused_until_and_resumes_after_a_successful_test()
     {
-        var (there, _) = await Registered();
-        var before = await _editor.Get(there);
+        var (path, _) = await Registered();
+        var before = await _editor.Get(path);
         Assert.Equal(JsonValueKind.Null, before.Json.GetProperty("pausedUntil").ValueKind);
         (_receiver.Answers, _receiver.RetryAfter) = (_ => Task.FromResult(503), "600");
-        var id = (await RunningGateway.Published(_editor, _centre, "Nytt")).Text("id");
-        await Waiting.Until(async () => (await _editor.Get(there, ("If-None-Match", before.Tag!))).Status == 200);
-        var until = (await _editor.Get(there)).Json.GetProperty("pausedUntil").GetDateTimeOffset();
-        Assert.All(await Deliveries(there), it => Assert.True(it.GetProperty("next").GetDateTimeOffset() >= until));
+        var id = (await RunningGateway.PublishUpdate(_editor, _centre, "Nytt")).Text("id");
+        await Waiting.Until(async () => (await _editor.Get(path, ("If-None-Match", before.Tag!))).Status == 200);
+        var until = (await _editor.Get(path)).Json.GetProperty("pausedUntil").GetDateTimeOffset();
+        Assert.All(await Deliveries(path), it => Assert.True(it.GetProperty("next").GetDateTimeOffset() >= until));
 
         _receiver.Answers = _ => Task.FromResult(204);
-        await _editor.Post($"{there}/test", null).IsStatus(200);
+        await _editor.Post($"{path}/test", null).IsStatus(200);
         await Waiting.Until(() => Of(id).Length == 1);
-        Assert.Equal(before.Tag, (await _editor.Get(there)).Tag);
+        Assert.Equal(before.Tag, (await _editor.Get(path)).Tag);
     }
 
     [Fact]
@@ -256,7 +256,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         Assert.False(one.Json.TryGetProperty("sameUrl", out _));
         Assert.Equal([one.Text("id")], two.Json.GetProperty("sameUrl").EnumerateArray().Select(it => it.GetString()!));
 
-        var id = (await RunningGateway.Published(_editor, _centre, "Nytt")).Text("id");
+        var id = (await RunningGateway.PublishUpdate(_editor, _centre, "Nytt")).Text("id");
         await Waiting.Until(() => Of(id).Length == 2);
         Assert.All([one, two], it =>
             Assert.Equal(1, Assert.Single(Of(id), told => told.Endpoint == it.Text("id")).SignedWith(it.Text("secret")))
@@ -269,56 +269,54 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_rotation_signs_with_both_secrets_during_the_overlap_and_reads_show_no_secret()
     {
-        var (there, before) = await Registered();
+        var (path, before) = await Registered();
         var rotated = await _editor
-            .Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
+            .Post($"{path}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
             .IsStatus(200);
         var after = rotated.Text("secret");
         Assert.NotEqual(before, after);
         Assert.Equal(
             after,
-            (await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).Text(
+            (await _editor.Post($"{path}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).Text(
                 "secret"
             )
         );
-        await _editor.Post($"{there}/test", null).IsStatus(200);
+        await _editor.Post($"{path}/test", null).IsStatus(200);
         var both = Assert.Single(_receiver.Told);
         Assert.Equal((1, 1), (both.SignedWith(before), both.SignedWith(after)));
 
-        await _editor.Post($"{there}/rotate", null).IsProblem(409, "webhook.is_rotated"); // the first one was promised its hour
-        var last = (await _editor.Post($"{there}/rotate", new { overlapHours = 0 })).Text("secret");
-        await _editor.Post($"{there}/test", null).IsStatus(200);
+        await _editor.Post($"{path}/rotate", null).IsProblem(409, "webhook.is_rotated"); // the first one was promised its hour
+        var last = (await _editor.Post($"{path}/rotate", new { overlapHours = 0 })).Text("secret");
+        await _editor.Post($"{path}/test", null).IsStatus(200);
         var one = _receiver.Told.Last();
         Assert.Equal((0, 0, 1), (one.SignedWith(before), one.SignedWith(after), one.SignedWith(last)));
         await _editor
-            .Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
+            .Post($"{path}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
             .IsProblem(410, "webhook.secret_gone");
-        Assert.False((await _editor.Get(there)).Json.TryGetProperty("secret", out _));
+        Assert.False((await _editor.Get(path)).Json.TryGetProperty("secret", out _));
         Assert.All((await _editor.Get("/v1/webhooks")).Items, it => Assert.False(it.TryGetProperty("secret", out _)));
     }
 
     [Fact]
     public async Task a_410_disables_the_webhook_and_notifies_the_staff()
     {
-        var (there, _) = await Registered();
+        var (path, _) = await Registered();
         _receiver.Answers = _ => Task.FromResult(410);
-        await RunningGateway.Published(_editor, _centre, "Nytt");
-        await Waiting.Until(async () => (await _editor.Get(there)).Text("state") == "disabled");
-        Assert.Equal("gone", (await _editor.Get(there)).Text("reason"));
+        await RunningGateway.PublishUpdate(_editor, _centre, "Nytt");
+        await Waiting.Until(async () => (await _editor.Get(path)).Text("state") == "disabled");
+        Assert.Equal("gone", (await _editor.Get(path)).Text("reason"));
         var notice = Assert.Single((await _editor.Get($"/v1/centres/{_centre}/notices")).Items, it =>
             it.GetProperty("type").GetString() == "webhook.disabled"
         );
-        Assert.Equal(there, $"/v1/webhooks/{notice.GetProperty("webhook").GetString()}");
+        Assert.Equal(path, $"/v1/webhooks/{notice.GetProperty("webhook").GetString()}");
         var tried = _receiver.Tried.Count;
-        await RunningGateway.Published(_editor, _centre, "Mer");
-        await _editor.Post($"{there}/replay", new { since = 0 }).IsProblem(409, "webhook.is_disabled");
+        await RunningGateway.PublishUpdate(_editor, _centre, "Mer");
+        await _editor.Post($"{path}/replay", new { since = 0 }).IsProblem(409, "webhook.is_disabled");
 
         // It is told again of what comes after it was enabled.
         _receiver.Answers = _ => Task.FromResult(204);
-        await _editor
-            .Patch(there, new { disabled = false }, ("If-Match", (await _editor.Get(there)).Tag!))
-            .IsStatus(200);
-        var next = (await RunningGateway.Published(_editor, _centre, "Enda mer")).Text("id");
+        await _editor.Patch(path, new { disabled = false }, ("If-Match", (await _editor.Get(path)).Tag!)).IsStatus(200);
+        var next = (await RunningGateway.PublishUpdate(_editor, _centre, "Enda mer")).Text("id");
         await Waiting.Until(() => Of(next).Length == 1);
         Assert.DoesNotContain(_receiver.Tried.Skip(tried), it => it.Status == 410);
     }
@@ -326,10 +324,10 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     [Theory, InlineData(301), InlineData(302), InlineData(307), InlineData(308)]
     public async Task a_redirect_fails_the_delivery_and_is_not_followed(int status)
     {
-        var (there, _) = await Registered();
+        var (path, _) = await Registered();
         await using var elsewhere = await Receiver.Start();
         (_receiver.Answers, _receiver.Location) = (_ => Task.FromResult(status), elsewhere.Address());
-        var trial = await _editor.Post($"{there}/test", null).IsStatus(200);
+        var trial = await _editor.Post($"{path}/test", null).IsStatus(200);
         Assert.Equal(
             ("failed", "redirect", status),
             (trial.Text("state"), trial.Text("error"), trial.Json.GetProperty("status").GetInt32())
@@ -347,8 +345,8 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     ]
     public async Task a_delivery_to_a_private_address_is_refused(string address)
     {
-        var (there, _) = await Registered(address);
-        var trial = await _editor.Post($"{there}/test", null).IsStatus(200);
+        var (path, _) = await Registered(address);
+        var trial = await _editor.Post($"{path}/test", null).IsStatus(200);
         Assert.Equal(("failed", "inside"), (trial.Text("state"), trial.Text("error")));
     }
 
@@ -394,9 +392,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task other_organisations_cannot_see_a_webhook_and_readers_cannot_change_it()
     {
-        var (there, _) = await Registered();
-        var other = await gateway.KeyFor(await gateway.Centre(), "leader");
-        foreach (var path in new[] { there, $"{there}/deliveries" })
+        var (itemPath, _) = await Registered();
+        var other = await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader");
+        foreach (var path in new[] { itemPath, $"{itemPath}/deliveries" })
         {
             await other.Get(path).IsProblem(404, "webhook.not_found");
         }
@@ -407,12 +405,12 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
             .IsProblem(403, "webhook.not_yours");
         foreach (var act in new[] { "rotate", "test" })
         {
-            await other.Post($"{there}/{act}", null).IsProblem(404, "webhook.not_found");
+            await other.Post($"{itemPath}/{act}", null).IsProblem(404, "webhook.not_found");
         }
 
-        var reader = await gateway.KeyFor(_centre, "reader");
-        await reader.Get(there).IsStatus(200);
-        await reader.Post($"{there}/rotate", null).IsProblem(403, "role.editor_required");
+        var reader = await gateway.IssueKeyFor(_centre, "reader");
+        await reader.Get(itemPath).IsStatus(200);
+        await reader.Post($"{itemPath}/rotate", null).IsProblem(403, "role.editor_required");
         Assert.DoesNotContain(_receiver.Tried, it =>
             it.Event.GetProperty("type").GetString() == "no.recoveryknutepunkt.webhook.test.v1"
         );
@@ -421,48 +419,48 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_replay_resends_deliveries_with_their_original_ids()
     {
-        var (there, _) = await Registered(types: ["update.published"]);
+        var (path, _) = await Registered(types: ["update.published"]);
         var ids = new List<string>();
         for (var i = 0; i < 3; i++)
         {
-            ids.Add((await RunningGateway.Published(_editor, _centre, $"Nr. {i}")).Text("id"));
+            ids.Add((await RunningGateway.PublishUpdate(_editor, _centre, $"Nr. {i}")).Text("id"));
         }
 
         await Waiting.Until(() => ids.All(it => Of(it).Length == 1));
         var first = ids.Select(it => Of(it).Single()).ToArray();
-        await _editor.Post($"{there}/deliveries/{first[1].Id}/replay", null).IsStatus(200);
+        await _editor.Post($"{path}/deliveries/{first[1].Id}/replay", null).IsStatus(200);
         await Waiting.Until(() => Of(ids[1]).Length == 2);
         Assert.Equal((first[1].Id, Body(first[1])), (Of(ids[1])[1].Id, Body(Of(ids[1])[1])));
 
-        await _editor.Post($"{there}/replay", new { since = first[0].Seq }).IsStatus(200);
+        await _editor.Post($"{path}/replay", new { since = first[0].Seq }).IsStatus(200);
         await Waiting.Until(() => Of(ids[1]).Length == 3 && Of(ids[2]).Length == 2);
         Assert.Single(Of(ids[0]));
         await _editor
-            .Post($"{there}/replay", new { since = 9_000_000_000_000 })
+            .Post($"{path}/replay", new { since = 9_000_000_000_000 })
             .IsProblem(422, "webhook.position_ahead");
         await _editor
-            .Post($"{there}/deliveries/chg-1-999999999/replay", null)
+            .Post($"{path}/deliveries/chg-1-999999999/replay", null)
             .IsProblem(404, "webhook.delivery_not_found");
     }
 
     [Fact]
     public async Task the_delivery_log_is_paginated_and_filtered_by_state()
     {
-        var (there, _) = await Registered(types: ["update.published"]);
+        var (path, _) = await Registered(types: ["update.published"]);
         _receiver.Answers = it => Task.FromResult(it.Seq % 2 == 0 ? 204 : 400);
         for (var i = 0; i < 4; i++)
         {
-            await RunningGateway.Published(_editor, _centre, $"Nr. {i}");
+            await RunningGateway.PublishUpdate(_editor, _centre, $"Nr. {i}");
         }
 
         await Waiting.Until(async () =>
-            (await _editor.Get($"{there}/deliveries")).Items.Count(it => it.GetProperty("attempts").GetInt32() > 0) >= 4
+            (await _editor.Get($"{path}/deliveries")).Items.Count(it => it.GetProperty("attempts").GetInt32() > 0) >= 4
         );
-        var all = (await _editor.Get($"{there}/deliveries"))
+        var all = (await _editor.Get($"{path}/deliveries"))
             .Items.Select(it => it.GetProperty("id").GetString()!)
             .ToArray();
         List<string> pages = [];
-        for (var next = $"{there}/deliveries?limit=1"; next is not null; )
+        for (var next = $"{path}/deliveries?limit=1"; next is not null; )
         {
             var page = await _editor.Get(next).IsStatus(200);
             pages.AddRange(page.Items.Select(it => it.GetProperty("id").GetString()!));
@@ -470,11 +468,11 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         }
 
         Assert.Equal(all, pages);
-        Assert.All((await _editor.Get($"{there}/deliveries?state=pending")).Items, it =>
+        Assert.All((await _editor.Get($"{path}/deliveries?state=pending")).Items, it =>
             Assert.Equal((400, "status"), (it.GetProperty("status").GetInt32(), it.GetProperty("error").GetString()))
         );
-        await _editor.Delete(there).IsStatus(204);
-        await _editor.Get(there).IsProblem(404, "webhook.not_found");
+        await _editor.Delete(path).IsStatus(204);
+        await _editor.Get(path).IsProblem(404, "webhook.not_found");
     }
 
     private static string Body(Delivered delivered) => Convert.ToBase64String(delivered.Body);

@@ -16,17 +16,17 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
             sound = await Receiver.Start();
         TaskCompletionSource<int> never = new();
         slow.Answers = _ => never.Task;
-        var editor = await gateway.KeyFor(await gateway.Centre(), "editor");
-        var other = await gateway.KeyFor(await gateway.Centre(), "editor");
-        var there = await Registered(other, sound);
+        var editor = await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor");
+        var other = await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor");
+        var path = await Registered(other, sound);
         List<Task<Reply>> trials = [];
         for (var i = 0; i < Many; i++)
         {
             var webhook = await Registered(editor, slow);
-            trials.Add(CrowdedGateway.Admitted(() => editor.Post($"{webhook}/test", null)));
+            trials.Add(CrowdedGateway.RetryUntilAdmitted(() => editor.Post($"{webhook}/test", null)));
         }
 
-        var tried = await CrowdedGateway.Admitted(() => other.Post($"{there}/test", null));
+        var tried = await CrowdedGateway.RetryUntilAdmitted(() => other.Post($"{path}/test", null));
         Assert.Equal("delivered", tried.IsStatus(200).Text("state"));
         Assert.DoesNotContain(trials, it => it.IsCompleted);
         never.SetResult(204);
@@ -39,7 +39,7 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
         await using var slow = await Receiver.Start();
         TaskCompletionSource<int> never = new();
         slow.Answers = _ => never.Task;
-        var editor = await gateway.KeyFor(await gateway.Centre(), "editor");
+        var editor = await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor");
         var webhook = await Registered(editor, slow);
         Task<Reply>[] both = [editor.Post($"{webhook}/test", null), editor.Post($"{webhook}/test", null)];
         (await await Task.WhenAny(both)).IsProblem(409, "webhook.is_tested");
@@ -50,7 +50,7 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
     private static async Task<string> Registered(Client editor, Receiver at)
     {
         var webhook = new { url = at.Address(), types = new[] { "centre.changed" } };
-        var registered = await CrowdedGateway.Admitted(() => editor.Post("/v1/webhooks", webhook));
+        var registered = await CrowdedGateway.RetryUntilAdmitted(() => editor.Post("/v1/webhooks", webhook));
         return $"/v1/webhooks/{registered.IsStatus(201).Text("id")}";
     }
 }

@@ -119,11 +119,11 @@ public class SendingOfferedForms(AgeingSessions gateway)
             LeadFinishes = leadFinishes,
         };
         var id = await texts.Create(stage);
-        var text = Grains.Consultation(id);
-        var view = await text.Get(Caller.System, default);
+        var grain = Grains.Consultation(id);
+        var view = await grain.Get(Caller.System, default);
         var plan = view.Value!.Plan;
         DateTimeOffset[] stops = [plan.DraftFreeze, plan.CommentStop, plan.SignOffStop, view.Value.Deadline];
-        WalkedItem item = new($"svar/{id}", [.. stops.Select(it => it.AddMinutes(1))], () => text.Act(default));
+        WalkedItem item = new($"svar/{id}", [.. stops.Select(it => it.AddMinutes(1))], () => grain.Act(default));
         return ($"{kind}, {stage}, {(leadFinishes ? "without" : "with")} stops", item);
     }
 

@@ -91,7 +91,7 @@ internal sealed class StagedActivity(AgeingSessions gateway, WalkingStaff staff)
     /// <summary>Leaves one person booked, one with an offer, and one waiting.</summary>
     private async Task OfferAPlace(string path)
     {
-        var editor = await gateway.KeyFor(staff.Owner, "editor");
+        var editor = await gateway.IssueKeyFor(staff.Owner, "editor");
         List<string> registrations = [];
         foreach (var name in (string[])["Åse", "Ola", "Liv", "Per"])
         {

@@ -17,7 +17,7 @@ internal sealed class WalkingStaff(AgeingSessions gateway, string owner, string 
     public string Invited => invited;
 
     public static async Task<WalkingStaff> Create(AgeingSessions gateway) =>
-        new(gateway, await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
+        new(gateway, await gateway.CreateCentre(), await gateway.CreateCentre(), await gateway.CreateCentre());
 
     public (string Centre, string Role, string Name) Choose(Random random)
     {
@@ -42,7 +42,7 @@ internal sealed class WalkingStaff(AgeingSessions gateway, string owner, string 
             session.Visitor.Dispose();
         }
 
-        var visitor = await Visitor.For(gateway, centre, role);
+        var visitor = await Visitor.SignInAt(gateway, centre, role);
         _sessions[(centre, role)] = (visitor, gateway.Clock.Now);
         return visitor;
     }

@@ -9,18 +9,18 @@ public class KillingTheProcess
     {
         var random = new Random(Trials.Seed + (int)kind);
         var kills = Trials.Size(1, 15, 100);
-        await using var database = await Databases.Fresh(kind);
-        var server = await Server.On(database, Rounds.Switches);
+        await using var database = await Databases.CreateWithSchema(kind);
+        var server = await Server.StartOn(database, Rounds.Switches);
         using var rounds = await Rounds.Prepare(server, "kill");
         for (var i = 0; i < kills; i++)
         {
             var writing = rounds.Write(server, int.MaxValue);
-            await rounds.Ledger.Answers(random.Next(5, 60));
+            await rounds.Ledger.WaitForAnswers(random.Next(5, 60));
             await Task.Delay(random.Next(0, 10));
             await server.Kill();
             await writing;
             await server.DisposeAsync();
-            server = await Server.On(database, Rounds.Switches);
+            server = await Server.StartOn(database, Rounds.Switches);
             if (i == kills - 1 || i % 5 == 4)
             {
                 Assert.Empty(await rounds.Check(server));
@@ -38,8 +38,8 @@ public class KillingTheProcess
     [Fact, Trait("Size", "long")]
     public async Task the_kill_tests_check_detects_a_deliberately_lost_update()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using (var server = await Server.On(database, Rounds.Switches))
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using (var server = await Server.StartOn(database, Rounds.Switches))
         {
             using var rounds = await Rounds.Prepare(server, "control");
             await rounds.Write(server, 3);
@@ -54,7 +54,7 @@ public class KillingTheProcess
                 );
             }
 
-            await using var next = await Server.On(database, Rounds.Switches);
+            await using var next = await Server.StartOn(database, Rounds.Switches);
             var wrong = await rounds.Check(next);
             Assert.Contains(wrong, it => it.EndsWith("is lost", StringComparison.Ordinal));
             Assert.Contains(wrong, it => it.Contains("again", StringComparison.Ordinal));

@@ -57,7 +57,7 @@ public class EveryOperation(RunningGateway gateway)
     public async Task every_centre_filter_accepts_several_centres() =>
         await AssertAccepted(
             Reads.Where(it => Takes(it, "centre")),
-            $"centre={await gateway.Centre()},{await gateway.Centre()}"
+            $"centre={await gateway.CreateCentre()},{await gateway.CreateCentre()}"
         );
 
     [Theory]
@@ -84,7 +84,7 @@ public class EveryOperation(RunningGateway gateway)
             );
         }
 
-        var draft = await RunningGateway.Draft(gateway.Operator, await gateway.Centre());
+        var draft = await RunningGateway.Draft(gateway.Operator, await gateway.CreateCentre());
         var path = $"/v1/updates/{draft.Text("id")}";
         await gateway.Operator.Get(path, accept).IsProblem(406, "accept.unsupported");
         await gateway.Operator.Delete(path, accept, ("If-Match", draft.Tag!)).IsStatus(204);

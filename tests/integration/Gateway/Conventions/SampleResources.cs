@@ -12,8 +12,8 @@ namespace NetworkBackend.Tests.Gateway.Conventions;
 internal sealed class SampleResources
 {
     private static readonly string folder = Path.Combine(Repository.Root, "tests/integration/Gateway/Conventions");
-    private readonly JsonNode table = JsonNode.Parse(File.ReadAllText(Path.Combine(folder, "fields.json")))!;
-    private readonly Dictionary<string, string> names = [];
+    private readonly JsonNode _table = JsonNode.Parse(File.ReadAllText(Path.Combine(folder, "fields.json")))!;
+    private readonly Dictionary<string, string> _names = [];
 
     public static IEnumerable<string> Script => File.ReadLines(Path.Combine(folder, "resources.txt")).Skip(1);
 
@@ -22,7 +22,7 @@ internal sealed class SampleResources
     public static async Task<SampleResources> Create(Client client, string receiver)
     {
         SampleResources samples = new();
-        var names = samples.names;
+        var names = samples._names;
         names["receiver"] = receiver.TrimEnd('/');
         foreach (var name in new[] { "centre", "other", "member", "network", "circle", "page" })
         {
@@ -63,14 +63,14 @@ internal sealed class SampleResources
         Assert.True(reply.Status < 300, $"{line}: {reply.Json}");
         if (name.Length > 0)
         {
-            names[name] = reply.Text(name == "hash" ? name : "id");
+            _names[name] = reply.Text(name == "hash" ? name : "id");
         }
     }
 
-    public string Fill(string text) => Regex.Replace(text, @"\$([a-z]+)", it => names[it.Groups[1].Value]);
+    public string Fill(string text) => Regex.Replace(text, @"\$([a-z]+)", it => _names[it.Groups[1].Value]);
 
     public string PathOf(ReleasedField field) =>
-        Fill((string?)table["paths"]![field.Operation] ?? throw new KeyNotFoundException($"no path for {field}"));
+        Fill((string?)_table["paths"]![field.Operation] ?? throw new KeyNotFoundException($"no path for {field}"));
 
     public string? OutcomeOf(ReleasedField field) => (string?)Find("outcomes", field);
 
@@ -93,7 +93,7 @@ internal sealed class SampleResources
     /// <summary>An entry is for one operation, for all below a collection, or for every field of its name.</summary>
     private JsonNode? Find(string section, ReleasedField field)
     {
-        var entries = table[section]!;
+        var entries = _table[section]!;
         var collection = PathOf(field).Split('/')[2];
         return entries[$"{field}"] ?? entries[$"{collection}.{field.Name}"] ?? entries[field.Name];
     }

@@ -36,7 +36,7 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
 
         Walker walker = new(gateway, new(Role.Operator, IsOwn: false), outside: "") { AfterStep = SendBack };
         var failure = await Record.ExceptionAsync(async () =>
-            await new Story(gateway, walker, await Common.In(gateway)).Walk()
+            await new Story(gateway, walker, await Common.CreateIn(gateway)).Walk()
         );
 
         Assert.True(faults.Count == 0 && failure is null, $"{string.Join('\n', faults)}\n{failure}");
@@ -119,7 +119,7 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
             .Operator.Post(
                 "/v1/activities",
                 ExampleItems.Activity(
-                    await gateway.Centre(),
+                    await gateway.CreateCentre(),
                     "2036-05-06T10:00",
                     "2036-05-06T12:00",
                     seats: 20,

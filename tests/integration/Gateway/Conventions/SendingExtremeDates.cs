@@ -53,7 +53,7 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
         "/calendars/centres/$centre/offerings.ics",
     ];
 
-    private readonly List<string> failures = [];
+    private readonly List<string> _failures = [];
 
     [Fact]
     public async Task extreme_dates_cause_no_server_error_in_the_request_or_in_later_lists()
@@ -84,7 +84,7 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
             }
         }
 
-        Assert.True(failures.Count == 0, string.Join('\n', failures));
+        Assert.True(_failures.Count == 0, string.Join('\n', _failures));
     }
 
     private static IEnumerable<string> Variants(string request) =>
@@ -104,7 +104,7 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
         var reply = await client.Write(method, path, body);
         if (reply.Status is 429 or >= 500)
         {
-            failures.Add($"{reply.Status} {name}");
+            _failures.Add($"{reply.Status} {name}");
         }
 
         return reply.Status < 300;

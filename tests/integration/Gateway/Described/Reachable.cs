@@ -62,8 +62,8 @@ internal sealed class Reachable
         typeof(Task<AmendmentShown>),
     ];
 
-    private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> implementations = [];
-    private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> bodies =
+    private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> _implementations = [];
+    private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> _bodies =
     [];
 
     /// <summary>The codes of all problems that carrying out these methods can come to.</summary>
@@ -115,7 +115,7 @@ internal sealed class Reachable
     }
 
     private (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls) Body(MethodBase method) =>
-        bodies.TryGetValue(method, out var known) ? known : bodies[method] = Read(method);
+        _bodies.TryGetValue(method, out var known) ? known : _bodies[method] = Read(method);
 
     private (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls) Read(MethodBase method)
     {
@@ -195,9 +195,9 @@ internal sealed class Reachable
 
     private IEnumerable<MethodBase> Implementations(MethodInfo method)
     {
-        if (!implementations.TryGetValue(method.DeclaringType!, out var maps))
+        if (!_implementations.TryGetValue(method.DeclaringType!, out var maps))
         {
-            implementations[method.DeclaringType!] = maps = [
+            _implementations[method.DeclaringType!] = maps = [
                 .. types
                     .Where(candidate =>
                         candidate is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false }

@@ -48,18 +48,18 @@ internal sealed class Corpus
         ("document", "GET", "/openapi/v1.json", "", ""),
     ];
 
-    private readonly Description description;
-    private readonly DescribedOperation[] operations;
-    private readonly Dictionary<string, string[]> targets;
-    private readonly ConcurrentDictionary<string, string[]> fitting = new(StringComparer.Ordinal);
-    private readonly string[] words;
-    private int learnt;
+    private readonly Description _description;
+    private readonly DescribedOperation[] _operations;
+    private readonly Dictionary<string, string[]> _targets;
+    private readonly ConcurrentDictionary<string, string[]> _fitting = new(StringComparer.Ordinal);
+    private readonly string[] _words;
+    private int _learnt;
 
     public Corpus(Description description)
     {
-        this.description = description;
-        operations = [.. description.Operations];
-        targets = operations.ToDictionary(
+        _description = description;
+        _operations = [.. description.Operations];
+        _targets = _operations.ToDictionary(
             it => it.Name,
             operation =>
                 Enumerable
@@ -69,7 +69,7 @@ internal sealed class Corpus
                     )
                     .ToArray()
         );
-        words =
+        _words =
         [
             .. description
                 .Done.Values.SelectMany(it => it.Address.Split('/', '?', '='))
@@ -78,22 +78,22 @@ internal sealed class Corpus
                         .Done.Values.Where(it => it.Body is { Length: > 0 })
                         .SelectMany(it => Leaves(JsonNode.Parse(it.Body)))
                 )
-                .Concat(operations.SelectMany(it => Leaves(ExampleOf(it))))
+                .Concat(_operations.SelectMany(it => Leaves(ExampleOf(it))))
                 .Distinct()
                 .Order(StringComparer.Ordinal),
         ];
     }
 
     /// <summary>How many operations there are, of whichever description.</summary>
-    public int Count => operations.Length + beside.Length;
+    public int Count => _operations.Length + beside.Length;
 
     /// <summary>A request that is right, but for whatever has happened to what it is about.</summary>
     public Attempt Any(Random random)
     {
         var place = random.Next(Count);
-        if (place >= operations.Length)
+        if (place >= _operations.Length)
         {
-            var (name, method, target, type, body) = beside[place - operations.Length];
+            var (name, method, target, type, body) = beside[place - _operations.Length];
             Attempt other = new(name, method, target) { Body = System.Text.Encoding.UTF8.GetBytes(body) };
             if (type.Length > 0)
             {
@@ -103,8 +103,8 @@ internal sealed class Corpus
             return other;
         }
 
-        var operation = operations[place];
-        Attempt attempt = new(operation.Name, operation.Method, targets[operation.Name][random.Next(Remembered)]);
+        var operation = _operations[place];
+        Attempt attempt = new(operation.Name, operation.Method, _targets[operation.Name][random.Next(Remembered)]);
         Parameters(attempt, operation, random);
         if (operation.Operation.TryGetProperty("requestBody", out var described))
         {
@@ -120,8 +120,8 @@ internal sealed class Corpus
     public void Learn(string address)
     {
         var path = address.Split('?')[0].Split('/');
-        var place = Interlocked.Increment(ref learnt) % Remembered;
-        foreach (var operation in operations)
+        var place = Interlocked.Increment(ref _learnt) % Remembered;
+        foreach (var operation in _operations)
         {
             var template = operation.Path.Split('/');
             var isList = address.Contains('?', StringComparison.Ordinal);
@@ -132,8 +132,8 @@ internal sealed class Corpus
                 && template.Zip(path).All(it => it.First == it.Second || it.First.StartsWith('{'))
             )
             {
-                var known = targets[operation.Name][0].Split('?')[0].Split('/');
-                targets[operation.Name][place] = isList
+                var known = _targets[operation.Name][0].Split('?')[0].Split('/');
+                _targets[operation.Name][place] = isList
                     ? address
                     : string.Join('/', [.. path, .. known[path.Length..]]);
             }
@@ -190,7 +190,7 @@ internal sealed class Corpus
             [
                 .. Enumerable.Range(0, random.Next(200)).Select(_ => (byte)random.Next(256)),
             ],
-            < 5 when description.Done.TryGetValue(operation.Name, out var done) && done.Body is { Length: > 0 } body =>
+            < 5 when _description.Done.TryGetValue(operation.Name, out var done) && done.Body is { Length: > 0 } body =>
                 body,
             5 => JsonSerializer.SerializeToUtf8Bytes(ExampleOf(operation)),
             _ => JsonSerializer.SerializeToUtf8Bytes(Sample(media.GetProperty("schema"), random, 0)),
@@ -199,7 +199,7 @@ internal sealed class Corpus
     /// <summary>A value that a schema lets be.</summary>
     private JsonNode? Sample(JsonElement schema, Random random, int depth)
     {
-        schema = description.Resolve(schema);
+        schema = _description.Resolve(schema);
         if (schema.TryGetProperty("oneOf", out var several))
         {
             return Sample(several[random.Next(several.GetArrayLength())], random, depth);
@@ -252,14 +252,14 @@ internal sealed class Corpus
 
     private static JsonValue Number(JsonElement schema, Random random)
     {
-        var least = schema.TryGetProperty("minimum", out var minimum) ? (long)minimum.GetDouble() : 0;
-        var most = schema.TryGetProperty("maximum", out var maximum) ? (long)maximum.GetDouble() : least + 10;
+        var min = schema.TryGetProperty("minimum", out var minimum) ? (long)minimum.GetDouble() : 0;
+        var max = schema.TryGetProperty("maximum", out var maximum) ? (long)maximum.GetDouble() : min + 10;
         return JsonValue.Create(
             random.Next(5) switch
             {
-                0 => least,
-                1 => most,
-                _ => random.NextInt64(least, Math.Min(most, least + 10) + 1),
+                0 => min,
+                1 => max,
+                _ => random.NextInt64(min, Math.Min(max, min + 10) + 1),
             }
         );
     }
@@ -274,10 +274,10 @@ internal sealed class Corpus
         }
 
         var known = schema.TryGetProperty("pattern", out var pattern)
-            ? fitting.GetOrAdd(pattern.GetString()!, it =>
-                [.. words.Where(word => Regex.IsMatch(word, it)).DefaultIfEmpty("x")]
+            ? _fitting.GetOrAdd(pattern.GetString()!, it =>
+                [.. _words.Where(word => Regex.IsMatch(word, it)).DefaultIfEmpty("x")]
             )
-            : words;
+            : _words;
         return known[random.Next(known.Length)];
     }
 

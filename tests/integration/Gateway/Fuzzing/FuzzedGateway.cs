@@ -11,9 +11,9 @@ namespace NetworkBackend.Tests.Gateway.Fuzzing;
 /// </summary>
 public sealed class FuzzedGateway : RunningGateway
 {
-    private readonly FreshDatabase database;
+    private readonly FreshDatabase _database;
 
-    internal FuzzedGateway(FreshDatabase database) => this.database = database;
+    internal FuzzedGateway(FreshDatabase database) => _database = database;
 
     /// <summary>What went wrong in it.</summary>
     internal LoggedErrors Errors { get; } = new();
@@ -31,7 +31,7 @@ public sealed class FuzzedGateway : RunningGateway
     protected override SiloSettings Settings(SiloSettings usual) =>
         usual with
         {
-            PostgresConnectionString = database.Options.PostgresConnectionString,
+            PostgresConnectionString = _database.Options.PostgresConnectionString,
             DemoFile = Silo.SiloHost.DemoFile,
         };
 

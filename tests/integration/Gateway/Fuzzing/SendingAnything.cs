@@ -19,14 +19,14 @@ public class SendingAnything
     private const int Enough = 40;
 
     /// <summary>Finds hangs. Beside other tests, generating the OpenAPI document can take half a minute.</summary>
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan timeout = TimeSpan.FromSeconds(90);
 
     private static int Number => Trials.Size(600, 10_000, 100_000);
 
     [Theory, OnDatabases]
     public async Task fuzzed_requests_get_timely_responses_without_server_errors_or_leaked_internals(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         FuzzedGateway gateway = new(database);
         await gateway.InitializeAsync();
         try
@@ -44,8 +44,8 @@ public class SendingAnything
         // A little of everything, so that there is something to ask about.
         await new Story(
             gateway,
-            new Walker(gateway, new(Role.Operator, false), await gateway.Centre()),
-            await Common.In(gateway)
+            new Walker(gateway, new(Role.Operator, false), await gateway.CreateCentre()),
+            await Common.CreateIn(gateway)
         ).Walk();
         Corpus corpus = new(gateway.Description);
         var keys = await Keys(gateway);
@@ -74,7 +74,7 @@ public class SendingAnything
                             }
 
                             var isRight = Mutations.Apply(attempt, random) == 0;
-                            using CancellationTokenSource soon = new(patience);
+                            using CancellationTokenSource soon = new(timeout);
                             try
                             {
                                 var replies = await wire.Exchange(attempt, attempt.Bytes(random), soon.Token);
@@ -100,7 +100,7 @@ public class SendingAnything
                             }
                             catch (OperationCanceledException)
                             {
-                                failures.TryAdd($"{attempt.Operation}: no answer in {patience}", $"{i} {attempt}");
+                                failures.TryAdd($"{attempt.Operation}: no answer in {timeout}", $"{i} {attempt}");
                                 wire.Close(); // the late answer would count as that of the next request
                             }
                         }
@@ -145,10 +145,10 @@ public class SendingAnything
                 return number;
             }
 
-            await gateway.Public.Get("/v1/feeds/joint").WaitAsync(patience, CancellationToken.None).IsStatus(200);
+            await gateway.Public.Get("/v1/feeds/joint").WaitAsync(timeout, CancellationToken.None).IsStatus(200);
             await gateway
                 .Operator.Post("/v1/persons", new { name = "Kari" })
-                .WaitAsync(patience, CancellationToken.None)
+                .WaitAsync(timeout, CancellationToken.None)
                 .IsStatus(201);
             await Task.Delay(50, CancellationToken.None);
         }
@@ -158,7 +158,7 @@ public class SendingAnything
     private static async Task<string?[]> Keys(RunningGateway gateway)
     {
         var centre = gateway.Description.Done["putCentre"].Address.Split('/')[^1];
-        var leader = await gateway.PersonFor(centre, "leader");
+        var leader = await gateway.CreatePersonFor(centre, "leader");
         return
         [
             gateway.Operator.Key,
@@ -167,10 +167,10 @@ public class SendingAnything
             gateway.Operator.Key,
             leader.Key,
             leader.Key,
-            (await gateway.PersonFor(centre, "editor")).Key,
-            (await gateway.KeyFor(centre, "reader")).Key,
-            (await gateway.KeyFor("kbt", "leader")).Key,
-            (await gateway.KeyFor(centre, "editor", "updates.write")).Key,
+            (await gateway.CreatePersonFor(centre, "editor")).Key,
+            (await gateway.IssueKeyFor(centre, "reader")).Key,
+            (await gateway.IssueKeyFor("kbt", "leader")).Key,
+            (await gateway.IssueKeyFor(centre, "editor", "updates.write")).Key,
             null,
         ];
     }

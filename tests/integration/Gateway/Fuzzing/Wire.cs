@@ -7,16 +7,16 @@ namespace NetworkBackend.Tests.Gateway.Fuzzing;
 /// <summary>A connection that sends whatever bytes it is given: HTTP/1.1 without a client's care.</summary>
 internal sealed class Wire(Uri address) : IDisposable
 {
-    private readonly byte[] buffer = new byte[64 * 1024];
-    private TcpClient? tcp;
-    private NetworkStream? stream;
-    private int from;
-    private int to;
+    private readonly byte[] _buffer = new byte[64 * 1024];
+    private TcpClient? _tcp;
+    private NetworkStream? _stream;
+    private int _from;
+    private int _to;
 
     /// <summary>Sends it, and gives the answers: none where the server closed without one.</summary>
     public async Task<IReadOnlyList<Reply>> Exchange(Attempt attempt, byte[] bytes, CancellationToken patience)
     {
-        var isNew = tcp is null;
+        var isNew = _tcp is null;
         var replies = await Try(attempt, bytes, patience);
 
         // A connection that stood open may end before the server has seen what comes next; clients ask once more then
@@ -26,8 +26,8 @@ internal sealed class Wire(Uri address) : IDisposable
 
     private async Task<IReadOnlyList<Reply>> Try(Attempt attempt, byte[] bytes, CancellationToken patience)
     {
-        var client = tcp ??= await Connected(patience);
-        var answers = stream!; // what came before the server closed can still be read
+        var client = _tcp ??= await Connected(patience);
+        var answers = _stream!; // what came before the server closed can still be read
         using CancellationTokenSource answered = new();
         var sending = Send(client, answers, bytes, attempt.Ends, answered.Token, patience);
         List<Reply> replies = [];
@@ -60,16 +60,16 @@ internal sealed class Wire(Uri address) : IDisposable
     private async Task<TcpClient> Connected(CancellationToken patience)
     {
         TcpClient client = new() { NoDelay = true };
-        (from, to) = (0, 0);
+        (_from, _to) = (0, 0);
         await client.ConnectAsync(address.Host, address.Port, patience);
-        stream = client.GetStream();
+        _stream = client.GetStream();
         return client;
     }
 
     public void Close()
     {
-        tcp?.Dispose();
-        tcp = null;
+        _tcp?.Dispose();
+        _tcp = null;
     }
 
     private static async Task Send(
@@ -156,11 +156,11 @@ internal sealed class Wire(Uri address) : IDisposable
 
     private async Task Copy(NetworkStream stream, MemoryStream body, int length, CancellationToken patience)
     {
-        while (length > 0 && (from < to || await Fill(stream, patience)))
+        while (length > 0 && (_from < _to || await Fill(stream, patience)))
         {
-            var some = Math.Min(length, to - from);
-            body.Write(buffer, from, some);
-            from += some;
+            var some = Math.Min(length, _to - _from);
+            body.Write(_buffer, _from, some);
+            _from += some;
             length -= some;
         }
     }
@@ -168,12 +168,12 @@ internal sealed class Wire(Uri address) : IDisposable
     private async Task<string?> Line(NetworkStream stream, CancellationToken patience)
     {
         StringBuilder line = new();
-        while (from < to || await Fill(stream, patience))
+        while (_from < _to || await Fill(stream, patience))
         {
-            var end = Array.IndexOf(buffer, (byte)'\n', from, to - from);
-            var until = end < 0 ? to : end;
-            line.Append(Encoding.UTF8.GetString(buffer, from, until - from));
-            from = end < 0 ? to : end + 1;
+            var end = Array.IndexOf(_buffer, (byte)'\n', _from, _to - _from);
+            var until = end < 0 ? _to : end;
+            line.Append(Encoding.UTF8.GetString(_buffer, _from, until - _from));
+            _from = end < 0 ? _to : end + 1;
             if (end >= 0)
             {
                 return line.ToString().TrimEnd('\r');
@@ -187,8 +187,8 @@ internal sealed class Wire(Uri address) : IDisposable
     {
         try
         {
-            (from, to) = (0, await stream.ReadAsync(buffer, patience));
-            return to > 0;
+            (_from, _to) = (0, await stream.ReadAsync(_buffer, patience));
+            return _to > 0;
         }
         catch (Exception e) when (e is IOException or SocketException)
         {

@@ -20,8 +20,8 @@ public class DemandingALevelOfSignIn
             Acr = levels.Length == 0 ? null : [.. levels],
         };
         using TokenReader reader = new([known], http, TestClock.Provider, NullLoggerFactory.Instance);
-        var (presented, problem) = await reader.Validate(issuer.Token(claims), CancellationToken.None);
-        return (presented, problem?.Challenge);
+        var (tokenClaims, problem) = await reader.Validate(issuer.IssueToken(claims), CancellationToken.None);
+        return (tokenClaims, problem?.Challenge);
     }
 
     [Theory]
@@ -49,7 +49,7 @@ public class DemandingALevelOfSignIn
     [InlineData(null)]
     public async Task a_token_with_another_acr_level_gets_a_step_up_challenge(string? acr)
     {
-        var (presented, challenge) = await Read(
+        var (claims, challenge) = await Read(
             new
             {
                 sub = "somebody",
@@ -59,7 +59,7 @@ public class DemandingALevelOfSignIn
             "substantial",
             "high"
         );
-        Assert.Null(presented);
+        Assert.Null(claims);
         Assert.Equal(
             "Bearer realm=\"network\", error=\"insufficient_user_authentication\", acr_values=\"substantial high\"",
             challenge

@@ -15,7 +15,7 @@ public class ForgingAToken(RunningGateway gateway)
 
     private static long In(int seconds) => TestClock.Now.AddSeconds(seconds).ToUnixTimeSeconds();
 
-    private async Task Holds(string token) =>
+    private async Task AssertTokenIsValid(string token) =>
         await gateway.Public.With(token).Get("/v1/centres").IsProblem(403, "auth.not_linked");
 
     private async Task Refused(string token, string because)
@@ -28,16 +28,18 @@ public class ForgingAToken(RunningGateway gateway)
     [Fact]
     public async Task a_genuine_token_is_accepted_in_every_valid_variant()
     {
-        await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience }));
-        await Holds(gateway.Staff.Token(new { sub = Subject, aud = new[] { "https://other.example", Audience } }));
-        await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience }, "two"));
+        await AssertTokenIsValid(gateway.Staff.IssueToken(new { sub = Subject, aud = Audience }));
+        await AssertTokenIsValid(
+            gateway.Staff.IssueToken(new { sub = Subject, aud = new[] { "https://other.example", Audience } })
+        );
+        await AssertTokenIsValid(gateway.Staff.IssueToken(new { sub = Subject, aud = Audience }, "two"));
         foreach (var type in new[] { "at+jwt", "at+JWT", "JWT", "jwt", "Application/at+jwt" })
         {
-            await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience }, type: type));
+            await AssertTokenIsValid(gateway.Staff.IssueToken(new { sub = Subject, aud = Audience }, type: type));
         }
 
-        await Holds(
-            gateway.Staff.Token(
+        await AssertTokenIsValid(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -52,8 +54,8 @@ public class ForgingAToken(RunningGateway gateway)
     [Fact]
     public async Task an_expired_not_yet_valid_or_non_expiring_token_is_refused()
     {
-        await Holds(
-            gateway.Staff.Token(
+        await AssertTokenIsValid(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -62,8 +64,8 @@ public class ForgingAToken(RunningGateway gateway)
                 }
             )
         );
-        await Holds(
-            gateway.Staff.Token(
+        await AssertTokenIsValid(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -73,7 +75,7 @@ public class ForgingAToken(RunningGateway gateway)
             )
         );
         await Refused(
-            gateway.Staff.Token(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -84,7 +86,7 @@ public class ForgingAToken(RunningGateway gateway)
             "expired"
         );
         await Refused(
-            gateway.Staff.Token(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -101,7 +103,7 @@ public class ForgingAToken(RunningGateway gateway)
             ["aud"] = Audience,
         };
         await Refused(
-            gateway.Staff.Token(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -117,14 +119,17 @@ public class ForgingAToken(RunningGateway gateway)
     [Fact]
     public async Task a_token_with_a_wrong_audience_or_type_or_without_a_subject_is_refused()
     {
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = "https://other.example" }), "audience");
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience.ToUpperInvariant() }), "audience");
-        await Refused(gateway.Staff.Token(new { sub = Subject }), "resource");
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = "unspecified" }), "resource");
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience }, type: "logout+jwt"), "wrong type");
-        await Refused(gateway.Staff.Token(new { aud = Audience }), "sub");
+        await Refused(gateway.Staff.IssueToken(new { sub = Subject, aud = "https://other.example" }), "audience");
+        await Refused(gateway.Staff.IssueToken(new { sub = Subject, aud = Audience.ToUpperInvariant() }), "audience");
+        await Refused(gateway.Staff.IssueToken(new { sub = Subject }), "resource");
+        await Refused(gateway.Staff.IssueToken(new { sub = Subject, aud = "unspecified" }), "resource");
         await Refused(
-            gateway.Machines.Token(
+            gateway.Staff.IssueToken(new { sub = Subject, aud = Audience }, type: "logout+jwt"),
+            "wrong type"
+        );
+        await Refused(gateway.Staff.IssueToken(new { aud = Audience }), "sub");
+        await Refused(
+            gateway.Machines.IssueToken(
                 new
                 {
                     aud = "https://other.example",
@@ -140,7 +145,7 @@ public class ForgingAToken(RunningGateway gateway)
     public async Task a_token_from_an_untrusted_issuer_or_with_a_wrong_signing_key_is_refused()
     {
         await Refused(
-            gateway.Staff.Token(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -151,7 +156,7 @@ public class ForgingAToken(RunningGateway gateway)
             "not trusted here"
         );
         await Refused(
-            gateway.Staff.Token(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -162,7 +167,7 @@ public class ForgingAToken(RunningGateway gateway)
             "not trusted here"
         );
         await Refused(
-            gateway.Staff.Token(
+            gateway.Staff.IssueToken(
                 new
                 {
                     sub = Subject,
@@ -172,8 +177,14 @@ public class ForgingAToken(RunningGateway gateway)
             ),
             "signature"
         );
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience }, "one", named: "two"), "signature");
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience }, "one", named: "three"), "signing key");
+        await Refused(
+            gateway.Staff.IssueToken(new { sub = Subject, aud = Audience }, "one", named: "two"),
+            "signature"
+        );
+        await Refused(
+            gateway.Staff.IssueToken(new { sub = Subject, aud = Audience }, "one", named: "three"),
+            "signing key"
+        );
         using var own = RSA.Create(2048);
         var payload = new JsonObject
         {
@@ -182,7 +193,7 @@ public class ForgingAToken(RunningGateway gateway)
             ["aud"] = Audience,
             ["exp"] = In(60),
         };
-        await Refused(TestIssuer.Signed(payload, new(new RsaSecurityKey(own) { KeyId = "one" }, "RS256")), "signature");
+        await Refused(TestIssuer.Sign(payload, new(new RsaSecurityKey(own) { KeyId = "one" }, "RS256")), "signature");
     }
 
     [Fact]
@@ -205,12 +216,12 @@ public class ForgingAToken(RunningGateway gateway)
         )
         {
             await Refused(
-                TestIssuer.Signed(payload, new(new SymmetricSecurityKey(secret) { KeyId = "one" }, "HS256")),
+                TestIssuer.Sign(payload, new(new SymmetricSecurityKey(secret) { KeyId = "one" }, "HS256")),
                 "key pair"
             );
         }
 
-        var parts = gateway.Staff.Token(new { sub = Subject, aud = Audience }).Split('.');
+        var parts = gateway.Staff.IssueToken(new { sub = Subject, aud = Audience }).Split('.');
         foreach (var algorithm in new[] { "none", "None", "NONE", "" })
         {
             var head = Base64UrlEncoder.Encode($$"""{"alg":"{{algorithm}}","typ":"JWT","kid":"one"}""");
@@ -257,7 +268,7 @@ public class ForgingAToken(RunningGateway gateway)
     [Fact]
     public async Task a_token_with_any_changed_character_gets_401()
     {
-        var token = gateway.Staff.Token(new { sub = Subject, aud = Audience });
+        var token = gateway.Staff.IssueToken(new { sub = Subject, aud = Audience });
         Random random = new(7);
         for (var i = 0; i < 200; i++)
         {

@@ -12,7 +12,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
 {
     private const string Audience = "https://network.example";
 
-    private string TokenOf(string subject) => gateway.Staff.Token(new { sub = subject, aud = Audience });
+    private string TokenOf(string subject) => gateway.Staff.IssueToken(new { sub = subject, aud = Audience });
 
     private Client As(string subject) => gateway.Public.With(TokenOf(subject));
 
@@ -38,8 +38,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task a_token_gets_403_until_linked_and_then_acts_as_the_person()
     {
-        var centre = await gateway.Centre();
-        var subject = gateway.Name("subject");
+        var centre = await gateway.CreateCentre();
+        var subject = gateway.UniqueName("subject");
         await As(subject).Get("/v1/centres").IsProblem(403, "auth.not_linked");
 
         var (person, invited) = await Invited(centre, "editor");
@@ -48,7 +48,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
             .IsStatus(201);
         Assert.Equal("staff", linked.Json.GetProperty("identities")[0].GetProperty("issuer").GetString());
 
-        var published = await RunningGateway.Published(As(subject), centre);
+        var published = await RunningGateway.PublishUpdate(As(subject), centre);
         Assert.Equal(
             person,
             (await gateway.Operator.Get($"/v1/audit?stream=update/{published.Text("id")}"))
@@ -72,8 +72,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task a_token_stops_working_as_soon_as_the_role_or_the_identity_link_is_removed()
     {
-        var centre = await gateway.Centre();
-        var subject = gateway.Name("subject");
+        var centre = await gateway.CreateCentre();
+        var subject = gateway.UniqueName("subject");
         var (person, invited) = await Invited(centre, "editor");
         await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
         await As(subject).Get($"/v1/centres/{centre}/staff").IsStatus(200);
@@ -91,8 +91,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task an_identity_is_linked_once_and_conflicting_or_invalid_links_are_refused()
     {
-        var centre = await gateway.Centre();
-        var (mine, others) = (gateway.Name("subject"), gateway.Name("subject"));
+        var centre = await gateway.CreateCentre();
+        var (mine, others) = (gateway.UniqueName("subject"), gateway.UniqueName("subject"));
         var (kari, invited) = await Invited(centre, "editor");
         var (per, another) = await Invited(centre, "editor");
 
@@ -116,7 +116,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
                 $"/v1/persons/{kari}/identities",
                 new
                 {
-                    token = gateway.Machines.Token(
+                    token = gateway.Machines.IssueToken(
                         new
                         {
                             aud = Audience,
@@ -133,8 +133,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task each_invitation_links_another_subject_to_the_person_and_unlinking_removes_all()
     {
-        var centre = await gateway.Centre();
-        var (here, there) = (gateway.Name("subject"), gateway.Name("subject"));
+        var centre = await gateway.CreateCentre();
+        var (here, there) = (gateway.UniqueName("subject"), gateway.UniqueName("subject"));
         var (kari, invited) = await Invited(centre, "editor");
         var again = await gateway.Operator.Post(
             "/v1/keys",
@@ -163,8 +163,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task concurrent_links_of_one_identity_succeed_for_exactly_one_person()
     {
-        var centre = await gateway.Centre();
-        var subject = gateway.Name("subject");
+        var centre = await gateway.CreateCentre();
+        var subject = gateway.UniqueName("subject");
         var people = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Invited(centre, "editor")));
         var replies = await Task.WhenAll(
             people.Select(it =>
@@ -179,8 +179,8 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task erasing_a_person_unlinks_the_identity_and_frees_it_for_another_person()
     {
-        var centre = await gateway.Centre();
-        var subject = gateway.Name("subject");
+        var centre = await gateway.CreateCentre();
+        var subject = gateway.UniqueName("subject");
         var (kari, invited) = await Invited(centre, "editor");
         await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(subject) }).IsStatus(201);
         Assert.Equal(
@@ -200,8 +200,12 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task a_person_with_several_organisations_must_send_the_acting_for_header()
     {
-        var (here, there, elsewhere) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
-        var subject = gateway.Name("subject");
+        var (here, there, elsewhere) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
+        var subject = gateway.UniqueName("subject");
         var (person, invited) = await Invited(here, "editor");
         await gateway.Operator.Put($"/v1/centres/{there}/staff/{person}", new { role = "leader" }).IsStatus(200);
         await invited
@@ -221,21 +225,25 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     [Fact]
     public async Task neither_a_tokens_subject_nor_its_plain_hash_is_stored()
     {
-        var centre = await gateway.Centre();
-        var subject = gateway.Name("somebody-very-special");
+        var centre = await gateway.CreateCentre();
+        var subject = gateway.UniqueName("somebody-very-special");
         var (person, invited) = await Invited(centre, "editor");
         await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
-        await As(subject).Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "1")).IsStatus(201);
+        await As(subject).Post("/v1/updates", RunningGateway.DraftBody(centre), ("Idempotency-Key", "1")).IsStatus(201);
         Assert.Empty(
-            await Silo.EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), subject, PlainHash(subject))
+            await Silo.EveryTable.FindContaining(
+                gateway.Services.GetRequiredService<IDatabase>(),
+                subject,
+                PlainHash(subject)
+            )
         );
     }
 
     [Fact]
     public async Task an_identity_linked_by_an_earlier_release_works_before_and_after_rehashing()
     {
-        var centre = await gateway.Centre();
-        var subject = gateway.Name("subject");
+        var centre = await gateway.CreateCentre();
+        var subject = gateway.UniqueName("subject");
         var (person, invited) = await Invited(centre, "editor");
         await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }).IsStatus(201);
         await gateway
@@ -249,7 +257,9 @@ public class PresentingAPersonsToken(RunningGateway gateway)
 
         await gateway.Services.GetRequiredService<Identities>().RehashPlainIdentities(CancellationToken.None);
         await As(subject).Get($"/v1/centres/{centre}/staff").IsStatus(200);
-        Assert.Empty(await Silo.EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), PlainHash(subject)));
+        Assert.Empty(
+            await Silo.EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), PlainHash(subject))
+        );
     }
 
     /// <summary>What anybody can make who guesses the subject.</summary>

@@ -12,7 +12,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
 
     private Client With(object consumer, string scope = "network:read", object? audience = null) =>
         gateway.Public.With(
-            gateway.Machines.Token(
+            gateway.Machines.IssueToken(
                 new
                 {
                     consumer,
@@ -24,19 +24,19 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
         );
 
     // The gateway is shared with other tests, and a number is one member's; each process asks for others.
-    private readonly Random random = new(Environment.ProcessId);
+    private readonly Random _random = new(Environment.ProcessId);
 
     /// <summary>A member with an organisation number that no other has.</summary>
     private async Task<(string Member, string Number)> Numbered()
     {
         while (true)
         {
-            var first = random.Next(80_000_000, 99_999_999);
+            var first = _random.Next(80_000_000, 99_999_999);
             var number = Enumerable
                 .Range(0, 10)
                 .Select(it => $"{first}{it}")
                 .FirstOrDefault(NetworkBackend.Members.OrganisationNumber.IsValid);
-            var member = gateway.Name("numbered");
+            var member = gateway.UniqueName("numbered");
             if (
                 number is not null
                 && (
@@ -62,7 +62,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
     public async Task a_token_acts_for_the_organisation_with_its_organisation_number()
     {
         var (member, number) = await Numbered();
-        var network = await gateway.Network();
+        var network = await gateway.CreateNetwork();
         await With(Consumer(number)).Get($"/v1/centres/{member}/staff").IsStatus(200);
         await With(Consumer(number), audience: Audience).Get($"/v1/centres/{member}/staff").IsStatus(200);
         await With(new { Identifier = new { Authority = "iso6523-actorid-upis", ID = $"0192:{number}" } })
@@ -76,7 +76,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
             .Get($"/v1/centres/{member}/staff")
             .IsStatus(200);
         await With(Consumer(number))
-            .Get($"/v1/centres/{await gateway.Centre()}/staff")
+            .Get($"/v1/centres/{await gateway.CreateCentre()}/staff")
             .IsProblem(403, "staff.not_yours");
         await With(Consumer(number), "network:write")
             .Post($"/v1/networks/{network}/applications", new { member })
@@ -127,7 +127,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
 
         await With(Consumer("123456785")).Get("/v1/centres").IsProblem(403, "auth.unknown_organisation");
         await With(Consumer(number))
-            .Get("/v1/centres", ("Acting-For", await gateway.Centre()))
+            .Get("/v1/centres", ("Acting-For", await gateway.CreateCentre()))
             .IsProblem(403, "auth.not_acting_there");
     }
 
@@ -136,16 +136,16 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
     {
         var (member, number) = await Numbered();
         await With(Consumer(number), "network:read")
-            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .Post("/v1/updates", RunningGateway.DraftBody(member))
             .IsProblem(403, "role.editor_required");
         await With(Consumer(number), "network:updates.publish")
-            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .Post("/v1/updates", RunningGateway.DraftBody(member))
             .IsProblem(403, "auth.out_of_scope");
         await With(Consumer(number), "network:updates.write")
-            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .Post("/v1/updates", RunningGateway.DraftBody(member))
             .IsProblem(422, "update.owner_not_a_centre");
         await With(Consumer(number), "other:x network:read network:write")
-            .Post("/v1/updates", RunningGateway.Drafted(member))
+            .Post("/v1/updates", RunningGateway.DraftBody(member))
             .IsProblem(422, "update.owner_not_a_centre");
         await With(Consumer(number), "network:keys.write network:read")
             .Get("/v1/keys")

@@ -20,11 +20,11 @@ internal sealed record Common(
     /// <summary>
     /// What nobody changes: a network with a member and a centre that coordinates it, and feeds with archives.
     /// </summary>
-    public static Task<Common> In(RunningGateway gateway) => made.GetValue(gateway, Create);
+    public static Task<Common> CreateIn(RunningGateway gateway) => made.GetValue(gateway, Create);
 
     private static async Task<Common> Create(RunningGateway gateway)
     {
-        var (network, centre) = (await gateway.Network(), await gateway.Centre());
+        var (network, centre) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         await gateway
             .Operator.Put(
                 $"/v1/networks/{network}/members:sync",

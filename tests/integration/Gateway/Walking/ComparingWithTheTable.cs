@@ -28,8 +28,8 @@ public class ComparingWithTheTable(RunningGateway gateway)
     [Fact]
     public async Task every_operation_answers_every_kind_of_caller_as_the_access_table_says()
     {
-        var shared = await Common.In(gateway);
-        var outside = await gateway.Centre();
+        var shared = await Common.CreateIn(gateway);
+        var outside = await gateway.CreateCentre();
         var walks = await Task.WhenAll(
             Walking.Kinds.Select(async kind =>
             {

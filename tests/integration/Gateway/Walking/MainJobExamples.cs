@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 /// </summary>
 internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples examples, string owner, string invited)
 {
-    private readonly Dictionary<string, string> replacements = new(StringComparer.Ordinal)
+    private readonly Dictionary<string, string> _replacements = new(StringComparer.Ordinal)
     {
         [owner] = "sagatun",
         [invited] = "kbt",
@@ -17,7 +17,7 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
 
     public static async Task Record(RunningGateway gateway, RecordedExamples examples)
     {
-        MainJobExamples jobs = new(gateway, examples, await gateway.Centre(), await gateway.Centre());
+        MainJobExamples jobs = new(gateway, examples, await gateway.CreateCentre(), await gateway.CreateCentre());
         await jobs.PublishJointNews();
         await jobs.AnswerConsultation();
         await jobs.OrganiseActivity();
@@ -62,7 +62,7 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
         var signature = new { verdict = "sign", read = new[] { new { section = 1, hash } } };
         foreach (var centre in new[] { owner, invited })
         {
-            var leader = await gateway.KeyFor(centre, "leader");
+            var leader = await gateway.IssueKeyFor(centre, "leader");
             await leader.Put($"{consultation}/response/verdicts/{centre}", signature).IsStatus(200);
         }
 
@@ -93,7 +93,7 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
 
     private async Task<Reply> Call(string name, string path, object? body, string? centre = null)
     {
-        var editor = await gateway.KeyFor(centre ?? owner, "editor");
+        var editor = await gateway.IssueKeyFor(centre ?? owner, "editor");
         var operation = gateway.Description.Operations.Single(it => it.Name == name);
         var needsVersion = name is "putUpdateText" or "reshapeActivity";
         (string, string)[] headers = needsVersion ? [IfMatch.Any] : [];
@@ -104,7 +104,7 @@ internal sealed class MainJobExamples(RunningGateway gateway, RecordedExamples e
             _ => await editor.Post(path, body, headers),
         };
         Assert.InRange(reply.Status, 200, 201);
-        examples.ReplaceCall(name, path, body, reply, replacements);
+        examples.ReplaceCall(name, path, body, reply, _replacements);
         return reply;
     }
 }

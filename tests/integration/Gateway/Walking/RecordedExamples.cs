@@ -14,8 +14,8 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 internal sealed partial class RecordedExamples(Description description)
 {
     private const string ListOf = "ListResponseOf";
-    private const int MostElements = 5;
-    private const int LongestList = 500;
+    private const int MaxElements = 5;
+    private const int MaxListLength = 500;
 
     private static readonly JsonSerializerOptions readable = new(JsonSerializerDefaults.Web)
     {
@@ -53,12 +53,12 @@ internal sealed partial class RecordedExamples(Description description)
         ],
     };
 
-    private readonly SortedDictionary<string, string> requests = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, string> responses = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, string> calls = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, string> _requests = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, string> _responses = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, string> _calls = new(StringComparer.Ordinal);
 
     public void Keep(string operation, object body) =>
-        Keep(requests, operation, JsonSerializer.SerializeToNode(body, readable)!);
+        Keep(_requests, operation, JsonSerializer.SerializeToNode(body, readable)!);
 
     public void Keep(string operation, object? body, Reply reply)
     {
@@ -80,7 +80,7 @@ internal sealed partial class RecordedExamples(Description description)
         var isList = record.StartsWith(ListOf, StringComparison.Ordinal);
         foreach (var shown in isList ? reply.Items : [reply.Json])
         {
-            Keep(responses, isList ? record[ListOf.Length..] : record, JsonNode.Parse(shown.GetRawText())!);
+            Keep(_responses, isList ? record[ListOf.Length..] : record, JsonNode.Parse(shown.GetRawText())!);
         }
     }
 
@@ -89,9 +89,9 @@ internal sealed partial class RecordedExamples(Description description)
     {
         var call = WithFixedValues(FormatCall(path, body, reply, withKey));
         var isRead = description.Operations.Single(it => it.Name == operation).Method == "GET";
-        if (!calls.TryGetValue(operation, out var before) || (isRead && call.Length > before.Length))
+        if (!_calls.TryGetValue(operation, out var before) || (isRead && call.Length > before.Length))
         {
-            calls[operation] = call;
+            _calls[operation] = call;
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed partial class RecordedExamples(Description description)
         object? body,
         Reply reply,
         IReadOnlyDictionary<string, string> replacements
-    ) => calls[operation] = WithFixedValues(FormatCall(path, body, reply, withKey: false), replacements);
+    ) => _calls[operation] = WithFixedValues(FormatCall(path, body, reply, withKey: false), replacements);
 
     private static string FormatCall(string path, object? body, Reply reply, bool withKey)
     {
@@ -128,13 +128,13 @@ internal sealed partial class RecordedExamples(Description description)
         $$"""
             {
               "requests": {
-            {{Lines(requests)}}
+            {{Lines(_requests)}}
               },
               "responses": {
-            {{Lines(responses)}}
+            {{Lines(_responses)}}
               },
               "calls": {
-            {{Lines(calls)}}
+            {{Lines(_calls)}}
               }
             }
 
@@ -207,7 +207,7 @@ internal sealed partial class RecordedExamples(Description description)
                 Shorten(element);
             }
 
-            while (list.Count > MostElements || (list.Count > 1 && list.ToJsonString(readable).Length > LongestList))
+            while (list.Count > MaxElements || (list.Count > 1 && list.ToJsonString(readable).Length > MaxListLength))
             {
                 list.RemoveAt(list.Count - 1);
             }

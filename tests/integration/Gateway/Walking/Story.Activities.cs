@@ -8,14 +8,14 @@ internal sealed partial class Story
 {
     private static readonly DateTimeOffset later = new(2099, 9, 1, 12, 0, 0, TimeSpan.Zero);
 
-    private readonly TimeProvider clock = gateway.Services.GetRequiredService<TimeProvider>();
+    private readonly TimeProvider _clock = gateway.Services.GetRequiredService<TimeProvider>();
 
-    private async Task Activities()
+    private async Task WalkActivities()
     {
-        var tomorrow = clock.GetUtcNow().AddDays(1);
+        var tomorrow = _clock.GetUtcNow().AddDays(1);
         var plan = new
         {
-            owner,
+            owner = _owner,
             kind = "conference",
             title = "Ingenting om oss uten oss",
             series = "ingenting-om-oss-uten-oss",
@@ -25,7 +25,7 @@ internal sealed partial class Story
             place = "Gardermoen",
             funding = "applied",
             topics = new[] { "hope" },
-            organisers = new[] { invited },
+            organisers = new[] { _invited },
             questions = new[] { "food", "overnight", "transport" },
             partners = new[] { new { id = common.Centre, role = "co-organiser" } },
             programme = new[]
@@ -36,30 +36,30 @@ internal sealed partial class Story
                     ends = tomorrow.AddHours(1),
                     title = "Åpning",
                     room = "Storsalen",
-                    speakers = new[] { new { role = "Likeperson", organisation = invited } },
+                    speakers = new[] { new { role = "Likeperson", organisation = _invited } },
                 },
             },
             pools = new { physical = new { capacity = 10 }, digital = new { } },
             welcome = "Anne fra Sagatun tar imot deg i døra.",
             listed = true,
         };
-        var there = $"/v1/activities/{(await Post("/v1/activities", plan)).Text("id")}";
-        await Post($"{there}/organisers/{invited}/accept", null, invited);
-        await Post($"{there}/organisers/{invited}/leave", null, invited);
-        await Patch(there, new { rules = new { offerHours = 24 } }, there);
-        await Post($"{there}/redactions", new { reason = NameThere });
-        await Post($"{there}/again", new { starts = later });
-        await Post($"{there}/confirm", new { announce = true }, tagOf: there);
-        await Post($"{there}/open", tagOf: there);
-        var own = $"/calendars/appointments/{there.Split('/')[^1]}.ics";
+        var itemPath = $"/v1/activities/{(await Post("/v1/activities", plan)).Text("id")}";
+        await Post($"{itemPath}/organisers/{_invited}/accept", null, _invited);
+        await Post($"{itemPath}/organisers/{_invited}/leave", null, _invited);
+        await Patch(itemPath, new { rules = new { offerHours = 24 } }, itemPath);
+        await Post($"{itemPath}/redactions", new { reason = NameThere });
+        await Post($"{itemPath}/again", new { starts = later });
+        await Post($"{itemPath}/confirm", new { announce = true }, tagOf: itemPath);
+        await Post($"{itemPath}/open", tagOf: itemPath);
+        var own = $"/calendars/appointments/{itemPath.Split('/')[^1]}.ics";
         foreach (
             var path in new[]
             {
                 "/v1/activities",
-                $"/v1/activities?centre={owner}&kind=conference&state=open&from=2000-01-01T00:00:00Z",
-                there,
-                $"{there[3..]}.html",
-                $"/calendars{there[3..]}.ics",
+                $"/v1/activities?centre={_owner}&kind=conference&state=open&from=2000-01-01T00:00:00Z",
+                itemPath,
+                $"{itemPath[3..]}.html",
+                $"/calendars{itemPath[3..]}.ics",
                 own,
             }
         )
@@ -68,28 +68,28 @@ internal sealed partial class Story
         }
 
         // People of another organisation, so that nobody who walks is one of them.
-        var home = await gateway.Centre();
+        var home = await gateway.CreateCentre();
         var (one, two, three) = (
-            await gateway.PersonFor(home, "reader"),
-            await gateway.PersonFor(home, "reader"),
-            await gateway.PersonFor(home, "reader")
+            await gateway.CreatePersonFor(home, "reader"),
+            await gateway.CreatePersonFor(home, "reader"),
+            await gateway.CreatePersonFor(home, "reader")
         );
-        var place = $"{there}/registrations";
-        await Post(place, new { mode = "digital" }, self: three);
-        await Get($"{place}/own", self: three);
-        var seat = (await one.Post(place, new { mode = "physical", party = 10 })).IsStatus(201).Text("id");
-        var waits = (await two.Post(place, new { mode = "physical", party = 1 })).IsStatus(201).Text("id");
-        await Post($"{place}/{seat}/choose", new { mode = "digital" }, self: one);
-        await Post($"{place}/{waits}/accept", self: two);
-        await Post($"{place}/{seat}/cancel", self: one);
-        foreach (var path in new[] { $"{place}/{waits}", $"{place}/{waits}/notices" })
+        var registrationsPath = $"{itemPath}/registrations";
+        await Post(registrationsPath, new { mode = "digital" }, self: three);
+        await Get($"{registrationsPath}/own", self: three);
+        var seat = (await one.Post(registrationsPath, new { mode = "physical", party = 10 })).IsStatus(201).Text("id");
+        var waits = (await two.Post(registrationsPath, new { mode = "physical", party = 1 })).IsStatus(201).Text("id");
+        await Post($"{registrationsPath}/{seat}/choose", new { mode = "digital" }, self: one);
+        await Post($"{registrationsPath}/{waits}/accept", self: two);
+        await Post($"{registrationsPath}/{seat}/cancel", self: one);
+        foreach (var path in new[] { $"{registrationsPath}/{waits}", $"{registrationsPath}/{waits}/notices" })
         {
             await Get(path, self: two);
         }
 
-        await Get(place);
-        await Get($"{there}/registrations.csv");
-        await Get($"{place}/organisations");
+        await Get(registrationsPath);
+        await Get($"{itemPath}/registrations.csv");
+        await Get($"{registrationsPath}/organisations");
         var ola = new
         {
             mode = "digital",
@@ -98,10 +98,10 @@ internal sealed partial class Story
             externalId = "member-17",
             food = "Glutenfritt",
         };
-        await Post($"{place}/list", new { registrations = new[] { ola } });
+        await Post($"{registrationsPath}/list", new { registrations = new[] { ola } });
         var entered = (
             await gateway.Operator.Post(
-                place,
+                registrationsPath,
                 new
                 {
                     mode = "digital",
@@ -118,12 +118,12 @@ internal sealed partial class Story
             overnight = true,
             transport = "Skyss fra toget",
         };
-        await Patch($"{place}/{entered}", corrected, "*");
-        await Post($"{place}/{waits}/private-link", self: two);
-        await Delete($"{place}/{entered}");
-        await Get($"{there}/waitlist/journal");
-        await Post($"{there}/door-link");
-        await Delete($"{there}/door-link");
+        await Patch($"{registrationsPath}/{entered}", corrected, "*");
+        await Post($"{registrationsPath}/{waits}/private-link", self: two);
+        await Delete($"{registrationsPath}/{entered}");
+        await Get($"{itemPath}/waitlist/journal");
+        await Post($"{itemPath}/door-link");
+        await Delete($"{itemPath}/door-link");
         var shape = new
         {
             to = "digital",
@@ -131,17 +131,17 @@ internal sealed partial class Story
             unanswered = "keep",
             reason = "Finansieringen kom ikke på plass",
         };
-        await Post($"{there}/shape?dryRun=true", shape, tagOf: "*");
-        await Held(two, three);
+        await Post($"{itemPath}/shape?dryRun=true", shape, tagOf: "*");
+        await WalkHeldActivity(two, three);
     }
 
     /// <summary>One that begins while this looks on, so that somebody can have been there.</summary>
-    private async Task Held(Client two, Client three)
+    private async Task WalkHeldActivity(Client two, Client three)
     {
-        var soon = clock.GetUtcNow().AddDays(1);
+        var soon = _clock.GetUtcNow().AddDays(1);
         var plan = new
         {
-            owner,
+            owner = _owner,
             kind = "course",
             title = "Kurs i brukermedvirkning",
             format = "digital",
@@ -149,52 +149,53 @@ internal sealed partial class Story
             ends = soon.AddHours(1),
             pools = new { digital = new { } },
         };
-        var there = $"/v1/activities/{(await gateway.Operator.Post("/v1/activities", plan)).IsStatus(201).Text("id")}";
-        await gateway.Operator.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
-        var place = $"{there}/registrations";
-        var seat = (await two.Post(place, new { mode = "digital" })).IsStatus(201).Text("id");
-        await Post(place, new { mode = "digital" }, self: three); // who walks has a seat too, where they can have one: those agree who took part
-        await Proceedings(there);
-        await gateway.Begin(there);
-        await Evaluation(there, two);
-        await Post($"{place}/{seat}/attend");
-        await Delete($"{place}/{seat}/attend");
-        await gateway.Operator.Post($"{place}/{seat}/attend", null);
+        var itemPath =
+            $"/v1/activities/{(await gateway.Operator.Post("/v1/activities", plan)).IsStatus(201).Text("id")}";
+        await gateway.Operator.Post($"{itemPath}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{itemPath}/open", null, IfMatch.Any).IsStatus(200);
+        var registrationsPath = $"{itemPath}/registrations";
+        var seat = (await two.Post(registrationsPath, new { mode = "digital" })).IsStatus(201).Text("id");
+        await Post(registrationsPath, new { mode = "digital" }, self: three); // who walks has a seat too, where they can have one: those agree who took part
+        await WalkProceedings(itemPath);
+        await gateway.Begin(itemPath);
+        await WalkEvaluation(itemPath, two);
+        await Post($"{registrationsPath}/{seat}/attend");
+        await Delete($"{registrationsPath}/{seat}/attend");
+        await gateway.Operator.Post($"{registrationsPath}/{seat}/attend", null);
         foreach (var ending in new[] { "md", "html", "docx" })
         {
-            await Get($"{place}/{seat}/certificate.{ending}", self: two);
+            await Get($"{registrationsPath}/{seat}/certificate.{ending}", self: two);
         }
 
-        await Post($"{there}/hold", new { attended = new { digital = 2 } }, tagOf: "*");
+        await Post($"{itemPath}/hold", new { attended = new { digital = 2 } }, tagOf: "*");
         await Post(
-            $"{there}/minutes/agree",
-            new { hash = (await two.Get($"{there}/minutes")).Text("hash") },
+            $"{itemPath}/minutes/agree",
+            new { hash = (await two.Get($"{itemPath}/minutes")).Text("hash") },
             self: two
         );
-        await Post($"{there}/report", tagOf: "*");
+        await Post($"{itemPath}/report", tagOf: "*");
         foreach (
             var path in new[]
             {
-                $"{there}/report.md",
-                $"{there}/report.html",
-                $"{there}/report.docx",
-                $"{there}/evaluation/results",
+                $"{itemPath}/report.md",
+                $"{itemPath}/report.html",
+                $"{itemPath}/report.docx",
+                $"{itemPath}/evaluation/results",
                 "/v1/evaluations/questions",
                 "/v1/evaluations/results?question=useful",
-                $"/v1/evidence/attendance?centre={owner}",
-                $"/v1/evidence/attendance.csv?centre={owner}",
-                $"{there}/groupwork",
-                $"{there}/groupwork/1",
-                $"{there}/groupwork/1/versions",
-                $"{there}/groupwork/1/versions/1",
-                $"{there}/groupwork/1/tables/3",
-                $"{there}/groupwork/1/tables/3/versions",
-                $"{there}/groupwork/1/tables/3/versions/1",
-                $"{there}/minutes",
-                $"{there}/minutes/versions",
-                $"{there}/minutes/versions/1",
-                $"{there}/evaluation",
+                $"/v1/evidence/attendance?centre={_owner}",
+                $"/v1/evidence/attendance.csv?centre={_owner}",
+                $"{itemPath}/groupwork",
+                $"{itemPath}/groupwork/1",
+                $"{itemPath}/groupwork/1/versions",
+                $"{itemPath}/groupwork/1/versions/1",
+                $"{itemPath}/groupwork/1/tables/3",
+                $"{itemPath}/groupwork/1/tables/3/versions",
+                $"{itemPath}/groupwork/1/tables/3/versions/1",
+                $"{itemPath}/minutes",
+                $"{itemPath}/minutes/versions",
+                $"{itemPath}/minutes/versions/1",
+                $"{itemPath}/evaluation",
             }
         )
         {
@@ -210,24 +211,24 @@ internal sealed partial class Story
             }
         )
         {
-            await gateway.Operator.Put($"{there}/{part}", text, ("If-Match", "\"1\"")).IsStatus(200);
-            await Post($"{there}/{part}/redactions", new { version = 1, reason = NameThere });
+            await gateway.Operator.Put($"{itemPath}/{part}", text, ("If-Match", "\"1\"")).IsStatus(200);
+            await Post($"{itemPath}/{part}/redactions", new { version = 1, reason = NameThere });
         }
     }
 
-    private async Task Proceedings(string there)
+    private async Task WalkProceedings(string path)
     {
         await Put(
-            $"{there}/groupwork/1",
+            $"{path}/groupwork/1",
             new { question = "Hva er mulig hos oss?", summary = "Begynn med det som er **nært**." },
             "new"
         );
         await Put(
-            $"{there}/groupwork/1/tables/3",
+            $"{path}/groupwork/1/tables/3",
             new { name = "Bord 3", notes = "Husmøter der alle bestemmer." },
             "new"
         );
-        await Put($"{there}/minutes", new { title = "Referat fra samlingen", text = "Fire sentre deltok." }, "new");
+        await Put($"{path}/minutes", new { title = "Referat fra samlingen", text = "Fire sentre deltok." }, "new");
         object travel = new
         {
             key = "travel",
@@ -236,7 +237,7 @@ internal sealed partial class Story
             options = new[] { "Tog", "Bil" },
         };
         await Put(
-            $"{there}/evaluation",
+            $"{path}/evaluation",
             new
             {
                 questions = new[] { new { key = "useful" }, travel },
@@ -245,23 +246,23 @@ internal sealed partial class Story
             },
             "new"
         );
-        await Post($"{there}/evaluation/codes", new { count = 2 });
+        await Post($"{path}/evaluation/codes", new { count = 2 });
     }
 
-    private async Task Evaluation(string there, Client participant)
+    private async Task WalkEvaluation(string path, Client participant)
     {
-        var codes = (await gateway.Operator.Post($"{there}/evaluation/codes", new { count = 2 }))
+        var codes = (await gateway.Operator.Post($"{path}/evaluation/codes", new { count = 2 }))
             .IsStatus(201)
             .Json.GetProperty("codes");
         var answers = new[] { new { key = "useful", value = 4 }, new { key = "travel", value = 1 } };
-        await Post($"{there}/evaluation/answers", new { code = codes[0], answers });
+        await Post($"{path}/evaluation/answers", new { code = codes[0], answers });
         await gateway
-            .Public.Post($"{there}/evaluation/answers", new { code = codes[1], answers = answers[..1] })
+            .Public.Post($"{path}/evaluation/answers", new { code = codes[1], answers = answers[..1] })
             .IsStatus(200);
         await participant
-            .Post($"{there}/evaluation/answers", new { answers = new[] { new { key = "useful", value = 4 } } })
+            .Post($"{path}/evaluation/answers", new { answers = new[] { new { key = "useful", value = 4 } } })
             .IsStatus(200);
-        await Post($"{there}/evaluation/close");
-        await Post($"{there}/evaluation/redactions", new { reason = NameThere });
+        await Post($"{path}/evaluation/close");
+        await Post($"{path}/evaluation/redactions", new { reason = NameThere });
     }
 }

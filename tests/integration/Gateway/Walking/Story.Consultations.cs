@@ -3,33 +3,33 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 /// <summary>What centres answer together.</summary>
 internal sealed partial class Story
 {
-    private async Task Consultations()
+    private async Task WalkConsultations()
     {
-        var there = await Opened();
-        await Patch(there, new { deadline = "2099-06-15T23:59" }, there);
-        await Get($"/v1/consultations?state=open&centre={owner}");
-        await Get(there);
+        var itemPath = await OpenConsultation();
+        await Patch(itemPath, new { deadline = "2099-06-15T23:59" }, itemPath);
+        await Get($"/v1/consultations?state=open&centre={_owner}");
+        await Get(itemPath);
         await Get("/feeds/consultations.rss?limit=1");
         await Get("/calendars/consultations.ics?q=samhandling");
-        await Post($"{there}/centres/{owner}/decline");
-        await Post($"{there}/centres/{owner}/reconsider");
-        var response = $"{there}/response";
+        await Post($"{itemPath}/centres/{_owner}/decline");
+        await Post($"{itemPath}/centres/{_owner}/reconsider");
+        var responsePath = $"{itemPath}/response";
         object[] sections = [new { title = "Innledning", text = "Vi støtter forslaget." }];
         await Post(
-            response,
+            responsePath,
             new
             {
-                lead = owner,
-                centres = new[] { invited },
+                lead = _owner,
+                centres = new[] { _invited },
                 language = "nb",
                 quorum = new { atLeast = 1, ifMissed = "submit-for-signers" },
                 sections,
             }
         );
         await Put(
-            $"{response}/sections/1",
+            $"{responsePath}/sections/1",
             new { title = "Innledning", text = "Vi støtter forslaget, og svarer **sammen**." },
-            $"{response}/sections/1"
+            $"{responsePath}/sections/1"
         );
         foreach (
             var path in new[]
@@ -44,11 +44,11 @@ internal sealed partial class Story
             }
         )
         {
-            await Get(response + path);
+            await Get(responsePath + path);
         }
 
         await Post(
-            $"{response}/sections/1/amendments",
+            $"{responsePath}/sections/1/amendments",
             new
             {
                 basedOn = 2,
@@ -57,12 +57,12 @@ internal sealed partial class Story
                 replacement = "er glade for",
             }
         );
-        await Get($"{response}/amendments/1");
-        await Get($"{response}/amendments?state=open");
-        await Post($"{response}/amendments/1/accept");
+        await Get($"{responsePath}/amendments/1");
+        await Get($"{responsePath}/amendments?state=open");
+        await Post($"{responsePath}/amendments/1/accept");
         await gateway
             .Operator.Post(
-                $"{response}/sections/1/amendments",
+                $"{responsePath}/sections/1/amendments",
                 new
                 {
                     basedOn = 1,
@@ -72,30 +72,30 @@ internal sealed partial class Story
                 }
             )
             .IsStatus(201);
-        await Post($"{response}/amendments/2/reject", new { reason = "Det har vi sagt i neste avsnitt" });
-        await Post($"{response}/sections/1/comments", new { text = "Skal vi nevne tallene fra i fjor?" });
-        await Get($"{response}/sections/1/comments");
-        await Post($"{response}/comments/1/resolve");
-        await Delete($"{response}/sections/1");
-        await Post($"{response}/sections/1/move", new { before = (int?)null });
-        await Post($"{response}/freeze");
-        await Post($"{response}/signing");
-        var hash = (await gateway.Operator.Get($"{response}/sections/1")).Text("hash");
+        await Post($"{responsePath}/amendments/2/reject", new { reason = "Det har vi sagt i neste avsnitt" });
+        await Post($"{responsePath}/sections/1/comments", new { text = "Skal vi nevne tallene fra i fjor?" });
+        await Get($"{responsePath}/sections/1/comments");
+        await Post($"{responsePath}/comments/1/resolve");
+        await Delete($"{responsePath}/sections/1");
+        await Post($"{responsePath}/sections/1/move", new { before = (int?)null });
+        await Post($"{responsePath}/freeze");
+        await Post($"{responsePath}/signing");
+        var hash = (await gateway.Operator.Get($"{responsePath}/sections/1")).Text("hash");
         await Put(
-            $"{response}/verdicts/{invited}",
+            $"{responsePath}/verdicts/{_invited}",
             new { verdict = "sign", read = new[] { new { section = 1, hash } } },
-            own: invited
+            own: _invited
         );
-        await Post($"{response}/signing/end");
-        await Post($"{response}/reopen", new { reason = "Departementet har sendt et nytt notat" });
+        await Post($"{responsePath}/signing/end");
+        await Post($"{responsePath}/reopen", new { reason = "Departementet har sendt et nytt notat" });
         await Put(
-            $"{response}/sections/1",
+            $"{responsePath}/sections/1",
             new { title = "Innledning", text = "Vi støtter det nye forslaget." },
-            $"{response}/sections/1"
+            $"{responsePath}/sections/1"
         );
-        await Get($"{response}/verdicts/{invited}/difference");
+        await Get($"{responsePath}/verdicts/{_invited}/difference");
         await Post(
-            $"{response}/redactions",
+            $"{responsePath}/redactions",
             new
             {
                 part = "section",
@@ -104,18 +104,18 @@ internal sealed partial class Story
                 reason = NameThere,
             }
         );
-        await Post($"{response}/abandon", new { reason = "Forslaget er trukket" });
-        await Post($"{there}/close");
-        await OralHearing();
+        await Post($"{responsePath}/abandon", new { reason = "Forslaget er trukket" });
+        await Post($"{itemPath}/close");
+        await WalkOralHearing();
         await SetReplyDate();
     }
 
     private async Task SetReplyDate()
     {
-        var leader = await gateway.PersonFor(owner, "leader");
+        var leader = await gateway.CreatePersonFor(_owner, "leader");
         var registered = await leader.Post(
             "/v1/consultations",
-            ExampleItems.Consultation(owner, "Ny veileder", deadline: "2099-03-01T23:59")
+            ExampleItems.Consultation(_owner, "Ny veileder", deadline: "2099-03-01T23:59")
         );
         var response = $"{registered.Header("Location")}/response";
         object[] sections = [new { title = "Svar", text = "Vi støtter forslaget." }];
@@ -124,8 +124,8 @@ internal sealed partial class Story
                 response,
                 new
                 {
-                    lead = owner,
-                    centres = new[] { invited },
+                    lead = _owner,
+                    centres = new[] { _invited },
                     leadFinishes = true,
                     sections,
                 }
@@ -134,15 +134,15 @@ internal sealed partial class Story
         await Put($"{response}/reply-by", new { replyBy = "2099-02-20" });
     }
 
-    private async Task OralHearing()
+    private async Task WalkOralHearing()
     {
-        var leader = await gateway.PersonFor(owner, "leader");
+        var leader = await gateway.CreatePersonFor(_owner, "leader");
         var found = await leader.Post(
             "/v1/consultations",
             new
             {
                 kind = "oral-hearing",
-                owner,
+                owner = _owner,
                 title = "Statsbudsjettet",
                 issuer = "Stortinget",
                 deadline = "2099-10-08T12:00",
@@ -150,17 +150,17 @@ internal sealed partial class Story
                 notesDue = "2099-10-12T23:59",
             }
         );
-        var there = $"/v1/consultations/{found.Text("id")}";
-        var response = $"{there}/response";
+        var path = $"/v1/consultations/{found.Text("id")}";
+        var responsePath = $"{path}/response";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Tilskudd", text = "Vi ber om to år." }];
-        await leader.Post($"{there}/open", null).IsStatus(200);
+        await leader.Post($"{path}/open", null).IsStatus(200);
         await leader
             .Post(
-                response,
+                responsePath,
                 new
                 {
-                    lead = owner,
+                    lead = _owner,
                     centres = Array.Empty<string>(),
                     quorum,
                     sections,
@@ -169,7 +169,7 @@ internal sealed partial class Story
             .IsStatus(201);
         await leader
             .Post(
-                $"{response}/sections/1/amendments",
+                $"{responsePath}/sections/1/amendments",
                 new
                 {
                     basedOn = 1,
@@ -181,30 +181,30 @@ internal sealed partial class Story
             .IsStatus(201);
         await leader
             .Put(
-                $"{response}/sections/1",
+                $"{responsePath}/sections/1",
                 new { title = "Tilskudd", text = "Vi ber om tre år." },
                 ("If-Match", "\"1\"")
             )
             .IsStatus(200);
-        await Post($"{response}/amendments/1/renew", new { basedOn = 2 });
-        await Put($"{response}/amendments/2/explanation", new { explanation = "Da kan vi ansette folk fast." });
-        await Post($"{response}/amendments/2/withdraw");
-        await walker.Step(owner, "PUT", $"{response}/centres/{invited}");
-        await walker.Step(owner, "DELETE", $"{response}/centres/{invited}");
-        await leader.Put($"{response}/centres/{invited}", new { }).IsStatus(200);
-        await walker.Step(invited, "POST", $"{response}/centres/{invited}/nothing-to-add");
-        await Put($"{response}/speakers", new { speakers = new[] { invited } });
-        await Put($"{response}/lead", new { lead = invited });
-        await leader.Delete($"{response}/centres/{owner}").IsStatus(204);
+        await Post($"{responsePath}/amendments/1/renew", new { basedOn = 2 });
+        await Put($"{responsePath}/amendments/2/explanation", new { explanation = "Da kan vi ansette folk fast." });
+        await Post($"{responsePath}/amendments/2/withdraw");
+        await walker.Step(_owner, "PUT", $"{responsePath}/centres/{_invited}");
+        await walker.Step(_owner, "DELETE", $"{responsePath}/centres/{_invited}");
+        await leader.Put($"{responsePath}/centres/{_invited}", new { }).IsStatus(200);
+        await walker.Step(_invited, "POST", $"{responsePath}/centres/{_invited}/nothing-to-add");
+        await Put($"{responsePath}/speakers", new { speakers = new[] { _invited } });
+        await Put($"{responsePath}/lead", new { lead = _invited });
+        await leader.Delete($"{responsePath}/centres/{_owner}").IsStatus(204);
     }
 
-    private async Task<string> Opened()
+    private async Task<string> OpenConsultation()
     {
         var found = await Post(
             "/v1/consultations",
             new
             {
-                owner,
+                owner = _owner,
                 title = "Ny lov om samhandling",
                 issuer = "Helse- og omsorgsdepartementet",
                 reference = "26/1234",
@@ -220,42 +220,45 @@ internal sealed partial class Story
                 },
             }
         );
-        var there = $"/v1/consultations/{found.Text("id")}";
-        await Post($"{there}/open");
-        return there;
+        var path = $"/v1/consultations/{found.Text("id")}";
+        await Post($"{path}/open");
+        return path;
     }
 
-    private async Task Submission()
+    private async Task WalkSubmission()
     {
-        var leader = await gateway.PersonFor(owner, "leader");
-        var there = await Opened();
-        var response = $"{there}/response";
+        var leader = await gateway.CreatePersonFor(_owner, "leader");
+        var itemPath = await OpenConsultation();
+        var responsePath = $"{itemPath}/response";
         object[] sections = [new { title = "Innledning", text = "Ring oss på 22 33 44 55." }];
         await leader
             .Post(
-                response,
+                responsePath,
                 new
                 {
-                    lead = owner,
+                    lead = _owner,
                     centres = Array.Empty<string>(),
                     quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
                     sections,
                 }
             )
             .IsStatus(201);
-        await leader.Post($"{response}/freeze", null).IsStatus(200);
-        await leader.Post($"{response}/signing", null).IsStatus(200);
-        var hash = (await leader.Get($"{response}/sections/1")).Text("hash");
+        await leader.Post($"{responsePath}/freeze", null).IsStatus(200);
+        await leader.Post($"{responsePath}/signing", null).IsStatus(200);
+        var hash = (await leader.Get($"{responsePath}/sections/1")).Text("hash");
         await leader
-            .Put($"{response}/verdicts/{owner}", new { verdict = "sign", read = new[] { new { section = 1, hash } } })
+            .Put(
+                $"{responsePath}/verdicts/{_owner}",
+                new { verdict = "sign", read = new[] { new { section = 1, hash } } }
+            )
             .IsStatus(200);
-        var finding = (await leader.Get($"{response}/findings?confirmed=false"))
+        var finding = (await leader.Get($"{responsePath}/findings?confirmed=false"))
             .Items.Single()
             .GetProperty("id")
             .GetString();
-        await Post($"{response}/findings/{finding}/confirm", self: leader);
+        await Post($"{responsePath}/findings/{finding}/confirm", self: leader);
         var sent = await Post(
-            $"{response}/submit",
+            $"{responsePath}/submit",
             new
             {
                 format = "docx",
@@ -268,9 +271,9 @@ internal sealed partial class Story
             receipt = "Mottatt 26.05. kl. 14.02",
             publishedUrl = "https://departementet.example/svar/17",
         };
-        await Patch($"{there}/submission", published, $"{there}/submission");
+        await Patch($"{itemPath}/submission", published, $"{itemPath}/submission");
         await Put(
-            $"{there}/submission/outcome",
+            $"{itemPath}/submission/outcome",
             new
             {
                 points = new[]
@@ -283,18 +286,18 @@ internal sealed partial class Story
                     },
                 },
             },
-            $"{there}/submission"
+            $"{itemPath}/submission"
         );
         foreach (
             var path in new[]
             {
-                $"{there}/submission",
-                $"{there}/submission/file",
-                $"{response}/export.md",
-                $"{response}/export.html",
-                $"{response}/export.docx",
+                $"{itemPath}/submission",
+                $"{itemPath}/submission/file",
+                $"{responsePath}/export.md",
+                $"{responsePath}/export.html",
+                $"{responsePath}/export.docx",
                 $"/v1/submissions/{sent.Text("sha256")}",
-                $"/v1/responses?centre={owner}",
+                $"/v1/responses?centre={_owner}",
                 "/feeds/responses.rss",
             }
         )

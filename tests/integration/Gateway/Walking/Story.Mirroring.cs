@@ -3,11 +3,11 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 /// <summary>A centre's website sends an old post, and deletes it.</summary>
 internal sealed partial class Story
 {
-    private async Task Mirroring()
+    private async Task WalkMirroring()
     {
-        var post = $"/v1/external-updates/{owner}/post-17";
+        var postPath = $"/v1/external-updates/{_owner}/post-17";
         await Put(
-            post,
+            postPath,
             new
             {
                 texts = ExampleItems.InBokmal("Tur til fjells", "Vi gikk til toppen."),
@@ -15,8 +15,8 @@ internal sealed partial class Story
                 originalDate = "2021-05-17T12:00:00+02:00",
             }
         );
-        await Get(post);
-        await Get($"/v1/external-updates/{owner}");
-        await Delete(post);
+        await Get(postPath);
+        await Get($"/v1/external-updates/{_owner}");
+        await Delete(postPath);
     }
 }

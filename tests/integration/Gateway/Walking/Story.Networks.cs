@@ -10,7 +10,7 @@ internal sealed partial class Story
             "/v1/offerings",
             new
             {
-                owner,
+                owner = _owner,
                 kind = "drop-in",
                 access = "walk-in",
                 texts,
@@ -24,7 +24,7 @@ internal sealed partial class Story
             "/v1/consultations",
             new
             {
-                owner,
+                owner = _owner,
                 network,
                 title = "Ny fylkesplan",
                 issuer = "Fylket",
@@ -36,7 +36,7 @@ internal sealed partial class Story
 
     private async Task RecordYes(string network)
     {
-        var member = await gateway.Member();
+        var member = await gateway.CreateMember();
         await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member }).IsStatus(201);
         await Post($"/v1/networks/{network}/members/{member}/record-yes", new { takesPart = true });
     }

@@ -3,7 +3,7 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 /// <summary>A self-help group from its first evening to its last one.</summary>
 internal sealed partial class Story
 {
-    private async Task Offerings()
+    private async Task WalkOfferings()
     {
         var times = new[]
         {
@@ -19,7 +19,7 @@ internal sealed partial class Story
             "/v1/offerings",
             new
             {
-                owner,
+                owner = _owner,
                 kind = "self-help-group",
                 texts,
                 times,
@@ -31,17 +31,17 @@ internal sealed partial class Story
                 publish = true,
             }
         );
-        var there = $"/v1/offerings/{offering.Text("id")}";
-        await Get(there);
+        var path = $"/v1/offerings/{offering.Text("id")}";
+        await Get(path);
         await Get("/v1/offerings");
         await Get("/v1/offerings/dates?from=2027-03-01&to=2027-03-31&place=hamar");
-        await Get($"/calendars/agenda.ics?centre={owner}");
-        await Get($"/feeds/activities.atom?centre={owner}");
-        await Get($"/v1/agenda?from=2027-03-01&to=2027-03-07&place=hamar&centre={owner}");
+        await Get($"/calendars/agenda.ics?centre={_owner}");
+        await Get($"/feeds/activities.atom?centre={_owner}");
+        await Get($"/v1/agenda?from=2027-03-01&to=2027-03-07&place=hamar&centre={_owner}");
         await Get($"/calendars/offerings/{offering.Text("id")}.ics");
-        await Get($"/calendars/centres/{owner}/offerings.ics");
+        await Get($"/calendars/centres/{_owner}/offerings.ics");
         await Put(
-            there,
+            path,
             new
             {
                 kind = "open-group",
@@ -50,19 +50,19 @@ internal sealed partial class Story
                 access = "walk-in",
                 town = "Hamar",
             },
-            there
+            path
         );
-        await Patch(there, new { price = "20 kroner", tags = new[] { "angst" } }, there);
+        await Patch(path, new { price = "20 kroner", tags = new[] { "angst" } }, path);
         await Get("/v1/tags");
-        await Put($"{there}/dates/2027-03-08", new { reason = "Vinterferie" });
-        await Put($"{there}/dates/2025-12-08", new { came = 12 });
-        await Delete($"{there}/dates/2027-03-08");
-        await Post($"{there}/check");
-        await Patch(there, new { location = new { kind = "house", centre = invited } }, there);
-        await Post($"{there}/hosts/{invited}", new { agrees = true }, own: invited);
-        await Post($"{there}/pause");
-        await Post($"{there}/publish");
-        await Post($"{there}/end");
-        await Post($"{there}/redactions", new { reason = NameThere });
+        await Put($"{path}/dates/2027-03-08", new { reason = "Vinterferie" });
+        await Put($"{path}/dates/2025-12-08", new { came = 12 });
+        await Delete($"{path}/dates/2027-03-08");
+        await Post($"{path}/check");
+        await Patch(path, new { location = new { kind = "house", centre = _invited } }, path);
+        await Post($"{path}/hosts/{_invited}", new { agrees = true }, own: _invited);
+        await Post($"{path}/pause");
+        await Post($"{path}/publish");
+        await Post($"{path}/end");
+        await Post($"{path}/redactions", new { reason = NameThere });
     }
 }

@@ -14,27 +14,27 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
     private const string Name = "Sagatun brukerstyrt senter";
     private const string NameThere = "Et navn som ikke skulle stå der";
 
-    private string owner = "";
-    private string invited = "";
+    private string _owner = "";
+    private string _invited = "";
 
     public async Task Walk()
     {
-        (owner, invited) = (await gateway.Centre(), await gateway.Centre());
-        await Directory();
-        await People();
-        await News();
-        await Feeds();
-        await Mirroring();
-        await Sources();
-        await Webhooks();
-        await Offerings();
-        await Consultations();
-        await Submission();
-        await Activities();
+        (_owner, _invited) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        await WalkDirectory();
+        await WalkPeople();
+        await WalkNews();
+        await WalkFeeds();
+        await WalkMirroring();
+        await WalkSources();
+        await WalkWebhooks();
+        await WalkOfferings();
+        await WalkConsultations();
+        await WalkSubmission();
+        await WalkActivities();
     }
 
     private Task<Reply> Get(string path, string? own = null, Client? self = null) =>
-        walker.Step(own ?? owner, "GET", path, self: self);
+        walker.Step(own ?? _owner, "GET", path, self: self);
 
     private Task<Reply> Post(
         string path,
@@ -42,21 +42,22 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         string? own = null,
         string? tagOf = null,
         Client? self = null
-    ) => walker.Step(own ?? owner, "POST", path, body, tagOf, self);
+    ) => walker.Step(own ?? _owner, "POST", path, body, tagOf, self);
 
     private Task<Reply> Put(string path, object body, string? tagOf = null, string? own = null, Client? self = null) =>
-        walker.Step(own ?? owner, "PUT", path, body, tagOf, self);
+        walker.Step(own ?? _owner, "PUT", path, body, tagOf, self);
 
-    private Task<Reply> Patch(string path, object body, string tagOf) => walker.Step(owner, "PATCH", path, body, tagOf);
+    private Task<Reply> Patch(string path, object body, string tagOf) =>
+        walker.Step(_owner, "PATCH", path, body, tagOf);
 
     private Task<Reply> Delete(string path, string? own = null, string? tagOf = null) =>
-        walker.Step(own ?? owner, "DELETE", path, tagOf: tagOf);
+        walker.Step(own ?? _owner, "DELETE", path, tagOf: tagOf);
 
-    private async Task Directory()
+    private async Task WalkDirectory()
     {
-        var (network, member) = (await gateway.Network(), await gateway.Member());
+        var (network, member) = (await gateway.CreateNetwork(), await gateway.CreateMember());
         await Put(
-            $"/v1/centres/{owner}",
+            $"/v1/centres/{_owner}",
             new
             {
                 kind = "local",
@@ -77,15 +78,15 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                     address = "Eksempelveien 1, 2317 Hamar",
                 },
             },
-            $"/v1/centres/{owner}"
+            $"/v1/centres/{_owner}"
         );
-        await Patch($"/v1/centres/{owner}", new { place = "Hamar" }, $"/v1/centres/{owner}");
-        await Post($"/v1/centres/{owner}/redactions", new { reason = NameThere });
-        var ended = await gateway.Centre();
-        await Post($"/v1/centres/{ended}/close", new { successor = owner }, ended, $"/v1/centres/{ended}");
+        await Patch($"/v1/centres/{_owner}", new { place = "Hamar" }, $"/v1/centres/{_owner}");
+        await Post($"/v1/centres/{_owner}/redactions", new { reason = NameThere });
+        var ended = await gateway.CreateCentre();
+        await Post($"/v1/centres/{ended}/close", new { successor = _owner }, ended, $"/v1/centres/{ended}");
         await Post($"/v1/centres/{ended}/reopen", null, ended, $"/v1/centres/{ended}");
-        await OpenDoors();
-        var coordinating = new { members = new[] { new { member = owner, role = "coordinator" } } };
+        await WalkOpenDoors();
+        var coordinating = new { members = new[] { new { member = _owner, role = "coordinator" } } };
         await gateway
             .Operator.Patch(
                 $"/v1/networks/{network}",
@@ -134,7 +135,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             new { telephone = "22 33 44 55" },
             $"/v1/members/{member}"
         );
-        var (page, national) = (gateway.Name("side"), gateway.Name("nasjonalt"));
+        var (page, national) = (gateway.UniqueName("side"), gateway.UniqueName("nasjonalt"));
         await gateway
             .Operator.Put(
                 $"/v1/networks/{national}",
@@ -145,7 +146,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await gateway
             .Operator.Put(
                 $"/v1/networks/{national}/members:sync",
-                new { members = new[] { new { member = owner, role = "coordinator" } } }
+                new { members = new[] { new { member = _owner, role = "coordinator" } } }
             )
             .IsStatus(200);
         var about = new
@@ -163,10 +164,10 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Get("/v1/pages");
         await Get($"/v1/pages/{page}");
         await Delete($"/v1/pages/{page}");
-        var picture = (await Post($"/v1/pictures?owner={owner}&alt=Et+b%C3%A5l", Drawings.Png(8, 6))).Text("id");
+        var picture = (await Post($"/v1/pictures?owner={_owner}&alt=Et+b%C3%A5l", Drawings.Png(8, 6))).Text("id");
         await gateway
             .Operator.Put(
-                $"/v1/centres/{owner}",
+                $"/v1/centres/{_owner}",
                 new
                 {
                     kind = "local",
@@ -180,14 +181,14 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Get($"/pictures/{picture}-480.jpg");
         await Patch($"/v1/pictures/{picture}", new { alt = "Fem mennesker rundt et bål" }, "*");
         await Delete($"/v1/pictures/{picture}");
-        var file = (await Post($"/v1/files?owner={owner}&name=Veien+videre.pdf", Papers.Pdf("Veien videre"))).Text(
+        var file = (await Post($"/v1/files?owner={_owner}&name=Veien+videre.pdf", Papers.Pdf("Veien videre"))).Text(
             "id"
         );
         var report = await gateway.Operator.Post(
             "/v1/updates",
             new
             {
-                owner,
+                owner = _owner,
                 texts = ExampleItems.InBokmal("Veien videre", ""),
                 files = new[] { file },
                 publish = true,
@@ -195,23 +196,23 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         );
         await Get($"/v1/files/{file}");
         await Get($"/filer/{file}/veien-videre.pdf");
-        await Recommendations();
+        await WalkRecommendations();
         await gateway.Operator.Post($"/v1/updates/{report.IsStatus(201).Text("id")}/withdraw", new { reason = "Feil" });
         ByteArrayContent alone = new(Papers.Pdf("A")) { Headers = { ContentType = new("application/pdf") } };
-        var unused = (await gateway.Operator.Send("POST", $"/v1/files?owner={owner}&name=a.pdf", alone)).Text("id");
+        var unused = (await gateway.Operator.Send("POST", $"/v1/files?owner={_owner}&name=a.pdf", alone)).Text("id");
         await Delete($"/v1/files/{unused}");
         await Put(
             $"/v1/networks/{network}/members:sync",
-            new { members = new[] { new { member = owner, role = "coordinator" } } }
+            new { members = new[] { new { member = _owner, role = "coordinator" } } }
         );
-        await Post($"/v1/networks/{network}/invitations", new { member = invited, role = "member" });
+        await Post($"/v1/networks/{network}/invitations", new { member = _invited, role = "member" });
         await Post($"/v1/networks/{network}/applications", new { member }, member);
         await Post($"/v1/networks/{network}/members/{member}/accept");
         foreach (
             var path in new[]
             {
                 "centres",
-                $"centres/{owner}",
+                $"centres/{_owner}",
                 "networks",
                 $"networks/{network}",
                 $"networks/{network}/report",
@@ -265,26 +266,26 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Post($"/v1/networks/{network}/members/{member}/leave", null, member);
     }
 
-    private async Task Recommendations()
+    private async Task WalkRecommendations()
     {
         var report = await gateway.Operator.Post(
             "/v1/updates",
             new
             {
-                owner,
+                owner = _owner,
                 texts = ExampleItems.InBokmal("Brukere om klinikken", ""),
                 material = new { kind = "report" },
                 publish = true,
             }
         );
-        var there = $"/v1/updates/{report.IsStatus(201).Text("id")}/recommendations";
+        var path = $"/v1/updates/{report.IsStatus(201).Text("id")}/recommendations";
         await Put(
-            there,
+            path,
             new { items = new[] { new { text = "Spør hva som er viktig for meg.", name = "Klinikken" } } },
             "new"
         );
         await Put(
-            $"{there}/1/answer",
+            $"{path}/1/answer",
             new
             {
                 answer = "will-do",
@@ -292,14 +293,14 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                 again = "2099-11-01",
             }
         );
-        await Post($"{there}/1/seen", new { text = "Ni av ti blir spurt.", again = "2099-12-01" });
-        await Get(there);
+        await Post($"{path}/1/seen", new { text = "Ni av ti blir spurt.", again = "2099-12-01" });
+        await Get(path);
     }
 
-    private async Task OpenDoors()
+    private async Task WalkOpenDoors()
     {
         await Put(
-            $"/v1/centres/{owner}/hours",
+            $"/v1/centres/{_owner}/hours",
             new
             {
                 times = new[]
@@ -327,10 +328,16 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             },
             "new"
         );
-        await Patch($"/v1/centres/{owner}/hours", new { holidays = "open" }, $"/v1/centres/{owner}/hours");
-        await Post($"/v1/centres/{owner}/hours/check");
+        await Patch($"/v1/centres/{_owner}/hours", new { holidays = "open" }, $"/v1/centres/{_owner}/hours");
+        await Post($"/v1/centres/{_owner}/hours/check");
         foreach (
-            var path in new[] { $"/v1/centres/{owner}/hours", "/v1/doors", "/v1/doors?place=Elverum", "/v1/help-words" }
+            var path in new[]
+            {
+                $"/v1/centres/{_owner}/hours",
+                "/v1/doors",
+                "/v1/doors?place=Elverum",
+                "/v1/help-words",
+            }
         )
         {
             await Get(path);
@@ -343,20 +350,20 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         );
     }
 
-    private async Task People()
+    private async Task WalkPeople()
     {
         await Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" });
-        var leader = await gateway.KeyFor(owner, "leader");
+        var leader = await gateway.IssueKeyFor(_owner, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari Hansen", email = "kari@senteret.example" }))
             .IsStatus(201)
             .Text("id");
-        await Put($"/v1/centres/{owner}/staff/{person}", new { role = "editor" });
+        await Put($"/v1/centres/{_owner}/staff/{person}", new { role = "editor" });
         var key = await Post(
             "/v1/keys",
             new
             {
                 label = "Redaksjonen",
-                organisation = owner,
+                organisation = _owner,
                 role = "editor",
                 person,
             }
@@ -367,7 +374,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             new
             {
                 label = "Nettsiden",
-                organisation = owner,
+                organisation = _owner,
                 role = "editor",
                 scopes = new[] { "updates.write", "updates.publish" },
             }
@@ -379,49 +386,53 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Get($"/v1/persons/{person}/export", self: kari);
         await Post(
             $"/v1/persons/{person}/identities",
-            new { token = gateway.Staff.Token(new { sub = person, aud = "https://network.example" }) },
+            new { token = gateway.Staff.IssueToken(new { sub = person, aud = "https://network.example" }) },
             self: kari
         );
         await Delete($"/v1/persons/{person}/identities/staff");
         await Post($"/v1/keys/{key.Text("id")}/rotate", new { overlapHours = 1 });
         await Delete($"/v1/keys/{key.Text("id")}");
-        await Delete($"/v1/centres/{owner}/staff/{person}");
-        await Get($"/v1/centres/{owner}/staff");
+        await Delete($"/v1/centres/{_owner}/staff/{person}");
+        await Get($"/v1/centres/{_owner}/staff");
         await Post($"/v1/persons/{person}/erase");
-        await Get($"/v1/audit?stream=centre/{owner}&limit=1");
-        await Get($"/v1/audit/verify?stream=centre/{owner}");
+        await Get($"/v1/audit?stream=centre/{_owner}&limit=1");
+        await Get($"/v1/audit/verify?stream=centre/{_owner}");
         await Get("/v1/status");
     }
 
-    private async Task News()
+    private async Task WalkNews()
     {
         var draft = await Post(
             "/v1/updates",
             new
             {
-                owner,
+                owner = _owner,
                 texts = ExampleItems.InBokmal("Felles høringssvar", "Sentrene svarer **sammen**."),
                 topics = new[] { "empowerment" },
-                inviteCentres = new[] { invited },
+                inviteCentres = new[] { _invited },
             }
         );
-        var there = $"/v1/updates/{draft.Text("id")}";
-        await Patch(there, new { tags = new[] { "høring" } }, there);
-        await Put($"{there}/texts/nn", new { title = "Felles høyringssvar", body = "Sentra svarer **saman**." }, there);
-        await Put($"{there}/schedule", new { publishAt = "2099-12-01T09:00" }, there);
-        await Delete($"{there}/schedule", tagOf: there);
-        await Post($"{there}/publish", tagOf: there);
-        await Post(
-            $"{there}/consents/{invited}",
-            new { answer = "accept", comment = "Fint at dere tar dette opp." },
-            invited
+        var itemPath = $"/v1/updates/{draft.Text("id")}";
+        await Patch(itemPath, new { tags = new[] { "høring" } }, itemPath);
+        await Put(
+            $"{itemPath}/texts/nn",
+            new { title = "Felles høyringssvar", body = "Sentra svarer **saman**." },
+            itemPath
         );
-        await Post($"{there}/consents/{owner}/read");
-        await Delete($"{there}/consents/{invited}/comment");
-        var uninvited = await Post("/v1/updates", RunningGateway.Drafted(owner, "Sommerfest", [invited]));
-        await Delete($"/v1/updates/{uninvited.Text("id")}/consents/{invited}");
+        await Put($"{itemPath}/schedule", new { publishAt = "2099-12-01T09:00" }, itemPath);
+        await Delete($"{itemPath}/schedule", tagOf: itemPath);
+        await Post($"{itemPath}/publish", tagOf: itemPath);
+        await Post(
+            $"{itemPath}/consents/{_invited}",
+            new { answer = "accept", comment = "Fint at dere tar dette opp." },
+            _invited
+        );
+        await Post($"{itemPath}/consents/{_owner}/read");
+        await Delete($"{itemPath}/consents/{_invited}/comment");
+        var uninvited = await Post("/v1/updates", RunningGateway.DraftBody(_owner, "Sommerfest", [_invited]));
+        await Delete($"/v1/updates/{uninvited.Text("id")}/consents/{_invited}");
         await Patch(
-            there,
+            itemPath,
             new
             {
                 texts = new[]
@@ -440,15 +451,15 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                     },
                 },
             },
-            there
+            itemPath
         );
-        await Post($"{there}/redactions", new { revision = 1, reason = NameThere });
+        await Post($"{itemPath}/redactions", new { revision = 1, reason = NameThere });
         foreach (
             var path in new[]
             {
-                there,
-                $"{there}/revisions",
-                $"{there}/revisions/2",
+                itemPath,
+                $"{itemPath}/revisions",
+                $"{itemPath}/revisions/2",
                 "/v1/updates",
                 "/v1/search?q=høringssvar",
                 $"/updates/{draft.Text("id")}.html",
@@ -458,13 +469,13 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             await Get(path);
         }
 
-        await Post($"{there}/withdraw", new { reason = "Sendt for tidlig" }, tagOf: there);
+        await Post($"{itemPath}/withdraw", new { reason = "Sendt for tidlig" }, tagOf: itemPath);
         var other =
-            $"/v1/updates/{(await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner))).Text("id")}";
+            $"/v1/updates/{(await gateway.Operator.Post("/v1/updates", RunningGateway.DraftBody(_owner))).Text("id")}";
         await Delete(other, tagOf: other);
     }
 
-    private async Task Feeds()
+    private async Task WalkFeeds()
     {
         foreach (
             var path in new[]
@@ -490,7 +501,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                 common.Archive,
                 common.ArchiveOf,
                 "/calendars/all.ics",
-                $"/calendars/centres/{owner}.ics",
+                $"/calendars/centres/{_owner}.ics",
                 $"/calendars/networks/{common.Network}.ics",
                 $"/v1/networks/{common.Network}/members/{common.Centre}",
                 "/v1/export?limit=1",
@@ -532,17 +543,17 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         {
             ["hub.mode"] = "subscribe",
             ["hub.topic"] = $"{gateway.Public.Http.BaseAddress}feeds/all.atom",
-            ["hub.callback"] = $"{gateway.Public.Http.BaseAddress}nobody/{owner}",
+            ["hub.callback"] = $"{gateway.Public.Http.BaseAddress}nobody/{_owner}",
             ["hub.secret"] = "bare-vi-to-vet-det",
         };
         await Post("/websub", form);
     }
 
-    private async Task Sources()
+    private async Task WalkSources()
     {
         await using ScriptedServer server = new();
         const string story = "Vi inviterer til torsdagskafé i de nye lokalene våre ved elva.";
-        server.Answers(
+        server.SetAnswer(
             "/feed",
             "200 OK",
             Encoding.UTF8.GetBytes(
@@ -551,7 +562,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                 )
             )
         );
-        var own = await RunningGateway.Published(gateway.Operator, owner, story);
+        var own = await RunningGateway.PublishUpdate(gateway.Operator, _owner, story);
         await gateway
             .Operator.Patch(
                 $"/v1/updates/{own.Text("id")}",
@@ -560,7 +571,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             )
             .IsStatus(200);
         var source = await Post(
-            $"/v1/centres/{owner}/sources",
+            $"/v1/centres/{_owner}/sources",
             new
             {
                 address = server.At("/feed").AbsoluteUri,
@@ -568,26 +579,26 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
                 language = "nb",
             }
         );
-        var there = $"/v1/sources/{source.Text("id")}";
-        await Post($"{there}/poll");
-        await Get(there);
-        await Get($"{there}/health");
-        await Get($"/v1/centres/{owner}/sources");
-        await Get($"/v1/centres/{owner}/notices");
-        await Get($"/v1/centres/{owner}/waiting");
-        await Get($"/v1/centres/{owner}/merge-proposals");
-        var imported = (await gateway.Operator.Get($"/v1/centres/{owner}/merge-proposals"))
+        var path = $"/v1/sources/{source.Text("id")}";
+        await Post($"{path}/poll");
+        await Get(path);
+        await Get($"{path}/health");
+        await Get($"/v1/centres/{_owner}/sources");
+        await Get($"/v1/centres/{_owner}/notices");
+        await Get($"/v1/centres/{_owner}/waiting");
+        await Get($"/v1/centres/{_owner}/merge-proposals");
+        var imported = (await gateway.Operator.Get($"/v1/centres/{_owner}/merge-proposals"))
             .Items.Single()
             .GetProperty("update")
             .GetString();
-        await Delete($"/v1/centres/{owner}/merge-proposals/{imported}/{own.Text("id")}");
+        await Delete($"/v1/centres/{_owner}/merge-proposals/{imported}/{own.Text("id")}");
         await Post($"/v1/updates/{imported}/merge", new { into = own.Text("id") }, tagOf: $"/v1/updates/{imported}");
-        await Patch(there, new { held = true }, there);
-        await Delete(there);
+        await Patch(path, new { held = true }, path);
+        await Delete(path);
     }
 
     /// <summary>Where nobody answers, a trial is as well made.</summary>
-    private async Task Webhooks()
+    private async Task WalkWebhooks()
     {
         await using var receiver = await Receiver.Start();
         var webhook = await Post(
@@ -595,20 +606,20 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             new
             {
                 url = receiver.Address(),
-                organisation = owner,
+                organisation = _owner,
                 types = new[] { "update.published", "update.revised", "update.withdrawn" },
             }
         );
-        var there = $"/v1/webhooks/{webhook.Text("id")}";
-        await Get(there);
-        await Get($"/v1/webhooks?organisation={owner}");
-        await Post($"{there}/test");
-        await Get($"{there}/deliveries?state=delivered");
-        await RunningGateway.Published(gateway.Operator, owner, "Det alle får vite");
+        var path = $"/v1/webhooks/{webhook.Text("id")}";
+        await Get(path);
+        await Get($"/v1/webhooks?organisation={_owner}");
+        await Post($"{path}/test");
+        await Get($"{path}/deliveries?state=delivered");
+        await RunningGateway.PublishUpdate(gateway.Operator, _owner, "Det alle får vite");
         string? delivery = null; // the receiver hears of it before the log does
         await Waiting.Until(async () =>
             (
-                delivery = (await gateway.Operator.Get($"{there}/deliveries")).Items.FirstOrDefault(it =>
+                delivery = (await gateway.Operator.Get($"{path}/deliveries")).Items.FirstOrDefault(it =>
                     it.GetProperty("seq").GetInt64() > 0 && it.GetProperty("state").GetString() == "delivered"
                 )
                     is { ValueKind: JsonValueKind.Object } json
@@ -617,10 +628,10 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             )
                 is not null
         );
-        await Post($"{there}/deliveries/{delivery}/replay");
-        await Post($"{there}/replay", new { since = 0 });
-        await Post($"{there}/rotate", new { overlapHours = 24 });
-        await Patch(there, new { disabled = true }, there);
-        await Delete(there);
+        await Post($"{path}/deliveries/{delivery}/replay");
+        await Post($"{path}/replay", new { since = 0 });
+        await Post($"{path}/rotate", new { overlapHours = 24 });
+        await Patch(path, new { disabled = true }, path);
+        await Delete(path);
     }
 }

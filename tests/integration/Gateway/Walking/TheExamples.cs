@@ -36,7 +36,7 @@ public class TheExamples
             await new Story(
                 gateway,
                 new Walker(gateway, new(Role.Leader, true), "", examples),
-                await Common.In(gateway)
+                await Common.CreateIn(gateway)
             ).Walk();
             await MainJobExamples.Record(gateway, examples);
 

@@ -32,8 +32,8 @@ internal sealed partial class Walker(
     RecordedExamples? examples = null
 )
 {
-    private readonly Dictionary<string, Client> clients = [];
-    private readonly List<(Regex Request, Operation Operation)> routes =
+    private readonly Dictionary<string, Client> _clients = [];
+    private readonly List<(Regex Request, Operation Operation)> _routes =
     [
         .. from route in gateway.Requests
         let pattern = $"^{string.Concat(Regex.Split(route.Request, @"(\{[^}]*\})").Select(part => part.StartsWith('{') ? "[^/?]+" : Regex.Escape(part)))}$"
@@ -68,7 +68,7 @@ internal sealed partial class Walker(
         Client? self = null
     )
     {
-        var operation = routes.First(it => it.Request.IsMatch($"{method} {path.Split('?')[0]}")).Operation;
+        var operation = _routes.First(it => it.Request.IsMatch($"{method} {path.Split('?')[0]}")).Operation;
         Tried.Add(operation.Name);
         var access = operation.Access;
         var mayDo = kind.Role == Role.None ? access.IsPublic : access.Allows(kind.Role, kind.IsOwn);
@@ -145,13 +145,13 @@ internal sealed partial class Walker(
             kind.Role is Role.None or Role.Operator ? ""
             : kind.IsOwn ? own
             : outside;
-        if (!clients.TryGetValue(organisation, out var client))
+        if (!_clients.TryGetValue(organisation, out var client))
         {
-            clients[organisation] = client = kind.Role switch
+            _clients[organisation] = client = kind.Role switch
             {
                 Role.None => gateway.Public,
                 Role.Operator => await Operating(),
-                _ => await gateway.PersonFor(organisation, kind.Role.ToString().ToLowerInvariant()),
+                _ => await gateway.CreatePersonFor(organisation, kind.Role.ToString().ToLowerInvariant()),
             };
         }
 

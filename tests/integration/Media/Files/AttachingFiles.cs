@@ -18,9 +18,9 @@ public class AttachingFiles(RunningGateway gateway)
 
     [Theory, OnDatabases]
     public Task a_pdfs_author_is_shown_before_publishing_and_its_comments_are_not_searchable(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            using var writer = await Visitor.For(on, await on.Centre());
+            using var writer = await Visitor.SignInAt(host, await host.CreateCentre());
             await writer.Follow("Skriv en sak");
             var story = Papers.PdfWith(
                 "/Author (Kari Navngitt)",
@@ -35,20 +35,20 @@ public class AttachingFiles(RunningGateway gateway)
                 ("fil", File(story, "historie.pdf"))
             );
             Assert.Matches("(?s)Kan alle lese dette.*Kari Navngitt.*kan ikke lese alt", writer.Text);
-            Assert.Empty((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
+            Assert.Empty((await host.Public.Get("/v1/search?q=brødtekstordet")).Items);
 
             // The form shows the name too, so that nobody is asked twice.
             await writer.Press("Bytt fila");
             Assert.Matches("(?s)Kari Navngitt.*kan ikke lese alt", writer.Text);
             await writer.Press("Publiser");
-            Assert.Single((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
-            Assert.Empty((await on.Public.Get("/v1/search?q=kommentarordet")).Items);
+            Assert.Single((await host.Public.Get("/v1/search?q=brødtekstordet")).Items);
+            Assert.Empty((await host.Public.Get("/v1/search?q=kommentarordet")).Items);
         });
 
     [Fact]
     public async Task a_national_id_number_in_a_spreadsheet_cell_triggers_the_personal_data_warning()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         var list = Papers.Zip("xl/worksheets/sheet1.xml", "<row><c><v>1019012480</v></c></row>");
         await writer.Press(
@@ -63,8 +63,8 @@ public class AttachingFiles(RunningGateway gateway)
     [Fact]
     public async Task a_replaced_file_keeps_its_url()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Follow("Skriv en sak");
         await writer.Press(
             "Publiser",
@@ -97,7 +97,7 @@ public class AttachingFiles(RunningGateway gateway)
 
     private static async Task Share(RunningGateway gateway)
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         foreach (
             var (content, reason) in new (byte[], string)[]

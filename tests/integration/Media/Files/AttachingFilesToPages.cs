@@ -11,8 +11,8 @@ public class AttachingFilesToPages(RunningGateway gateway)
     [Fact]
     public async Task a_file_is_public_only_while_attached_to_the_page()
     {
-        var (centre, page) = (await Coordinator(), gateway.Name("vedtekter"));
-        using var editor = await Visitor.For(gateway, centre);
+        var (centre, page) = (await Coordinator(), gateway.UniqueName("vedtekter"));
+        using var editor = await Visitor.SignInAt(gateway, centre);
         await editor.Open($"/desk/{centre}/sider/ny");
         await editor.Press(
             "Publiser",
@@ -60,9 +60,9 @@ public class AttachingFilesToPages(RunningGateway gateway)
     [Fact]
     public async Task files_attached_concurrently_by_two_colleagues_are_both_kept()
     {
-        var (centre, page) = (await Coordinator(), gateway.Name("skjema"));
-        using var one = await Visitor.For(gateway, centre);
-        using var other = await Visitor.For(gateway, centre);
+        var (centre, page) = (await Coordinator(), gateway.UniqueName("skjema"));
+        using var one = await Visitor.SignInAt(gateway, centre);
+        using var other = await Visitor.SignInAt(gateway, centre);
         await one.Open($"/desk/{centre}/sider/ny");
         await one.Press("Publiser", ("tittel-side", page), ("tekst-side", "Skjema."));
         await one.Open($"/desk/{centre}/sider/{page}");
@@ -80,23 +80,23 @@ public class AttachingFilesToPages(RunningGateway gateway)
     [Fact]
     public async Task a_page_accepts_only_the_callers_files_and_erases_the_files_that_it_drops()
     {
-        var (centre, page) = (await Coordinator(), $"/v1/pages/{gateway.Name("side")}");
+        var (centre, page) = (await Coordinator(), $"/v1/pages/{gateway.UniqueName("side")}");
         var (editor, stranger) = (
-            await gateway.KeyFor(centre, "editor"),
-            await gateway.KeyFor(await gateway.Centre(), "editor")
+            await gateway.IssueKeyFor(centre, "editor"),
+            await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor")
         );
         var file = await Upload(centre, "a.pdf");
         var newer = await Upload(centre, "b.pdf", $"&replaces={file}");
         object Said(params string[] files) => new { texts = ExampleItems.InBokmal("Side", "Tekst."), files };
-        var foreign = await Upload(await gateway.Centre(), "c.pdf");
+        var foreign = await Upload(await gateway.CreateCentre(), "c.pdf");
         await editor.Put(page, Said(foreign), ("If-None-Match", "*")).IsProblem(422, "page.no_such_file");
         await editor.Put(page, Said(file, newer), ("If-None-Match", "*")).IsProblem(422, "page.file_twice");
         await stranger.Put(page, Said(), ("If-None-Match", "*")).IsProblem(403, "page.not_editor");
 
         await editor.Put(page, Said(file), ("If-None-Match", "*")).IsStatus(201);
         await editor.Put(page, new { texts = ExampleItems.InBokmal("Side", "Ny.") }, IfMatch.Any).IsStatus(200);
-        var now = await gateway.Public.Get(page).IsStatus(200);
-        Assert.Equal([file], now.Json.GetProperty("files").EnumerateArray().Select(it => it.GetString()));
+        var current = await gateway.Public.Get(page).IsStatus(200);
+        Assert.Equal([file], current.Json.GetProperty("files").EnumerateArray().Select(it => it.GetString()));
         Assert.Contains(
             $"\"files\":[\"{file}\"]",
             Encoding.UTF8.GetString((await gateway.Public.Get("/v1/pages?limit=100")).Body),
@@ -104,7 +104,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
         );
         await gateway.Operator.Delete($"/v1/files/{file}").IsProblem(409, "file.is_shown");
 
-        await editor.Put(page, Said(newer), ("If-Match", now.Tag!)).IsStatus(200);
+        await editor.Put(page, Said(newer), ("If-Match", current.Tag!)).IsStatus(200);
         Assert.Equal(404, (await editor.Get($"/v1/files/{file}")).Status);
         await gateway.Public.Get($"/v1/files/{newer}").IsStatus(200);
         Assert.Equal(204, (await editor.Delete(page)).Status);
@@ -116,7 +116,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
     /// <summary>A centre that coordinates a national network, so that it writes the site's pages.</summary>
     private async Task<string> Coordinator()
     {
-        var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
+        var (centre, national) = (await gateway.CreateCentre(), gateway.UniqueName("nasjonalt"));
         await gateway
             .Operator.Put(
                 $"/v1/networks/{national}",

@@ -15,7 +15,7 @@ public class DownloadingBesideUploads
     [PostgresFact]
     public async Task a_download_does_not_wait_for_blocked_uploads()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Postgres);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);
         var (files, content) = (silo.Grains.FileQueries, KeepingFiles.Content());
         var file = await KeepingFiles.Store(silo, "fil-oooooooooooo", "Hestehov", content);

@@ -30,10 +30,10 @@ internal static class ErasedFiles
         await Store(silo, newest.Value, Newest, Content()[..10], old);
         await Store(silo, ofPage.Value, OfPage, Content());
         UpdateDraft draft = new(Sagatun, new([text], [], [], []), []) { Files = [old], Publish = true };
-        await silo.Grains.Update(update).Draft(By("files-draft"), draft, default).Succeeds();
+        await silo.Grains.Update(update).Draft(EditorCommand("files-draft"), draft, default).Succeeds();
         await silo
             .Grains.Update(update)
-            .Revise(By("files-new"), new(null, null, null, null, null) { Files = [newest] }, default)
+            .Revise(EditorCommand("files-new"), new(null, null, null, null, null) { Files = [newest] }, default)
             .Succeeds();
         await silo
             .Grains.Page(page)
@@ -45,15 +45,15 @@ internal static class ErasedFiles
     public static async Task Erase(SiloHost silo)
     {
         UpdateChange change = new(null, null, null, null, null) { ErasesOldFiles = true };
-        await silo.Grains.Update(update).Revise(By("files-erase"), change, default).Succeeds();
+        await silo.Grains.Update(update).Revise(EditorCommand("files-erase"), change, default).Succeeds();
         PageChange without = new([text], [], ErasesEarlier: true);
         await silo.Grains.Page(page).Revise(new(Caller.System, "files-erase-page", ""), without, default).Succeeds();
     }
 
     /// <summary>Their names, texts and bytes are nowhere, and the newest version is where the old one was.</summary>
-    public static async Task AreGone(SiloHost silo)
+    public static async Task AssertGone(SiloHost silo)
     {
-        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Old, OfPage));
+        Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Old, OfPage));
         Assert.Equal(
             0,
             Assert.Single(

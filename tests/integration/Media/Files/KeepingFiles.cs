@@ -16,24 +16,24 @@ namespace NetworkBackend.Tests.Files;
 [Trait("Size", "rest")]
 public class KeepingFiles
 {
-    private const string Secret = "Forglemmegei";
+    private const string TextToErase = "Forglemmegei";
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly UpdateId update = new("upd-oooooooooooo");
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_file_survives_backup_and_restore_and_an_erased_version_leaves_no_trace(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         var (content, backup) = (Content(), $"{database.Folder}-backup");
         FileId first,
             second;
         await using (var silo = await SiloHost.Start(database))
         {
-            first = await Store(silo, "fil-oooooooooooo", Secret, content);
+            first = await Store(silo, "fil-oooooooooooo", TextToErase, content);
             await silo
                 .Grains.Update(update)
                 .Draft(
-                    By("draft"),
+                    EditorCommand("draft"),
                     new(Sagatun, new([new("nb", "Rapport", "Les.")], [], [], []), [])
                     {
                         Files = [first],
@@ -44,18 +44,18 @@ public class KeepingFiles
                 .Succeeds();
             await BackupCommands.CreateBackup(Settings(database), backup, withSecrets: true, _ => { });
             second = await Store(silo, "fil-tttttttttttt", "Hestehov", content[..10], first);
-            Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), Secret));
+            Assert.NotEmpty(await EveryTable.FindContaining(silo.Get<IDatabase>(), TextToErase));
 
             var revised = await silo
                 .Grains.Update(update)
                 .Revise(
-                    By("replace"),
+                    EditorCommand("replace"),
                     new(null, null, null, null, null) { Files = [second], ErasesOldFiles = true },
                     none
                 );
 
             Assert.Equal([second], revised.Value!.Content.Files.Select(it => it.Id));
-            Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Secret));
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), TextToErase));
             Assert.Equal(second, (await silo.Grains.FileQueries.Serve(Caller.Public, first, null, none))!.File.Id);
             Assert.Equal(second, (await silo.Grains.FileQueries.Serve(Caller.Public, second, null, none))!.File.Id);
             await silo.Get<ReadModelRebuild>().Rebuild(none);
@@ -63,7 +63,7 @@ public class KeepingFiles
             Assert.True((await silo.Get<JournalVerifier>().Verify(default)).Break is null);
         }
 
-        await using var restored = await Databases.Empty(kind);
+        await using var restored = await Databases.CreateEmpty(kind);
         await BackupCommands.Restore(Settings(restored), backup, isKeyLost: false, _ => { });
         await using (var silo = await SiloHost.Start(restored))
         {
@@ -74,13 +74,13 @@ public class KeepingFiles
     [PostgresFact]
     public async Task a_files_parts_are_moved_from_sqlite_to_postgres()
     {
-        await using var home = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
-        await using var there = await Databases.Empty(DatabaseKind.Postgres);
+        await using var home = await DemoDatabase.Create(DatabaseKind.Sqlite);
+        await using var there = await Databases.CreateEmpty(DatabaseKind.Postgres);
         var content = Content();
         FileId file;
         await using (var silo = await SiloHost.Start(home))
         {
-            file = await Store(silo, "fil-oooooooooooo", Secret, content);
+            file = await Store(silo, "fil-oooooooooooo", TextToErase, content);
         }
 
         await BackupCommands.MoveToPostgres(
@@ -96,7 +96,7 @@ public class KeepingFiles
         await using var moved = await OpenStorage.Open(there);
         Assert.Equal(
             [3],
-            await moved.Numbers(
+            await moved.ReadNumbers(
                 $"SELECT count(*) AS number FROM file_part p JOIN file f ON f.upload = p.upload WHERE f.id = '{file}'"
             )
         );
@@ -114,7 +114,7 @@ public class KeepingFiles
             JournalKey = of.Options.JournalKey,
         };
 
-    internal static Command By(string id) => new(Editor(Sagatun), id, "");
+    internal static Command EditorCommand(string id) => new(Editor(Sagatun), id, "");
 
     internal static async Task<FileId> Store(
         SiloHost silo,
@@ -133,7 +133,7 @@ public class KeepingFiles
             (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, false, stop),
             none
         );
-        await silo.Grains.File(new(id)).Store(By(id), file.ToDraft(Sagatun, replaces), none).Succeeds();
+        await silo.Grains.File(new(id)).Store(EditorCommand(id), file.ToDraft(Sagatun, replaces), none).Succeeds();
         return new(id);
     }
 

@@ -15,7 +15,7 @@ public class SharingFiles(RunningGateway gateway)
     [Fact]
     public async Task a_files_permanent_url_serves_the_newest_version_after_three_replacements()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var first = Papers.Pdf("Utgave 1");
         var file = await Upload(centre, first, "Årsrapport 2026.pdf");
         var (printed, exact) = (file.Text("url"), file.Text("versionUrl"));
@@ -37,11 +37,11 @@ public class SharingFiles(RunningGateway gateway)
                 .IsStatus(200);
         }
 
-        var now = await gateway.Public.Get(printed).IsStatus(200);
+        var current = await gateway.Public.Get(printed).IsStatus(200);
 
-        Assert.Equal(last, now.Body);
-        Assert.Equal("public, no-cache", now.Header("Cache-Control"));
-        Assert.Contains("rapport-4.pdf", now.Header("Content-Disposition"), StringComparison.Ordinal);
+        Assert.Equal(last, current.Body);
+        Assert.Equal("public, no-cache", current.Header("Cache-Control"));
+        Assert.Contains("rapport-4.pdf", current.Header("Content-Disposition"), StringComparison.Ordinal);
         Assert.Equal(4, update.Json.GetProperty("revision").GetInt32());
         var old = await gateway.Public.Get(exact).IsStatus(200);
         Assert.Equal(first, old.Body);
@@ -59,7 +59,7 @@ public class SharingFiles(RunningGateway gateway)
     [Fact]
     public async Task one_patch_replaces_a_file_and_erases_its_earlier_versions()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var old = await Upload(centre, Papers.Pdf("Kari Nordmann"), "Kari Nordmann.pdf");
         var update = await Publish(centre, old.Text("id"));
         var corrected = await Upload(centre, Papers.Pdf("En deltaker"), "rapport.pdf", $"&replaces={old.Text("id")}");
@@ -86,7 +86,7 @@ public class SharingFiles(RunningGateway gateway)
     [Fact]
     public async Task the_search_finds_an_update_by_a_word_in_its_pdf_or_word_file()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var pdf = await Upload(
             centre,
             Papers.Pdf("Forord", "Vi prøvde brukerstyrte fløyelsblomster i to år."),
@@ -111,7 +111,7 @@ public class SharingFiles(RunningGateway gateway)
     [Fact]
     public async Task an_empty_oversized_or_mistyped_file_is_refused_with_its_problem_code()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf")
             .IsProblem(422, "file.other_kind");
         await Send(centre, [], "rapport.pdf").IsProblem(422, "file.empty");
@@ -120,7 +120,7 @@ public class SharingFiles(RunningGateway gateway)
             .IsProblem(413, "file.too_large");
         await Send(centre, Papers.Pdf("Hei"), "rapport.pdf", "&replaces=fil-aaaaaaaaaaaa")
             .IsProblem(422, "file.nothing_to_replace");
-        await (await gateway.KeyFor(centre, "reader"))
+        await (await gateway.IssueKeyFor(centre, "reader"))
             .Send("POST", $"/v1/files?owner={centre}&name=a.pdf", Body(Papers.Pdf("Hei")))
             .IsProblem(403, "file.not_editor");
     }
@@ -128,7 +128,7 @@ public class SharingFiles(RunningGateway gateway)
     [Fact]
     public async Task a_file_download_supports_range_requests_and_304()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var long_ = Papers.Pdf("Lang").Concat(new byte[700_000].Select((_, i) => (byte)(i % 251))).ToArray();
         var file = await Upload(centre, long_, "lang.pdf");
         await Publish(centre, file.Text("id"));
@@ -160,7 +160,7 @@ public class SharingFiles(RunningGateway gateway)
     [Fact]
     public async Task materials_are_filtered_by_kind_audience_and_language()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var topic = "meaning";
         async Task<string> Add(object? material) => (
                 await gateway.Operator.Post(
@@ -224,7 +224,7 @@ public class SharingFiles(RunningGateway gateway)
     [Fact]
     public async Task a_podcasts_audio_is_an_enclosure_in_rss_atom_and_json_feeds()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await gateway
             .Operator.Post(
                 "/v1/updates",
@@ -268,7 +268,7 @@ public class SharingFiles(RunningGateway gateway)
     [Theory, InlineData("atom"), InlineData("rss"), InlineData("json"), InlineData("html")]
     public async Task every_feed_format_links_to_all_attached_files_in_its_text(string format)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var invitation = await Upload(centre, Papers.Pdf("Velkommen"), "Invitasjon.pdf");
         var programme = await Upload(centre, Papers.Pdf("Klokka 10"), "Mat & program.pdf");
         await Publish(centre, invitation.Text("id"), programme.Text("id"));

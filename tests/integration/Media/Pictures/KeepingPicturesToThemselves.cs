@@ -9,20 +9,20 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     {
         var (centre, picture) = await Uploaded();
         await Draft(centre, picture);
-        var end = await gateway.Public.ToTheEnd("/v1/changes");
+        var end = await gateway.Public.ReadToEnd("/v1/changes");
 
         await gateway
             .Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker på gruppemøte" })
             .IsStatus(200);
 
         Assert.DoesNotContain((await gateway.Public.Get(end)).Items, it => it.GetProperty("id").GetString() == picture);
-        foreach (var by in new[] { gateway.Public, await gateway.KeyFor(await gateway.Centre(), "leader") })
+        foreach (var by in new[] { gateway.Public, await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader") })
         {
             await by.Get($"/v1/pictures/{picture}").IsProblem(404, "picture.not_found");
             await by.Get(File(picture)).IsProblem(404, "picture.not_found");
         }
 
-        var owner = await gateway.KeyFor(centre, "reader");
+        var owner = await gateway.IssueKeyFor(centre, "reader");
         Assert.Equal("En deltaker på gruppemøte", (await owner.Get($"/v1/pictures/{picture}")).Text("alt"));
         Assert.Equal("no-store, private", (await owner.Get(File(picture))).IsStatus(200).Header("Cache-Control"));
     }
@@ -31,10 +31,10 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     public async Task a_drafts_picture_is_visible_to_invited_centres_but_not_to_the_public()
     {
         var (centre, picture) = await Uploaded();
-        var asked = await gateway.Centre();
+        var asked = await gateway.CreateCentre();
         await Draft(centre, picture, new[] { asked });
 
-        await (await gateway.KeyFor(asked, "reader")).Get(File(picture)).IsStatus(200);
+        await (await gateway.IssueKeyFor(asked, "reader")).Get(File(picture)).IsStatus(200);
         await gateway.Public.Get(File(picture)).IsStatus(404);
     }
 
@@ -101,7 +101,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
             await gateway.Public.Get(File(picture, width)).IsStatus(200);
         }
 
-        var end = await gateway.Public.ToTheEnd("/v1/changes");
+        var end = await gateway.Public.ReadToEnd("/v1/changes");
         await gateway.Operator.Delete($"/v1/pictures/{picture}").IsStatus(204);
 
         foreach (var width in new[] { 480, 960, 1600 })
@@ -162,7 +162,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     public async Task changes_of_a_members_only_picture_appear_only_in_the_members_change_log()
     {
         var (centre, picture) = await Uploaded();
-        var (network, other) = (await gateway.Network(), await gateway.Centre());
+        var (network, other) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         foreach (var member in new[] { centre, other })
         {
             await gateway
@@ -186,12 +186,12 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
                 )
                 .IsStatus(201)
         );
-        var end = await gateway.Public.ToTheEnd("/v1/changes");
+        var end = await gateway.Public.ReadToEnd("/v1/changes");
 
         await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "Innad" }).IsStatus(200);
 
         Assert.DoesNotContain((await gateway.Public.Get(end)).Items, it => it.GetProperty("id").GetString() == picture);
-        var reader = await gateway.KeyFor(other, "reader");
+        var reader = await gateway.IssueKeyFor(other, "reader");
         Assert.Equal(
             "picture.described",
             (await reader.Get($"/v1/changes/networks/{network}/members")).Items.Last().GetProperty("type").GetString()
@@ -213,7 +213,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
 
     private async Task<(string Centre, string Picture)> Uploaded()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         ByteArrayContent file = new(Drawings.Jpeg(2000, 200)) { Headers = { ContentType = new("image/jpeg") } };
         return (
             centre,

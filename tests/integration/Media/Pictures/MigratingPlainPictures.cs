@@ -20,8 +20,8 @@ public class MigratingPlainPictures
         DatabaseKind kind
     )
     {
-        await using var fresh = await Databases.Empty(kind);
-        await using (var database = OpenStorage.Reach(fresh.Options))
+        await using var fresh = await Databases.CreateEmpty(kind);
+        await using (var database = OpenStorage.Connect(fresh.Options))
         {
             var scripts = MigrationScript.LoadEmbedded(database.Dialect);
             var earlier = scripts.RemoveAll(it => it.Number >= PictureEncryption.Migration);

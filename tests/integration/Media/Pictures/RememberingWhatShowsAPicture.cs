@@ -16,7 +16,7 @@ public class RememberingWhatShowsAPicture
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_pictures_audience_follows_the_items_using_it_and_survives_a_rebuild(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         var there = silo.Grains.Picture(picture);
         async Task<PictureAudience> Audience() => (await silo.Grains.PictureQueries.Audiences([picture], none))[0];

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Pictures;
 [Trait("Size", "rest")]
 public sealed class SendingBackPictures(RunningGateway gateway)
 {
-    private readonly Dictionary<char, string> ids = [];
+    private readonly Dictionary<char, string> _ids = [];
 
     [Theory]
     [InlineData("A", "B", "A", "B")]
@@ -34,8 +34,8 @@ public sealed class SendingBackPictures(RunningGateway gateway)
             var path = await Published(stored, isMirrored: method == "PUT");
             var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!;
             var none = method == "PUT" ? null : "";
-            body["picture"] = lead is [var letter] ? ids[letter] : none;
-            body["pictures"] = JsonSerializer.SerializeToNode(list.Select(it => new { id = ids[it] }));
+            body["picture"] = lead is [var letter] ? _ids[letter] : none;
+            body["pictures"] = JsonSerializer.SerializeToNode(list.Select(it => new { id = _ids[it] }));
 
             await gateway.Operator.Write(method, path, body).IsStatus(expected is null ? 422 : 200);
             Assert.Equal(expected ?? stored, await Shown(path));
@@ -52,7 +52,7 @@ public sealed class SendingBackPictures(RunningGateway gateway)
         foreach (var letter in "BAB")
         {
             var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!;
-            body["picture"] = ids[letter];
+            body["picture"] = _ids[letter];
             await gateway.Operator.Write("PATCH", path, body);
             Assert.Equal($"{letter}", await Shown(path));
         }
@@ -60,17 +60,17 @@ public sealed class SendingBackPictures(RunningGateway gateway)
 
     private async Task<string> Published(string letters, bool isMirrored)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         foreach (var letter in "ABC")
         {
-            ids[letter] = await gateway.Operator.UploadPicture(centre);
+            _ids[letter] = await gateway.Operator.UploadPicture(centre);
         }
 
         var path = $"/v1/external-updates/{centre}/1";
         var texts = ExampleItems.InBokmal("Tur", "Tekst.");
         var created = await gateway.Operator.Put(
             path,
-            new { texts, pictures = letters.Select(it => new { id = ids[it] }) }
+            new { texts, pictures = letters.Select(it => new { id = _ids[it] }) }
         );
         return isMirrored ? path : created.Header("Location")!;
     }
@@ -78,6 +78,6 @@ public sealed class SendingBackPictures(RunningGateway gateway)
     private async Task<string> Shown(string path)
     {
         var pictures = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!["pictures"]?.AsArray() ?? [];
-        return string.Concat(pictures.Select(picture => ids.Single(it => it.Value == $"{picture!["id"]}").Key));
+        return string.Concat(pictures.Select(picture => _ids.Single(it => it.Value == $"{picture!["id"]}").Key));
     }
 }

@@ -10,48 +10,48 @@ public class ShowingAGallery(RunningGateway gateway)
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task a_gallery_appears_in_every_output_and_a_deleted_picture_loses_all_its_captions(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var (centre, update, ids) = await Published(on, "Navngitt");
+            var (centre, update, ids) = await Published(host, "Navngitt");
             var path = $"/v1/updates/{update}";
-            await on.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, IfMatch.Any).IsStatus(200);
-            var feed = $"/feeds/centres/{centre}";
+            await host.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, IfMatch.Any).IsStatus(200);
+            var feedPath = $"/feeds/centres/{centre}";
             string[] outputs =
             [
                 path,
                 $"/nyheter/{update}",
-                $"/v1{feed}",
-                $"{feed}.rss",
-                $"{feed}.atom",
-                $"{feed}.json",
-                $"{feed}.html",
+                $"/v1{feedPath}",
+                $"{feedPath}.rss",
+                $"{feedPath}.atom",
+                $"{feedPath}.json",
+                $"{feedPath}.html",
             ];
             foreach (var output in outputs)
             {
                 Assert.Matches(
                     $"(?s){ids[0]}.*Rettet0.*Fotografen.*{ids[1]}.*Rettet1.*{ids[2]}.*Rettet2",
-                    await Body(on, output)
+                    await Body(host, output)
                 );
             }
 
-            Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.rss"));
-            Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.atom"));
-            Assert.Contains(update, await Body(on, "/nn"), StringComparison.Ordinal);
-            await on.Public.Get($"/pictures/{ids[2]}-480.jpg").IsStatus(200);
-            await on.Operator.Delete($"/v1/pictures/{ids[0]}").IsStatus(204);
+            Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(host, $"{feedPath}.rss"));
+            Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(host, $"{feedPath}.atom"));
+            Assert.Contains(update, await Body(host, "/nn"), StringComparison.Ordinal);
+            await host.Public.Get($"/pictures/{ids[2]}-480.jpg").IsStatus(200);
+            await host.Operator.Delete($"/v1/pictures/{ids[0]}").IsStatus(204);
 
-            Assert.Equal(ids[1], (await on.Public.Get(path)).Text("picture"));
-            Assert.Equal(["", "Navngitt1", "Navngitt2"], Captions(await on.Public.Get($"{path}/revisions/1")));
+            Assert.Equal(ids[1], (await host.Public.Get(path)).Text("picture"));
+            Assert.Equal(["", "Navngitt1", "Navngitt2"], Captions(await host.Public.Get($"{path}/revisions/1")));
             foreach (var output in outputs)
             {
-                Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(on, output));
+                Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(host, output));
             }
 
-            await on
+            await host
                 .Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, IfMatch.Any)
                 .IsStatus(200);
-            await on.Operator.Get($"/v1/pictures/{ids[2]}").IsStatus(404);
-            var tables = await EveryTable.Contents((IDatabase)on.Services.GetService(typeof(IDatabase))!);
+            await host.Operator.Get($"/v1/pictures/{ids[2]}").IsStatus(404);
+            var tables = await EveryTable.ReadContents((IDatabase)host.Services.GetService(typeof(IDatabase))!);
             Assert.All(tables, it => Assert.DoesNotMatch("Navngitt0|Rettet[012]", it.Text));
         });
 
@@ -87,7 +87,7 @@ public class ShowingAGallery(RunningGateway gateway)
         Assert.Contains("Tekst: Styret", await Body(gateway, $"/nyheter/{update}"), StringComparison.Ordinal);
         await gateway.Public.Get($"/pictures/{ids[1]}-480.jpg").IsStatus(404);
 
-        var foreign = await Upload(gateway, await gateway.Centre());
+        var foreign = await Upload(gateway, await gateway.CreateCentre());
         Assert.Equal(
             "update.no_such_picture",
             (await Patch(new { pictures = Captioned([ids[2], foreign], "") })).Text("code")
@@ -104,7 +104,7 @@ public class ShowingAGallery(RunningGateway gateway)
     public async Task a_changed_caption_or_byline_marked_as_new_content_needs_a_new_consent()
     {
         var (_, update, ids) = await Published(gateway, "B");
-        var other = await gateway.Centre();
+        var other = await gateway.CreateCentre();
         var path = $"/v1/updates/{update}";
         await gateway.Operator.Patch(path, new { inviteCentres = new[] { other } }, IfMatch.Any);
         foreach (
@@ -139,16 +139,16 @@ public class ShowingAGallery(RunningGateway gateway)
         var id = await (
             kind switch
             {
-                "centres" => gateway.Centre(),
-                "members" => gateway.Member(),
-                _ => gateway.Network(),
+                "centres" => gateway.CreateCentre(),
+                "members" => gateway.CreateMember(),
+                _ => gateway.CreateNetwork(),
             }
         );
         var path = $"/v1/{kind}/{id}";
-        var logo = await Upload(gateway, await gateway.Centre());
+        var logo = await Upload(gateway, await gateway.CreateCentre());
         if (kind != "networks")
         {
-            var leader = await gateway.KeyFor(id, "leader");
+            var leader = await gateway.IssueKeyFor(id, "leader");
             Assert.Equal("picture.no_such_logo", (await leader.Patch(path, new { logo }, IfMatch.Any)).Text("code"));
         }
 
@@ -180,14 +180,14 @@ public class ShowingAGallery(RunningGateway gateway)
         );
 
     private static async Task<(string Centre, string Update, string[] Pictures)> Published(
-        RunningGateway on,
+        RunningGateway host,
         string caption
     )
     {
-        var owner = await on.Centre();
-        string[] ids = [await Upload(on, owner), await Upload(on, owner), await Upload(on, owner)];
+        var owner = await host.CreateCentre();
+        string[] ids = [await Upload(host, owner), await Upload(host, owner), await Upload(host, owner)];
         var texts = ExampleItems.InBokmal("Tur", "Vi gikk.");
-        var update = await on.Operator.Post(
+        var update = await host.Operator.Post(
             "/v1/updates",
             new
             {
@@ -201,13 +201,15 @@ public class ShowingAGallery(RunningGateway gateway)
         return (owner, update.IsStatus(201).Text("id"), ids);
     }
 
-    private static async Task<string> Upload(RunningGateway on, string owner)
+    private static async Task<string> Upload(RunningGateway host, string owner)
     {
         using ByteArrayContent file = new(Drawings.Png(8, 6));
         file.Headers.ContentType = new("image/png");
-        return (await on.Operator.Send("POST", $"/v1/pictures?owner={owner}&alt=Fjell", file)).IsStatus(201).Text("id");
+        return (await host.Operator.Send("POST", $"/v1/pictures?owner={owner}&alt=Fjell", file))
+            .IsStatus(201)
+            .Text("id");
     }
 
-    private static async Task<string> Body(RunningGateway on, string address) =>
-        Encoding.UTF8.GetString((await on.Public.Get(address)).IsStatus(200).Body);
+    private static async Task<string> Body(RunningGateway host, string address) =>
+        Encoding.UTF8.GetString((await host.Public.Get(address)).IsStatus(200).Body);
 }

@@ -137,11 +137,11 @@ public class ShowingPictures(RunningGateway gateway)
                 }
             )
         );
-        var redactions = $"/v1/updates/{update.Text("id")}/redactions";
+        var redactionsPath = $"/v1/updates/{update.Text("id")}/redactions";
 
         await gateway
             .Operator.Post(
-                redactions,
+                redactionsPath,
                 new
                 {
                     revision = 1,
@@ -153,7 +153,7 @@ public class ShowingPictures(RunningGateway gateway)
         await gateway.Public.Get($"/v1/pictures/{picture}").IsStatus(200);
         await gateway
             .Operator.Post(
-                redactions,
+                redactionsPath,
                 new
                 {
                     revision = 1,
@@ -204,7 +204,7 @@ public class ShowingPictures(RunningGateway gateway)
     public async Task using_another_centres_picture_gets_422()
     {
         var (_, picture) = await Uploaded("Ett");
-        var other = await gateway.Centre();
+        var other = await gateway.CreateCentre();
         await gateway
             .Operator.Post(
                 "/v1/updates",
@@ -233,7 +233,7 @@ public class ShowingPictures(RunningGateway gateway)
     [Fact]
     public async Task an_unreadable_oversized_or_mistyped_picture_is_refused_with_its_problem_code()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Send($"/v1/pictures?owner={centre}", Drawings.Png(8, 6), "image/png").IsProblem(400, "query.invalid");
         await Send($"/v1/pictures?owner={centre}&alt=", Encoding.UTF8.GetBytes("Hei"), "image/jpeg")
             .IsProblem(422, "picture.unreadable");
@@ -252,7 +252,7 @@ public class ShowingPictures(RunningGateway gateway)
 
     private async Task<(string Centre, string Picture)> Uploaded(string alt)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         return (centre, (await Upload(centre, alt)).Text("id"));
     }
 

@@ -14,7 +14,7 @@ public class BringingInWhatIsOld
     [Theory, OnDatabases]
     public async Task backdated_entries_keep_a_feed_in_chronological_order_at_every_page_size(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         for (var seed = 1; seed <= 3; seed++)
         {
@@ -33,7 +33,7 @@ public class BringingInWhatIsOld
     [Theory, OnDatabases]
     public async Task a_cursor_at_a_removed_and_readded_entry_repeats_no_entries(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         FeedId feed = new("centres/seed4");
         await Fill(storage, feed, new Random(4));
@@ -42,8 +42,8 @@ public class BringingInWhatIsOld
         var last = all.First(it => it.Stands != FeedSortKey.Compute(it.Place));
 
         Clock clock = new() { Now = start.AddDays(Days) };
-        await storage.Shows(feed, last.Update, 2, false, clock);
-        await storage.Shows(feed, last.Update, 3, true, clock);
+        await storage.SetFeedEntry(feed, last.Update, 2, false, clock);
+        await storage.SetFeedEntry(feed, last.Update, 3, true, clock);
 
         Assert.Equal(
             all.SkipWhile(it => it.Update != last.Update).Skip(1).Select(it => it.Update),
@@ -75,7 +75,7 @@ public class BringingInWhatIsOld
                 await session.Commit();
                 return true;
             });
-            await storage.Shows(feed, update, 1, true, clock);
+            await storage.SetFeedEntry(feed, update, 1, true, clock);
             all.Add((update, published));
         }
 

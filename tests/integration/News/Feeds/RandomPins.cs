@@ -21,7 +21,7 @@ public sealed class RandomPins
     {
         foreach (var seed in new[] { 1, 2 })
         {
-            await using var database = await Databases.Fresh(kind);
+            await using var database = await Databases.CreateWithSchema(kind);
             await using var storage = await OpenStorage.Open(database);
             await Fill(storage);
 
@@ -46,7 +46,11 @@ public sealed class RandomPins
                 var recorded in await storage.Events.Read(FeedEntries.StreamNameOf(feed), model.Version, 1000, none)
             )
             {
-                model.Take(EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload), recorded.Version, recorded.At);
+                model.AssertAndApply(
+                    EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload),
+                    recorded.Version,
+                    recorded.At
+                );
             }
 
             Assert.Equal(
@@ -57,12 +61,12 @@ public sealed class RandomPins
             );
             var shown = await entries.ReadNewestAndPinnedEntries(feed, IFeedGrain.WindowSize, none);
             Assert.Equal(model.Version, shown.Version);
-            model.IsShownAs(shown.Entries, shown.Pinned);
+            model.AssertShownAs(shown.Entries, shown.Pinned);
         }
 
         Assert.True(model.EverOldPinned, "a pin outside the window is what this is for");
         Assert.True(model.EverFull, "as many pins as there may be are what this is for");
-        Assert.True(story.Refused > 0 && story.Ended > 0);
+        Assert.True(story.Refused > 0 && story.ExpiredPinCount > 0);
         Assert.All(await storage.Rows.Query($"SELECT at FROM due", row => row.Time("at"), none), it =>
             Assert.Equal(model.Pinned.Min(pin => pin.Until), it)
         );
@@ -101,13 +105,13 @@ public sealed class RandomPins
     /// <summary>What happens.</summary>
     private sealed class Story(OpenStorage storage, FeedPinning pinning, HandClock clock, Random random)
     {
-        private readonly Dictionary<UpdateId, long> _sources = [];
+        private readonly Dictionary<UpdateId, long> _versionByUpdate = [];
         private readonly PinContext _operator = new(Caller.System, feed, true, false, false);
         private int _commands;
 
         public int Refused { get; private set; }
 
-        public int Ended { get; private set; }
+        public int ExpiredPinCount { get; private set; }
 
         public async Task Do(int step)
         {
@@ -130,7 +134,7 @@ public sealed class RandomPins
                 case 10:
                     clock.Now = clock.Now.AddMinutes(random.Next(20));
                     await pinning.RemoveExpiredPins(feed, none);
-                    Ended = (int)
+                    ExpiredPinCount = (int)
                         (
                             await storage.Rows.Query(
                                 $"SELECT count(*) AS number FROM journal WHERE type = 'feed.entry_unpinned' AND command LIKE {$"{feed}:pins@%"}",
@@ -140,8 +144,8 @@ public sealed class RandomPins
                         )[0];
                     break;
                 default:
-                    var source = _sources[update] = _sources.GetValueOrDefault(update) + 1;
-                    await storage.Shows(feed, update, source, random.Next(5) > 0, clock);
+                    var source = _versionByUpdate[update] = _versionByUpdate.GetValueOrDefault(update) + 1;
+                    await storage.SetFeedEntry(feed, update, source, random.Next(5) > 0, clock);
                     break;
             }
         }
@@ -166,7 +170,7 @@ public sealed class RandomPins
             orderby entry.Value.Place descending
             select (entry.Key, entry.Value.Place, entry.Value.Until!.Value);
 
-        public void Take(FeedEvent change, long version, DateTimeOffset at)
+        public void AssertAndApply(FeedEvent change, long version, DateTimeOffset at)
         {
             Assert.Equal(Version + 1, version);
             Version = version;
@@ -203,7 +207,7 @@ public sealed class RandomPins
             EverFull |= Pinned.Count() == IFeedGrain.MostPins;
         }
 
-        public void IsShownAs(ImmutableArray<FeedEntry> entries, ImmutableArray<FeedEntry> pinned)
+        public void AssertShownAs(ImmutableArray<FeedEntry> entries, ImmutableArray<FeedEntry> pinned)
         {
             var places = _present
                 .OrderByDescending(it => it.Value.Place)

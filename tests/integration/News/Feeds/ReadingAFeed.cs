@@ -7,7 +7,7 @@ public class ReadingAFeed(RunningGateway gateway)
     [Fact]
     public async Task the_feed_of_a_centre_without_news_is_empty()
     {
-        var reply = await gateway.Public.Get($"/v1/feeds/centres/{await gateway.Centre()}");
+        var reply = await gateway.Public.Get($"/v1/feeds/centres/{await gateway.CreateCentre()}");
         Assert.Equal(200, reply.Status);
         Assert.Empty(reply.Items);
     }
@@ -15,14 +15,14 @@ public class ReadingAFeed(RunningGateway gateway)
     [Fact]
     public async Task a_published_update_appears_in_the_feed_immediately()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
-        var feed = $"/v1/feeds/centres/{centre}";
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        var feedPath = $"/v1/feeds/centres/{centre}";
         for (var i = 0; i < 30; i++)
         {
-            await gateway.Public.Get(feed);
-            var update = await RunningGateway.Published(editor, centre, $"Nr {i}");
-            var newest = (await gateway.Public.Get(feed)).Items.First();
+            await gateway.Public.Get(feedPath);
+            var update = await RunningGateway.PublishUpdate(editor, centre, $"Nr {i}");
+            var newest = (await gateway.Public.Get(feedPath)).Items.First();
             Assert.Equal(
                 (update.Text("id"), $"Nr {i}"),
                 (newest.GetProperty("update").GetString(), newest.GetProperty("title").GetString())
@@ -33,8 +33,8 @@ public class ReadingAFeed(RunningGateway gateway)
     [Fact]
     public async Task a_feed_entry_links_to_the_updates_public_page()
     {
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Les mer");
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Les mer");
         var page = (await gateway.Public.Get($"/v1/feeds/centres/{centre}"))
             .Items.Single()
             .GetProperty("page")
@@ -47,13 +47,13 @@ public class ReadingAFeed(RunningGateway gateway)
     [Fact]
     public async Task a_feed_shows_revisions_and_drops_a_withdrawn_update()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var (feed, topic) = ($"/v1/feeds/centres/{centre}", "/v1/feeds/topics/meaning");
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Før", ["meaning"]);
-        var there = $"/v1/updates/{update.Text("id")}";
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Før", ["meaning"]);
+        var path = $"/v1/updates/{update.Text("id")}";
         Assert.Equal("Før", (await gateway.Public.Get(feed)).Items.Single().GetProperty("title").GetString());
         var revised = await gateway.Operator.Patch(
-            there,
+            path,
             new { texts = ExampleItems.InBokmal("Etter", "") },
             ("If-Match", update.Tag!)
         );
@@ -62,7 +62,7 @@ public class ReadingAFeed(RunningGateway gateway)
             it.GetProperty("update").GetString() == update.Text("id")
         );
         var withdrawn = await gateway.Operator.Post(
-            $"{there}/withdraw",
+            $"{path}/withdraw",
             new { reason = "Feil" },
             ("If-Match", revised.Tag!)
         );
@@ -71,13 +71,13 @@ public class ReadingAFeed(RunningGateway gateway)
         Assert.DoesNotContain((await gateway.Public.Get(topic)).Items, it =>
             it.GetProperty("update").GetString() == update.Text("id")
         );
-        await gateway.Public.Get(there).IsProblem(410, "update.withdrawn");
+        await gateway.Public.Get(path).IsProblem(410, "update.withdrawn");
     }
 
     [Fact]
     public async Task the_lang_parameter_selects_the_language_of_feed_entries()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var texts = new[]
         {
             new
@@ -120,12 +120,12 @@ public class ReadingAFeed(RunningGateway gateway)
     [InlineData(7)]
     public async Task paging_a_feed_during_concurrent_publishing_skips_and_repeats_no_entry(int limit)
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var published = new List<string>();
         for (var i = 0; i < 130; i++)
         {
-            published.Add((await RunningGateway.Published(editor, centre)).Text("id"));
+            published.Add((await RunningGateway.PublishUpdate(editor, centre)).Text("id"));
         }
 
         var before = await Listed(published.Count);
@@ -173,7 +173,7 @@ public class ReadingAFeed(RunningGateway gateway)
         {
             while (!done.IsCancellationRequested)
             {
-                await RunningGateway.Published(editor, centre, "Imens");
+                await RunningGateway.PublishUpdate(editor, centre, "Imens");
             }
         }
     }
@@ -181,8 +181,8 @@ public class ReadingAFeed(RunningGateway gateway)
     [Fact]
     public async Task the_list_of_feeds_includes_the_all_feed_with_its_entry_count()
     {
-        var centre = await gateway.Centre();
-        await RunningGateway.Published(gateway.Operator, centre);
+        var centre = await gateway.CreateCentre();
+        await RunningGateway.PublishUpdate(gateway.Operator, centre);
         var feeds = await gateway.Public.Get("/v1/feeds?limit=100");
         Assert.Contains(feeds.Items, it =>
             it.GetProperty("feed").GetString() == "all" && it.GetProperty("entries").GetInt64() > 0
@@ -192,8 +192,8 @@ public class ReadingAFeed(RunningGateway gateway)
     [Fact]
     public async Task a_cached_feed_page_has_the_same_body_and_headers_as_an_uncached_one()
     {
-        var centre = await gateway.Centre();
-        await RunningGateway.Published(gateway.Operator, centre);
+        var centre = await gateway.CreateCentre();
+        await RunningGateway.PublishUpdate(gateway.Operator, centre);
         var path = $"/v1/feeds/centres/{centre}?limit=5";
         await gateway.Public.Get(path);
         var (one, other) = (

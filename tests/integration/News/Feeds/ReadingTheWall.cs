@@ -8,10 +8,10 @@ public class ReadingTheWall(RunningGateway gateway)
     [Fact]
     public async Task the_wall_shows_each_centre_with_its_newest_update()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         Assert.Equal("null null null", Said(Of(await gateway.Public.Get("/v1/wall"), centre)));
 
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Første");
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Første");
         var shown = Of(await gateway.Public.Get("/v1/wall"), centre);
         Assert.Equal(update.Text("id"), shown.GetProperty("newest").GetProperty("update").GetString());
         Assert.Equal(
@@ -31,7 +31,7 @@ public class ReadingTheWall(RunningGateway gateway)
     [Fact]
     public async Task the_lang_parameter_selects_the_language_of_the_walls_titles()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var texts = new[]
         {
             new
@@ -74,7 +74,7 @@ public class ReadingTheWall(RunningGateway gateway)
     [Fact]
     public async Task the_wall_answers_304_until_an_update_is_published()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var wall = await gateway.Public.Get("/v1/wall");
         Assert.Equal((200, "public, no-cache"), (wall.Status, wall.Header("Cache-Control")));
         Assert.Equal(304, (await gateway.Public.Get("/v1/wall", ("If-None-Match", wall.Tag!))).Status);
@@ -83,7 +83,7 @@ public class ReadingTheWall(RunningGateway gateway)
             (await gateway.Public.Send("HEAD", "/v1/wall", null)) is var head ? (head.Status, head.Tag) : default
         );
 
-        var update = await RunningGateway.Published(gateway.Operator, centre);
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre);
         var after = await gateway.Public.Get(
             "/v1/wall",
             ("If-None-Match", wall.Tag!),

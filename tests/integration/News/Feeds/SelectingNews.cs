@@ -12,7 +12,11 @@ public class SelectingNews(RunningGateway gateway)
     [Theory, InlineData(","), InlineData("&centre=")]
     public async Task the_centre_filter_combines_several_centres_across_pages(string and)
     {
-        var (one, two, three) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
+        var (one, two, three) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         await Published("Ett", one);
         await Published("To", two, "hope");
         await Published("Tre", three);
@@ -35,9 +39,9 @@ public class SelectingNews(RunningGateway gateway)
     [Fact]
     public async Task a_filtered_feeds_title_and_self_link_name_the_filters()
     {
-        var (one, two) = (await gateway.Centre(), await gateway.Centre());
+        var (one, two) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         (one, two) = string.CompareOrdinal(one, two) < 0 ? (one, two) : (two, one); // "centre-10" comes before "centre-9"
-        var network = await gateway.Network();
+        var network = await gateway.CreateNetwork();
         var name = (await gateway.Public.Get($"/v1/networks/{network}")).Text("name");
         foreach (
             var (query, title) in new[]
@@ -66,7 +70,7 @@ public class SelectingNews(RunningGateway gateway)
     [Theory, InlineData("/feeds/all.rss"), InlineData("/v1/feeds/all")]
     public async Task an_unknown_or_malformed_centre_in_the_filter_is_named_in_the_error(string feed)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var unknown = (await gateway.Public.Get($"{feed}?centre={centre},nobody"))
             .IsProblem(404, "feed.not_found")
             .Json;
@@ -87,7 +91,7 @@ public class SelectingNews(RunningGateway gateway)
     [Fact]
     public async Task an_update_is_in_the_joint_feed_only_while_two_centres_co_publish()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var draft = await gateway.Operator.Post(
             "/v1/updates",
             ExampleItems.Update(owner, "Sammen", body: "", inviteCentres: [other])
@@ -95,16 +99,16 @@ public class SelectingNews(RunningGateway gateway)
         await gateway
             .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
             .IsStatus(200);
-        await IsJoint(false);
+        await AssertJoint(false);
         await Answer("accept").IsStatus(200);
-        await IsJoint(true);
+        await AssertJoint(true);
         await Answer("withdraw").IsStatus(200);
-        await IsJoint(false);
+        await AssertJoint(false);
 
         Task<Reply> Answer(string answer) =>
             gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer });
 
-        async Task IsJoint(bool isJoint)
+        async Task AssertJoint(bool isJoint)
         {
             foreach (
                 var path in new[]
@@ -132,7 +136,7 @@ public class SelectingNews(RunningGateway gateway)
     }
 
     private async Task Published(string title, string centre, params string[] topics) =>
-        await RunningGateway.Published(gateway.Operator, centre, title, topics);
+        await RunningGateway.PublishUpdate(gateway.Operator, centre, title, topics);
 
     private async Task<IEnumerable<string>> Titles(string path) =>
         (await gateway.Public.Get(path)).IsStatus(200).Items.Select(it => it.GetProperty("title").GetString()!);

@@ -10,7 +10,7 @@ internal static class ShownInFeeds
     /// <summary>
     /// Has a feed show an update as it is at a version, or no more, whatever the journal has of the update.
     /// </summary>
-    public static async Task Shows(
+    public static async Task SetFeedEntry(
         this OpenStorage storage,
         FeedId feed,
         UpdateId update,
@@ -19,9 +19,9 @@ internal static class ShownInFeeds
         TimeProvider clock
     )
     {
-        LegacyFeedOutbox news = new(storage.Get<CommitQueue>(), storage.Rows, clock);
+        LegacyFeedOutbox outbox = new(storage.Get<CommitQueue>(), storage.Rows, clock);
         while (
-            await news.ApplyToFeeds(
+            await outbox.ApplyToFeeds(
                 $"update/u:{update}",
                 version,
                 new(1, belongs ? [feed] : [], belongs ? [] : [feed]),

@@ -21,7 +21,7 @@ public class EditingTheSite(RunningGateway gateway)
     [Fact]
     public async Task editing_a_page_erases_its_earlier_text_and_the_same_text_can_be_saved_again()
     {
-        var id = gateway.Name("side");
+        var id = gateway.UniqueName("side");
         await Write(id, "Kontakt", "Spør etter Kari.");
         await Write(id, "Kontakt", "Spør i resepsjonen.");
         Assert.Equal(["Spør i resepsjonen."], await Stored(id));
@@ -37,9 +37,9 @@ public class EditingTheSite(RunningGateway gateway)
     [Fact]
     public async Task a_centre_that_does_not_coordinate_the_national_network_gets_403_for_site_pages()
     {
-        var editor = await gateway.KeyFor(await gateway.Centre(), "leader");
+        var editor = await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader");
         await editor
-            .Put($"/v1/pages/{gateway.Name("side")}", Said("Om", ""), ("If-None-Match", "*"))
+            .Put($"/v1/pages/{gateway.UniqueName("side")}", Said("Om", ""), ("If-None-Match", "*"))
             .IsProblem(403, "page.not_editor");
     }
 
@@ -73,10 +73,10 @@ public class EditingTheSite(RunningGateway gateway)
     /// <summary>A change that is no update's may take a second to show.</summary>
     private async Task UntilItSays(string address, string text)
     {
-        using CancellationTokenSource patience = new(TimeSpan.FromMinutes(1));
+        using CancellationTokenSource timeout = new(TimeSpan.FromMinutes(1));
         while (!(await Page(address)).Contains(text, StringComparison.Ordinal))
         {
-            await Task.Delay(100, patience.Token);
+            await Task.Delay(100, timeout.Token);
         }
     }
 }

@@ -10,7 +10,7 @@ public class KeepingACentresPages
     [Theory, OnDatabases]
     public async Task an_imported_page_is_found_by_centre_by_search_and_by_its_old_url(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         PageId page = new("sagatun-kontakt");
         Command command = new(Caller.System, "bring", "");
@@ -30,14 +30,14 @@ public class KeepingACentresPages
 
         Assert.Equal(page, Assert.Single(await silo.Grains.PageQueries.OfCentre(sagatun, 9, default)).Id);
         Assert.Empty(await silo.Grains.PageQueries.OfCentre(null, 9, default));
-        var found = await silo.Grains.SearchQueries.Find(
+        var things = await silo.Grains.SearchQueries.Find(
             Caller.Public,
             new() { Words = "kvedarøkt" },
             null,
             9,
             default
         );
-        Assert.Equal(page.Value, Assert.Single(found).Id);
+        Assert.Equal(page.Value, Assert.Single(things).Id);
         Assert.Equal(
             page.Path,
             await silo.Grains.PageQueries.MovedTo("/Kontakt/", "gammel.example", isOnlyOfHost: true, default)

@@ -21,10 +21,10 @@ public class AnsweringAReport(RunningGateway gateway)
     [Fact]
     public async Task a_service_answers_a_recommendation_from_its_task_and_the_answer_becomes_public()
     {
-        var (centre, service) = (await gateway.Centre(), await gateway.Member());
+        var (centre, service) = (await gateway.CreateCentre(), await gateway.CreateMember());
         var (report, there) = await Report(centre);
-        using var clinic = await Visitor.For(gateway, service);
-        using var writer = await Visitor.For(gateway, centre);
+        using var clinic = await Visitor.SignInAt(gateway, service);
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Open($"/desk/{centre}/saker/{report}");
         await writer.Follow("Anbefalinger");
         await writer.Press(
@@ -67,7 +67,7 @@ public class AnsweringAReport(RunningGateway gateway)
     [Fact]
     public async Task the_recommendations_of_a_withdrawn_report_get_410()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var (report, there) = await Report(centre);
         var list = new { items = new[] { new { text = "Kari Nordmann bør bli spurt.", name = "Klinikken" } } };
         var tag = (await gateway.Operator.Put(there, list, ("If-None-Match", "*"))).IsStatus(201).Tag!;
@@ -91,7 +91,7 @@ public class AnsweringAReport(RunningGateway gateway)
             StringComparison.Ordinal
         );
 
-        using var writer = await Visitor.For(gateway, centre);
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Open($"/desk/{centre}/saker/{report}/fjern");
         await writer.Press("Trekk saken tilbake", ("grunn", "Feil"), ("slett", "on"));
 

@@ -9,21 +9,21 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     [Fact]
     public async Task an_item_that_duplicates_the_centres_own_update_is_not_imported()
     {
-        var own = await Own("Kafé på torsdag", Story);
-        var health = await Polled(await Registered(Feed(Item("1", "Kafé", $"{Story} 🎶"))));
+        var own = await PublishOwnUpdate("Kafé på torsdag", Story);
+        var health = await PollSource(await RegisterSource(Feed(Item("1", "Kafé", $"{Story} 🎶"))));
         Assert.Equal(0, health.Json.GetProperty("itemsNew").GetInt32());
-        Assert.Equal([own], await Listed());
+        Assert.Equal([own], await ReadFeedUpdateIds());
     }
 
     [Fact]
     public async Task an_imported_update_is_merged_into_the_centres_later_duplicate()
     {
-        var source = await Registered(Feed(Item("1", "Kafé", Story)));
-        await Polled(source);
-        var imported = Assert.Single(await Listed());
-        var own = await Own("Kafé på torsdag", Story);
-        await Polled(source);
-        Assert.Equal([own], await Listed());
+        var source = await RegisterSource(Feed(Item("1", "Kafé", Story)));
+        await PollSource(source);
+        var imported = Assert.Single(await ReadFeedUpdateIds());
+        var own = await PublishOwnUpdate("Kafé på torsdag", Story);
+        await PollSource(source);
+        Assert.Equal([own], await ReadFeedUpdateIds());
         var pointer = await Gateway.Public.Get($"/v1/updates/{imported}");
         Assert.Equal(("merged", own), (pointer.Text("state"), pointer.Text("mergedInto")));
         Assert.Equal(0, pointer.Json.GetProperty("texts").GetArrayLength());
@@ -44,8 +44,8 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     [Fact]
     public async Task redacting_an_imported_update_hides_its_original_link()
     {
-        await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
-        var imported = Assert.Single(await Listed());
+        await PollSource(await RegisterSource(Feed(Item("1", "Kafé", Story))));
+        var imported = Assert.Single(await ReadFeedUpdateIds());
         Assert.True(
             (await Gateway.Public.Get($"/v1/updates/{imported}"))
                 .Json.GetProperty("imported")
@@ -63,16 +63,16 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     [Fact]
     public async Task a_possible_duplicate_becomes_a_merge_proposal_for_staff()
     {
-        var own = await Own(
+        var own = await PublishOwnUpdate(
             "Verdensdagen for psykisk helse",
             "Vårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat."
         );
-        var source = await Registered(Varres());
-        await Polled(source);
+        var source = await RegisterSource(Varres());
+        await PollSource(source);
         var proposal = Assert.Single((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
         var imported = proposal.GetProperty("update").GetString()!;
         Assert.Equal(own, proposal.GetProperty("into").GetString());
-        Assert.Equal(2, (await Listed()).Count);
+        Assert.Equal(2, (await ReadFeedUpdateIds()).Count);
         Assert.Contains((await Editor.Get($"/v1/centres/{Centre}/notices")).Items, json =>
             json.GetProperty("type").GetString() == "source.merge_proposed"
             && json.GetProperty("update").GetString() == imported
@@ -81,7 +81,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
         var update = await Editor.Get($"/v1/updates/{imported}");
         var merged = await Editor.Post($"/v1/updates/{imported}/merge", new { into = own }, ("If-Match", update.Tag!));
         Assert.Equal((200, "merged"), (merged.Status, merged.Text("state")));
-        Assert.Equal([own], await Listed());
+        Assert.Equal([own], await ReadFeedUpdateIds());
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
         Assert.Contains((await Gateway.Public.Get("/v1/changes?types=update.merged&limit=100")).Items, it =>
             it.GetProperty("id").GetString() == imported && it.GetProperty("deleted").GetBoolean()
@@ -91,12 +91,12 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     [Fact]
     public async Task a_dismissed_merge_proposal_is_not_proposed_again()
     {
-        var own = await Own(
+        var own = await PublishOwnUpdate(
             "Verdensdagen for psykisk helse",
             "Vårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat."
         );
-        var source = await Registered(Varres());
-        await Polled(source);
+        var source = await RegisterSource(Varres());
+        await PollSource(source);
         var imported = Assert
             .Single((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items)
             .GetProperty("update")
@@ -105,23 +105,25 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
         await Editor
             .Delete($"/v1/centres/{Centre}/merge-proposals/{own}/{imported}")
             .IsProblem(404, "proposal.not_found");
-        await Polled(source);
+        await PollSource(source);
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
-        Assert.Equal(2, (await Listed()).Count);
+        Assert.Equal(2, (await ReadFeedUpdateIds()).Count);
     }
 
     [Fact]
     public async Task merging_is_refused_for_a_native_update_or_into_another_centres_update()
     {
-        var (one, other) = (await Own("En", "Den ene."), await Own("To", "Den andre."));
+        var (one, other) = (await PublishOwnUpdate("En", "Den ene."), await PublishOwnUpdate("To", "Den andre."));
         var update = await Editor.Get($"/v1/updates/{one}");
         await Editor
             .Post($"/v1/updates/{one}/merge", new { into = other }, ("If-Match", update.Tag!))
             .IsProblem(409, "update.not_imported");
-        await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
-        var imported = await Editor.Get($"/v1/updates/{(await Listed()).Single(it => it != one && it != other)}");
-        var foreign = await RunningGateway.Published(
-            await Gateway.KeyFor(await Gateway.Centre() is var centre ? centre : "", "editor"),
+        await PollSource(await RegisterSource(Feed(Item("1", "Kafé", Story))));
+        var imported = await Editor.Get(
+            $"/v1/updates/{(await ReadFeedUpdateIds()).Single(it => it != one && it != other)}"
+        );
+        var foreign = await RunningGateway.PublishUpdate(
+            await Gateway.IssueKeyFor(await Gateway.CreateCentre() is var centre ? centre : "", "editor"),
             centre
         );
         await Editor

@@ -9,13 +9,13 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     [Fact]
     public async Task a_source_that_fails_three_times_shows_its_error_and_notifies_the_staff()
     {
-        var source = await Registered(
+        var source = await RegisterSource(
             "<html><head><link rel=alternate type=application/atom+xml href=/rett.atom></head></html>"
         );
         Reply health = null!;
         for (var i = 0; i < 3; i++)
         {
-            health = await Polled(source);
+            health = await PollSource(source);
         }
 
         Assert.Equal(
@@ -36,16 +36,16 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
             it.GetProperty("type").GetString() == "source.failing" && it.GetProperty("source").GetString() == source
         );
         Serve(Feed(Item("1", "Kafé", Story)));
-        Assert.Equal("healthy", (await Polled(source)).Text("state"));
+        Assert.Equal("healthy", (await PollSource(source)).Text("state"));
     }
 
     [Fact]
     public async Task a_410_stops_a_source_until_staff_resume_it()
     {
-        var source = await Registered(Feed(""));
-        Elsewhere.Answers("/feed", "410 Gone");
+        var source = await RegisterSource(Feed(""));
+        Elsewhere.SetAnswer("/feed", "410 Gone");
         Assert.Equal("unread", (await Editor.Get($"/v1/sources/{source}/health")).Text("state"));
-        var health = await Polled(source);
+        var health = await PollSource(source);
         Assert.Equal(
             ("stopped", "source.gone"),
             (health.Text("state"), health.Json.GetProperty("lastError").GetProperty("code").GetString())
@@ -55,42 +55,42 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
         await Editor.Post($"/v1/sources/{source}/poll", null).IsProblem(409, "source.is_stopped");
         Serve(Feed(Item("1", "Kafé", Story)));
         await Editor.Patch($"/v1/sources/{source}", new { stopped = false }, ("If-Match", stopped.Tag!)).IsStatus(200);
-        Assert.Equal("healthy", (await Polled(source)).Text("state"));
+        Assert.Equal("healthy", (await PollSource(source)).Text("state"));
     }
 
     [Fact]
     public async Task a_permanent_redirect_updates_the_sources_url()
     {
-        var source = await Registered(Feed(""));
+        var source = await RegisterSource(Feed(""));
         Elsewhere
-            .Answers("/feed", "301 Moved Permanently\nLocation: /new")
-            .Answers("/new", "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(Feed("")));
-        await Polled(source);
+            .SetAnswer("/feed", "301 Moved Permanently\nLocation: /new")
+            .SetAnswer("/new", "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(Feed("")));
+        await PollSource(source);
         Assert.Equal(Elsewhere.At("/new").AbsoluteUri, (await Editor.Get($"/v1/sources/{source}")).Text("address"));
     }
 
     [Fact]
     public async Task a_redirect_to_another_sources_url_leaves_the_url_unchanged()
     {
-        var source = await Registered(Feed(""));
-        await Registered(Feed(""), "/new");
-        Elsewhere.Answers("/feed", "301 Moved Permanently\nLocation: /new");
-        Assert.Equal("healthy", (await Polled(source)).Text("state"));
+        var source = await RegisterSource(Feed(""));
+        await RegisterSource(Feed(""), "/new");
+        Elsewhere.SetAnswer("/feed", "301 Moved Permanently\nLocation: /new");
+        Assert.Equal("healthy", (await PollSource(source)).Text("state"));
         Assert.Equal(Elsewhere.At("/feed").AbsoluteUri, (await Editor.Get($"/v1/sources/{source}")).Text("address"));
     }
 
     [Fact]
     public async Task a_second_poll_sends_the_etag_and_imports_nothing_twice()
     {
-        Elsewhere.Answers(
+        Elsewhere.SetAnswer(
             "/feed",
             "200 OK\nETag: \"a\"\nLast-Modified: Wed, 29 Nov 2023 12:44:00 GMT",
             Encoding.UTF8.GetBytes(Feed(Item("1", "Kafé", Story)))
         );
-        var source = await Registered(null);
-        await Polled(source);
-        Elsewhere.Answers("/feed", "304 Not Modified");
-        var health = await Polled(source);
+        var source = await RegisterSource(null);
+        await PollSource(source);
+        Elsewhere.SetAnswer("/feed", "304 Not Modified");
+        var health = await PollSource(source);
         Assert.Contains("If-None-Match: \"a\"", Elsewhere.Requests.Last(), StringComparison.Ordinal);
         Assert.Equal((1, "healthy"), (health.Json.GetProperty("itemsNew").GetInt32(), health.Text("state")));
     }
@@ -98,9 +98,9 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     [Fact]
     public async Task only_the_centres_staff_can_read_a_source_and_only_its_editors_can_poll_or_add_one()
     {
-        var source = await Registered(Feed(""));
-        var stranger = await Gateway.KeyFor(await Gateway.Centre(), "leader");
-        var reader = await Gateway.KeyFor(Centre, "reader");
+        var source = await RegisterSource(Feed(""));
+        var stranger = await Gateway.IssueKeyFor(await Gateway.CreateCentre(), "leader");
+        var reader = await Gateway.IssueKeyFor(Centre, "reader");
         await stranger.Get($"/v1/sources/{source}").IsProblem(404, "source.not_found");
         await Gateway.Public.Get($"/v1/sources/{source}/health").IsProblem(401, "auth.required");
         await stranger.Get($"/v1/centres/{Centre}/sources").IsProblem(403, "source.list_not_yours");
@@ -117,7 +117,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     [Fact]
     public async Task a_source_with_a_taken_or_invalid_url_or_an_unknown_centre_is_refused()
     {
-        await Registered(Feed(""));
+        await RegisterSource(Feed(""));
         await Editor.Post($"/v1/centres/{Centre}/sources", Body("/feed")).IsProblem(409, "source.address_taken");
         await Editor
             .Post($"/v1/centres/{Centre}/sources", new { address = "ftp://example.org/feed", label = "x" })
@@ -129,21 +129,21 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
             .Post($"/v1/centres/{Centre}/sources", new { address = "https://a:b@example.org/feed", label = "x" })
             .IsProblem(422, "source.with_password");
         await Gateway
-            .Operator.Post($"/v1/centres/{Gateway.Name("nobody")}/sources", Body("/x"))
+            .Operator.Post($"/v1/centres/{Gateway.UniqueName("nobody")}/sources", Body("/x"))
             .IsProblem(422, "source.not_a_centre");
     }
 
     [Fact]
     public async Task removing_a_source_keeps_its_updates_and_adding_it_again_duplicates_none()
     {
-        var source = await Registered(Feed(Item("1", "Kafé", Story)));
-        await Polled(source);
+        var source = await RegisterSource(Feed(Item("1", "Kafé", Story)));
+        await PollSource(source);
         await Editor.Delete($"/v1/sources/{source}").IsStatus(204);
         await Editor.Get($"/v1/sources/{source}").IsProblem(404, "source.not_found");
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/sources")).Items);
-        Assert.Single(await Listed());
-        await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
-        Assert.Single(await Listed());
+        Assert.Single(await ReadFeedUpdateIds());
+        await PollSource(await RegisterSource(Feed(Item("1", "Kafé", Story))));
+        Assert.Single(await ReadFeedUpdateIds());
     }
 
     [Fact]
@@ -153,10 +153,10 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
         List<string> sources = [];
         for (var i = 0; i < 20; i++)
         {
-            sources.Add(await Registered(Feed(Item($"{i}", $"Kafé {i}", Story)), $"/feed-{i}"));
+            sources.Add(await RegisterSource(Feed(Item($"{i}", $"Kafé {i}", Story)), $"/feed-{i}"));
         }
 
-        await Waiting.Until(async () => (await Listed()).Count > 0);
+        await Waiting.Until(async () => (await ReadFeedUpdateIds()).Count > 0);
         // said once everything is taken in
         await Waiting.Until(async () =>
             (await Task.WhenAll(sources.Select(it => Editor.Get($"/v1/sources/{it}/health")))).Any(it =>

@@ -24,13 +24,13 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     )
     {
         var erased = Post("old", "old", "Veien", before);
-        var source = await Registered(Feed(erased));
-        await Polled(source);
-        var path = $"/v1/updates/{Assert.Single(await Listed())}";
+        var source = await RegisterSource(Feed(erased));
+        await PollSource(source);
+        var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
         await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, IfMatch.Any).IsStatus(200);
         await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" }).IsStatus(200);
         Serve(Feed(erased + Post("old", "old", "Musikk", Story)));
-        await Polled(source);
+        await PollSource(source);
         var moved = Feed(
             Post(newIds, "new", "Veien", after)
                 + Post(newIds, "new", "Musikk", Story)
@@ -45,7 +45,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         Serve(moved, "/moved");
         await staff.Press("Les nå");
 
-        await ShowsOnce("Musikk", "Flyttet");
+        await AssertShownOnce("Musikk", "Flyttet");
     }
 
     [Theory]
@@ -57,10 +57,10 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         bool isImported
     )
     {
-        var source = await Registered(Feed(Post("old", "old", "Veien", Personal)), held: fate == "deleted draft");
-        await Polled(source);
-        var list = $"/v1/updates?centre={Centre}";
-        var path = $"/v1/updates/{Assert.Single((await Editor.Get(list)).Items).GetProperty("id")}";
+        var source = await RegisterSource(Feed(Post("old", "old", "Veien", Personal)), held: fate == "deleted draft");
+        await PollSource(source);
+        var listPath = $"/v1/updates?centre={Centre}";
+        var path = $"/v1/updates/{Assert.Single((await Editor.Get(listPath)).Items).GetProperty("id")}";
         var correction = new { texts = ExampleItems.InBokmal("Veien", "Uten navn."), eraseEarlier = true };
         var reply = fate switch
         {
@@ -86,15 +86,15 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     public async Task the_same_invitation_of_another_week_is_imported_after_a_move()
     {
         var lastWeek = Post("old", "old", "Musikk", Story, daysEarlier: 7);
-        var source = await Registered(Feed(lastWeek));
-        await Polled(source);
+        var source = await RegisterSource(Feed(lastWeek));
+        await PollSource(source);
         Serve(Feed(Post("new", "new", "Musikk", Story)), "/moved");
 
         using var staff = await OpenSources();
         await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
         await staff.Press("Les nå");
 
-        await ShowsOnce("Musikk", "Musikk");
+        await AssertShownOnce("Musikk", "Musikk");
     }
 
     [Theory]
@@ -103,8 +103,8 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     [InlineData("https://kari:hemmelig@example.org/feed", "passord")]
     public async Task a_refused_source_url_stays_in_that_sources_open_form(string address, string message)
     {
-        await Registered(Feed(""));
-        await Registered(Feed(""), "/other");
+        await RegisterSource(Feed(""));
+        await RegisterSource(Feed(""), "/other");
         using var staff = await OpenSources();
 
         await staff.Press("Lagre adressen", ("ny-adresse", address));
@@ -119,8 +119,8 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task a_source_moved_to_an_html_home_page_is_not_shown_as_working()
     {
-        await Polled(await Registered(Feed(Post("old", "old", "Musikk", Story))));
-        Elsewhere.Answers(
+        await PollSource(await RegisterSource(Feed(Post("old", "old", "Musikk", Story))));
+        Elsewhere.SetAnswer(
             "/home",
             "200 OK\nContent-Type: text/html",
             "<!doctype html><html><body>Hei</body></html>"u8.ToArray()
@@ -139,8 +139,8 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     public async Task removing_a_source_lists_all_its_posts_and_says_that_the_posts_remain()
     {
         var adverts = Enumerable.Range(0, 21).Select(it => Named($"{it}", $"{it}", $"Casino {it}", $"Bonus {it}"));
-        await Polled(await Registered(Feed(string.Concat(adverts))));
-        await Own("Vår egen sak", Story);
+        await PollSource(await RegisterSource(Feed(string.Concat(adverts))));
+        await PublishOwnUpdate("Vår egen sak", Story);
         using var staff = await OpenSources();
 
         await staff.Press("Fjern");
@@ -173,7 +173,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
 
     private async Task<Visitor> OpenSources()
     {
-        var staff = await Visitor.For(Gateway, Centre);
+        var staff = await Visitor.SignInAt(Gateway, Centre);
         await staff.Open($"/desk/{Centre}/kilder");
         return staff;
     }

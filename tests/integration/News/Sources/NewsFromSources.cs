@@ -34,7 +34,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
     /// <summary>
     /// Takes the items of a feed in as release 0.1.0 did: with its keys, its Markdown, and nothing kept of them.
     /// </summary>
-    private protected async Task TakenByAnEarlierRelease(string source, string feed, params string[] bodies)
+    private protected async Task ImportAsEarlierRelease(string source, string feed, params string[] bodies)
     {
         SourceId id = new(source);
         var items = GivenFeeds.Clean(feed).Items;
@@ -84,7 +84,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
     }
 
     /// <summary>The centre's feed has these titles, each in its first revision.</summary>
-    private protected async Task ShowsOnce(params string[] titles)
+    private protected async Task AssertShownOnce(params string[] titles)
     {
         var items = (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}?limit=100")).Items.ToList();
         Assert.Equal(titles.Order(), items.Select(it => it.GetProperty("title").GetString()).Order());
@@ -98,7 +98,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
             $"<link>https://example.org/{name}</link><pubDate>{DateTime.Parse(day, System.Globalization.CultureInfo.InvariantCulture):R}</pubDate>"
         );
 
-    private protected async Task<IReadOnlyList<System.Text.Json.JsonElement>> Paged(string path, string next)
+    private protected async Task<IReadOnlyList<System.Text.Json.JsonElement>> ReadAllPages(string path, string next)
     {
         List<System.Text.Json.JsonElement> all = [];
         for (var at = path; at is not null; )
@@ -126,9 +126,9 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
         };
 
     private protected void Serve(string feed, string path = "/feed") =>
-        Elsewhere.Answers(path, "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(feed));
+        Elsewhere.SetAnswer(path, "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(feed));
 
-    private protected async Task<string> Registered(string? feed, string path = "/feed", bool held = false)
+    private protected async Task<string> RegisterSource(string? feed, string path = "/feed", bool held = false)
     {
         if (feed is not null)
         {
@@ -140,21 +140,21 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
         return reply.Text("id");
     }
 
-    private protected async Task<Reply> Polled(string source)
+    private protected async Task<Reply> PollSource(string source)
     {
         var reply = await Editor.Post($"/v1/sources/{source}/poll", null);
         Assert.Equal(200, reply.Status);
         return reply;
     }
 
-    private protected async Task<IReadOnlyList<string>> Listed() =>
+    private protected async Task<IReadOnlyList<string>> ReadFeedUpdateIds() =>
         [
             .. (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}?limit=100")).Items.Select(it =>
                 it.GetProperty("update").GetString()!
             ),
         ];
 
-    private protected async Task<string> Own(string title, string body)
+    private protected async Task<string> PublishOwnUpdate(string title, string body)
     {
         var draft = await Editor.Post("/v1/updates", ExampleItems.Update(Centre, title, body));
         Assert.Equal(201, draft.Status);

@@ -22,11 +22,11 @@ internal enum PostStep
 /// </summary>
 internal sealed class RandomPost(RunningGateway gateway, string centre, int number)
 {
-    private readonly List<PostStep> history = [];
-    private readonly DateTimeOffset published = TestClock.OrdinaryDay.AddDays(-1).AddMinutes(number);
-    private int text;
-    private int link;
-    private string? id;
+    private readonly List<PostStep> _history = [];
+    private readonly DateTimeOffset _published = TestClock.OrdinaryDay.AddDays(-1).AddMinutes(number);
+    private int _text;
+    private int _link;
+    private string? _id;
 
     /// <summary>The website's steps are the most frequent, because most steps of the staff end its influence.</summary>
     public static PostStep[] WeightedSteps { get; } =
@@ -37,7 +37,7 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
         PostStep.Publish,
     ];
 
-    private string Path => $"/v1/updates/{id}";
+    private string Path => $"/v1/updates/{_id}";
 
     private string Title => $"Innlegg {number} fra nettsiden";
 
@@ -46,25 +46,25 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
         IncomingItem item = new(
             new("src-randomposts0"),
             [$"guid:{number}"],
-            new("nb", Title, $"Utgave {text} av innlegg {number + 1000}."),
-            $"https://senteret.example/{number}/{link}",
-            published,
+            new("nb", Title, $"Utgave {_text} av innlegg {number + 1000}."),
+            $"https://senteret.example/{number}/{_link}",
+            _published,
             IsHeld: number % 4 == 3
         );
         await gateway.Services.GetRequiredService<IGrainFactory>().Intake(new(centre)).Take(item, default);
         var known = await gateway
             .Services.GetRequiredService<KnownItems>()
             .UpdateIdsByKey(new(centre), item.Keys, default);
-        id = known.Values.Single().Value;
+        _id = known.Values.Single().Value;
     }
 
     /// <summary>A step that the post's state does not allow is refused, and changes nothing.</summary>
     public Task Take(PostStep step)
     {
-        history.Add(step);
-        text += step is PostStep.NewText or PostStep.NewTextAndLink ? 1 : 0;
-        link += step is PostStep.NewLink or PostStep.NewTextAndLink ? 1 : 0;
-        var word = $"steg{history.Count}";
+        _history.Add(step);
+        _text += step is PostStep.NewText or PostStep.NewTextAndLink ? 1 : 0;
+        _link += step is PostStep.NewLink or PostStep.NewTextAndLink ? 1 : 0;
+        var word = $"steg{_history.Count}";
         var staff = gateway.Operator;
         return step switch
         {
@@ -85,8 +85,8 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
         string[] pages =
         [
             Path,
-            $"/updates/{id}.html",
-            $"/nyheter/{id}",
+            $"/updates/{_id}.html",
+            $"/nyheter/{_id}",
             $"/v1/updates?centre={centre}",
             $"/v1/feeds/centres/{centre}",
             $"/feeds/centres/{centre}.rss",
@@ -102,7 +102,7 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
 
             Assert.True(
                 reply.Status < 500 && HasTitle(reply) == isPublic,
-                $"Seed {Trials.Seed}, post {number}, after {string.Join(", ", history)}: {page} answers {reply.Status}."
+                $"Seed {Trials.Seed}, post {number}, after {string.Join(", ", _history)}: {page} answers {reply.Status}."
             );
         }
     }

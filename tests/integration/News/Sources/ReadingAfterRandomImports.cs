@@ -25,7 +25,7 @@ public sealed class ReadingAfterRandomImports
     {
         await using var server = await RestartedServer.Start(kind);
         var gateway = server.Gateway;
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         Random random = new(Trials.Seed);
         await Live(
             new(gateway, centre, number: 0),

@@ -14,8 +14,8 @@ public sealed class ReadingSlowServers(CrowdedGateway gateway) : IClassFixture<C
     {
         using TcpListener silent = new(IPAddress.Loopback, 0);
         silent.Start();
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var source = (
             await editor.Post(
                 $"/v1/centres/{centre}/sources",
@@ -27,8 +27,8 @@ public sealed class ReadingSlowServers(CrowdedGateway gateway) : IClassFixture<C
         List<Task<Reply>> polls = [];
         for (var i = 0; i < 10; i++)
         {
-            polls.Add(CrowdedGateway.Admitted(() => editor.Post($"/v1/sources/{source}/poll", null)));
-            var read = await CrowdedGateway.Admitted(() => editor.Get($"/v1/centres/{centre}"));
+            polls.Add(CrowdedGateway.RetryUntilAdmitted(() => editor.Post($"/v1/sources/{source}/poll", null)));
+            var read = await CrowdedGateway.RetryUntilAdmitted(() => editor.Get($"/v1/centres/{centre}"));
             read.IsStatus(200);
         }
 

@@ -9,8 +9,8 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task a_feed_item_becomes_an_update_with_its_source_link_and_publication_time()
     {
-        var source = await Registered(Feed(Item("1", "Kafé på torsdag", Story)));
-        var health = await Polled(source);
+        var source = await RegisterSource(Feed(Item("1", "Kafé på torsdag", Story)));
+        var health = await PollSource(source);
         Assert.Equal(
             ("healthy", "rss-2.0", 1, 1),
             (
@@ -20,7 +20,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
                 health.Json.GetProperty("itemsNew").GetInt32()
             )
         );
-        var update = await Gateway.Public.Get($"/v1/updates/{Assert.Single(await Listed())}");
+        var update = await Gateway.Public.Get($"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}");
         Assert.Equal(
             ("published", "imported", "Kafé på torsdag"),
             (
@@ -46,12 +46,12 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     public async Task a_new_excerpt_is_marked_and_one_from_an_earlier_release_is_neither_doubled_nor_revised()
     {
         var earlier = Item("1", "Kafé på torsdag", $"{Story} […]");
-        var source = await Registered(Feed(earlier + Item("2", "Tur", "Turen er gratis for alle [&#8230;]")));
-        await TakenByAnEarlierRelease(source, Feed(earlier), Story);
+        var source = await RegisterSource(Feed(earlier + Item("2", "Tur", "Turen er gratis for alle [&#8230;]")));
+        await ImportAsEarlierRelease(source, Feed(earlier), Story);
 
-        await Polled(source);
+        await PollSource(source);
 
-        await ShowsOnce("Kafé på torsdag", "Tur");
+        await AssertShownOnce("Kafé på torsdag", "Tur");
         var items = (await Gateway.Public.Get($"/feeds/centres/{Centre}.json")).Items;
         Assert.Contains(
             "<p>Turen er gratis for alle […]</p>\n",
@@ -62,13 +62,13 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task an_item_is_imported_once_across_polls_tracking_parameters_and_sources()
     {
-        var source = await Registered(Feed(Item("1", "Kafé på torsdag", Story)));
-        await Polled(source);
+        var source = await RegisterSource(Feed(Item("1", "Kafé på torsdag", Story)));
+        await PollSource(source);
         Serve(Feed(Item("1", "Kafé på torsdag", Story) + Item("1?utm_source=x", "Kafé på torsdag", Story)));
-        await Polled(source);
-        var other = await Registered(Feed(Item("a", "Kafé!", $"{Story} 🎶")), "/other");
-        await Polled(other);
-        Assert.Single(await Listed());
+        await PollSource(source);
+        var other = await RegisterSource(Feed(Item("a", "Kafé!", $"{Story} 🎶")), "/other");
+        await PollSource(other);
+        Assert.Single(await ReadFeedUpdateIds());
     }
 
     [Fact]
@@ -79,29 +79,29 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
             string.Concat(
                 titles.Select((it, i) => Named($"{path}{i}", $"{path}{i}", it, "Meld deg på i resepsjonen."))
             );
-        var (one, other) = (await Registered(Feed("")), await Registered(Feed(""), "/one-page"));
+        var (one, other) = (await RegisterSource(Feed("")), await RegisterSource(Feed(""), "/one-page"));
         for (var i = 0; i < 3; i++)
         {
             Serve(Feed($"{Items("sak-")}<!-- {i} -->"));
-            Assert.Empty((await Polled(one)).Json.GetProperty("dropped").EnumerateArray());
+            Assert.Empty((await PollSource(one)).Json.GetProperty("dropped").EnumerateArray());
         }
 
-        await ShowsOnce(titles);
+        await AssertShownOnce(titles);
         Serve(Feed(Items("sak-")), "/one-page"); // the same again by another feed
         Assert.Equal(
             Enumerable.Repeat("item.from_another_source", 3),
-            (await Polled(other))
+            (await PollSource(other))
                 .Json.GetProperty("dropped")
                 .EnumerateArray()
                 .Select(it => it.GetProperty("code").GetString())
         );
-        await ShowsOnce(titles);
+        await AssertShownOnce(titles);
     }
 
     [Fact]
     public async Task weekly_items_with_the_same_title_and_link_each_become_an_update()
     {
-        var source = await Registered(Feed(""));
+        var source = await RegisterSource(Feed(""));
         foreach (var week in new[] { 41, 42, 43 })
         {
             var item = Named($"program-{week}", "ukens-program", "Ukens program", "Se hva som skjer hos oss.");
@@ -110,19 +110,19 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
                     item.Replace($"{yesterday:R}", $"{yesterday.AddDays((week - 43) * 7):R}", StringComparison.Ordinal)
                 )
             );
-            var health = (await Polled(source)).Json;
+            var health = (await PollSource(source)).Json;
             Assert.True(health.GetProperty("itemsNew").GetInt32() == 1, $"{week}: {health}");
         }
 
-        await ShowsOnce("Ukens program", "Ukens program", "Ukens program");
+        await AssertShownOnce("Ukens program", "Ukens program", "Ukens program");
     }
 
     [Fact]
     public async Task an_item_is_no_duplicate_of_the_centres_own_update_for_another_date()
     {
-        await Own("Kafékveld tirsdag 22. desember", Story);
-        var health = await Polled(
-            await Registered(
+        await PublishOwnUpdate("Kafékveld tirsdag 22. desember", Story);
+        var health = await PollSource(
+            await RegisterSource(
                 Feed(
                     Item("1", "Kafékveld tirsdag 29. desember", Story)
                         + Item("2", "Kafékveld tirsdag 22. desember", Story)
@@ -133,7 +133,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
             ["item.said_here"],
             health.Json.GetProperty("dropped").EnumerateArray().Select(it => it.GetProperty("code").GetString())
         );
-        await ShowsOnce("Kafékveld tirsdag 22. desember", "Kafékveld tirsdag 29. desember");
+        await AssertShownOnce("Kafékveld tirsdag 22. desember", "Kafékveld tirsdag 29. desember");
     }
 
     [Fact]
@@ -142,8 +142,8 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var items =
             Named("1", "1", "Kafé", "<b>Pris:</b>50 kr. Se www.example.org, eller ring <a href=\"tel:116123\">oss</a>.")
             + Named("2", "2", "Tur", "Vi går kl. 10.");
-        var source = await Registered(Feed(items));
-        await TakenByAnEarlierRelease(
+        var source = await RegisterSource(Feed(items));
+        await ImportAsEarlierRelease(
             source,
             Feed(items),
             "**Pris:**50 kr. Se \\www.example.org, eller ring oss.",
@@ -159,10 +159,10 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         )
         {
             Serve(Feed(next));
-            Assert.Equal(0, (await Polled(source)).Json.GetProperty("itemsNew").GetInt32());
+            Assert.Equal(0, (await PollSource(source)).Json.GetProperty("itemsNew").GetInt32());
         }
 
-        var updates = await Task.WhenAll((await Listed()).Select(it => Editor.Get($"/v1/updates/{it}")));
+        var updates = await Task.WhenAll((await ReadFeedUpdateIds()).Select(it => Editor.Get($"/v1/updates/{it}")));
         Assert.Equal(
             [("Kafé", 1), ("Tur", 2)],
             updates
@@ -179,11 +179,11 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task an_imported_update_follows_its_source_until_staff_edit_the_update()
     {
-        var source = await Registered(Feed(Item("1", "Kafé", "Vi har åpent.")));
-        await Polled(source);
-        var id = Assert.Single(await Listed());
+        var source = await RegisterSource(Feed(Item("1", "Kafé", "Vi har åpent.")));
+        await PollSource(source);
+        var id = Assert.Single(await ReadFeedUpdateIds());
         Serve(Feed(Item("1", "Kafé", "Vi har dessverre stengt.")));
-        await Polled(source);
+        await PollSource(source);
         var revised = await Editor.Get($"/v1/updates/{id}");
         Assert.Equal((2, "Vi har dessverre stengt."), (revised.Json.GetProperty("revision").GetInt32(), Body(revised)));
 
@@ -195,7 +195,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
             )
             .IsStatus(200);
         Serve(Feed(Item("1", "Kafé", "Vi har åpent igjen.")));
-        await Polled(source);
+        await PollSource(source);
         Assert.Equal("Vi flytter.", Body(await Editor.Get($"/v1/updates/{id}")));
     }
 
@@ -203,18 +203,18 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     public async Task an_item_in_two_sources_follows_the_first_source_until_that_source_is_removed()
     {
         var (one, other) = (
-            await Registered(Feed(Item("1", "Kafé", Story))),
-            await Registered(Feed(Item("1", "Kafé – les mer", Story)), "/other")
+            await RegisterSource(Feed(Item("1", "Kafé", Story))),
+            await RegisterSource(Feed(Item("1", "Kafé – les mer", Story)), "/other")
         );
         for (var i = 0; i < 3; i++)
         {
             Serve(Feed($"{Item("1", "Kafé", Story)}<!-- {i} -->"));
             Serve(Feed($"{Item("1", "Kafé – les mer", Story)}<!-- {i} -->"), "/other");
-            await Polled(one);
-            await Polled(other);
+            await PollSource(one);
+            await PollSource(other);
         }
 
-        var id = Assert.Single(await Listed());
+        var id = Assert.Single(await ReadFeedUpdateIds());
         var update = await Editor.Get($"/v1/updates/{id}");
         Assert.Equal(
             (1, "Kafé"),
@@ -226,7 +226,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
 
         await Editor.Delete($"/v1/sources/{one}").IsStatus(204);
         Serve(Feed(Item("1", "Kafé på fredag", Story)), "/other");
-        await Polled(other);
+        await PollSource(other);
         update = await Editor.Get($"/v1/updates/{id}");
         Assert.Equal(
             (2, "Kafé på fredag"),
@@ -238,8 +238,8 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         Assert.Equal(other, update.Json.GetProperty("imported").GetProperty("source").GetString());
 
         await Editor.Delete($"/v1/sources/{other}").IsStatus(204);
-        var third = await Registered(Feed(Item("1", "Kafé på lørdag", Story)), "/third");
-        await Polled(third);
+        var third = await RegisterSource(Feed(Item("1", "Kafé på lørdag", Story)), "/third");
+        await PollSource(third);
         update = await Editor.Get($"/v1/updates/{id}");
         Assert.Equal(
             (3, third),
@@ -253,9 +253,9 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task feeds_mark_an_imported_update_and_link_to_its_original()
     {
-        var source = await Registered(Feed(Item("1", "Kafé", "Vi har åpent.")));
-        await Polled(source);
-        await RunningGateway.Published(Editor, Centre, "Vårt eget");
+        var source = await RegisterSource(Feed(Item("1", "Kafé", "Vi har åpent.")));
+        await PollSource(source);
+        await RunningGateway.PublishUpdate(Editor, Centre, "Vårt eget");
         var page = await Gateway.Public.Get($"/v1/feeds/centres/{Centre}");
         Assert.Equal(["native", "imported"], page.Items.Select(it => it.GetProperty("origin").GetString()));
         var atom = await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.atom");
@@ -296,9 +296,9 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task imported_updates_are_ordered_by_their_original_publication_time()
     {
-        var own = await Own("Vårt eget", "Det kom i dag.");
-        await Polled(
-            await Registered(
+        var own = await PublishOwnUpdate("Vårt eget", "Det kom i dag.");
+        await PollSource(
+            await RegisterSource(
                 Feed(
                     string.Concat(
                         Old("c", "2024-06-01"),
@@ -314,19 +314,19 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         {
             Assert.Equal(
                 expected,
-                (await Paged($"/v1/feeds/centres/{Centre}?limit={limit}", "next")).Select(it =>
+                (await ReadAllPages($"/v1/feeds/centres/{Centre}?limit={limit}", "next")).Select(it =>
                     it.GetProperty("title").GetString()
                 )
             );
             Assert.Equal(
                 expected,
-                (await Paged($"/feeds/centres/{Centre}.json?limit={limit}", "next_url")).Select(it =>
+                (await ReadAllPages($"/feeds/centres/{Centre}.json?limit={limit}", "next_url")).Select(it =>
                     it.GetProperty("title").GetString()
                 )
             );
             Assert.Equal(
                 expected,
-                (await Paged($"/feeds/all.json?centre={Centre}&limit={limit}", "next_url")).Select(it =>
+                (await ReadAllPages($"/feeds/all.json?centre={Centre}&limit={limit}", "next_url")).Select(it =>
                     it.GetProperty("title").GetString()
                 )
             );
@@ -345,32 +345,32 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task an_imported_update_follows_a_source_text_that_changes_and_changes_back()
     {
-        var source = await Registered(Feed(Item("1", "Kafé", "Åpent.")));
+        var source = await RegisterSource(Feed(Item("1", "Kafé", "Åpent.")));
         foreach (var body in (string[])["Åpent.", "Stengt.", "Åpent."])
         {
             Serve(Feed(Item("1", "Kafé", body)));
-            await Polled(source);
-            Assert.Equal(body, Body(await Editor.Get($"/v1/updates/{Assert.Single(await Listed())}")));
+            await PollSource(source);
+            Assert.Equal(body, Body(await Editor.Get($"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}")));
         }
     }
 
     [Fact]
     public async Task an_item_missing_from_its_source_stays_and_a_withdrawn_item_is_never_reimported()
     {
-        var source = await Registered(Feed(Item("1", "Kafé", Story)));
-        await Polled(source);
-        var id = Assert.Single(await Listed());
+        var source = await RegisterSource(Feed(Item("1", "Kafé", Story)));
+        await PollSource(source);
+        var id = Assert.Single(await ReadFeedUpdateIds());
         Serve(Feed(""));
-        await Polled(source);
-        Assert.Equal([id], await Listed());
+        await PollSource(source);
+        Assert.Equal([id], await ReadFeedUpdateIds());
         var update = await Editor.Get($"/v1/updates/{id}");
         await Editor
             .Post($"/v1/updates/{id}/withdraw", new { reason = "Feil." }, ("If-Match", update.Tag!))
             .IsStatus(200);
         Serve(Feed(Item("1", "Kafé", $"{Story} Endret.")));
-        await Polled(source);
-        await Polled(await Registered(Feed(Item("2", "Kafé!", $"{Story} 🎶")), "/other"));
-        Assert.Empty(await Listed());
+        await PollSource(source);
+        await PollSource(await RegisterSource(Feed(Item("2", "Kafé!", $"{Story} 🎶")), "/other"));
+        Assert.Empty(await ReadFeedUpdateIds());
         Assert.Equal(410, (await Gateway.Public.Get($"/v1/updates/{id}")).Status);
     }
 
@@ -379,16 +379,16 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     {
         const string Form = "<form><p>Skriv passordet.</p><input name='post_password' type='password'></form>";
         var locked = Feed(Item("1", "Beskyttet: Julebord", Form));
-        var source = await Registered(locked);
-        var health = await Polled(source);
-        Assert.Empty(await Listed());
+        var source = await RegisterSource(locked);
+        var health = await PollSource(source);
+        Assert.Empty(await ReadFeedUpdateIds());
         Assert.Equal("item.placeholder", health.Json.GetProperty("dropped")[0].GetProperty("code").GetString());
 
         Serve(Feed(Item("1", "Julebord", Story)));
-        await Polled(source);
-        var id = Assert.Single(await Listed());
+        await PollSource(source);
+        var id = Assert.Single(await ReadFeedUpdateIds());
         Serve(locked);
-        await Polled(source);
+        await PollSource(source);
 
         Assert.NotEqual(Story, Body(await Editor.Get($"/v1/updates/{id}")));
     }
@@ -396,9 +396,9 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task a_held_sources_item_becomes_a_draft_that_staff_can_publish()
     {
-        var source = await Registered(Feed(Item("1", "Kafé", Story)), held: true);
-        await Polled(source);
-        Assert.Empty(await Listed());
+        var source = await RegisterSource(Feed(Item("1", "Kafé", Story)), held: true);
+        await PollSource(source);
+        Assert.Empty(await ReadFeedUpdateIds());
         var notice = (await Editor.Get($"/v1/centres/{Centre}/notices")).Items.Single(it =>
             it.GetProperty("type").GetString() == "source.item_held"
         );
@@ -406,15 +406,15 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var draft = Assert.Single((await Editor.Get("/v1/updates?state=draft")).Items).GetProperty("id").GetString();
         var update = await Editor.Get($"/v1/updates/{draft}");
         await Editor.Post($"/v1/updates/{draft}/publish", null, ("If-Match", update.Tag!)).IsStatus(200);
-        Assert.Equal([draft!], await Listed());
+        Assert.Equal([draft!], await ReadFeedUpdateIds());
     }
 
     [Fact]
     public async Task inviting_centres_to_co_publish_an_imported_update_gets_409()
     {
-        var other = await Gateway.Centre();
-        await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
-        var update = await Editor.Get($"/v1/updates/{Assert.Single(await Listed())}");
+        var other = await Gateway.CreateCentre();
+        await PollSource(await RegisterSource(Feed(Item("1", "Kafé", Story))));
+        var update = await Editor.Get($"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}");
         await Editor
             .Patch(
                 $"/v1/updates/{update.Text("id")}",

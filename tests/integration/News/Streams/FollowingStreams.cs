@@ -12,12 +12,12 @@ public sealed class FollowingStreams(RunningGateway gateway)
     [Fact]
     public async Task a_feed_stream_sends_events_for_published_revised_and_withdrawn_updates()
     {
-        var centre = await gateway.Centre();
-        await RunningGateway.Published(gateway.Operator, centre, "Før");
+        var centre = await gateway.CreateCentre();
+        await RunningGateway.PublishUpdate(gateway.Operator, centre, "Før");
         await using var reader = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream");
-        var published = await RunningGateway.Published(gateway.Operator, centre, "Kafé på torsdag");
+        var published = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Kafé på torsdag");
         var id = published.Text("id");
-        await reader.Count(1);
+        await reader.WaitForCount(1);
         await gateway
             .Operator.Patch(
                 $"/v1/updates/{id}",
@@ -25,7 +25,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
                 ("If-Match", published.Tag!)
             )
             .IsStatus(200);
-        await reader.Count(2);
+        await reader.WaitForCount(2);
         await gateway
             .Operator.Post(
                 $"/v1/updates/{id}/withdraw",
@@ -33,7 +33,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
                 ("If-Match", (await gateway.Operator.Get($"/v1/updates/{id}")).Tag!)
             )
             .IsStatus(200);
-        await reader.Count(3);
+        await reader.WaitForCount(3);
         Assert.Equal(
             [("entry", "Kafé på torsdag", 1), ("entry", "Kafé på fredag", 2), ("gone", null, 0)],
             reader.Has.Select(received =>
@@ -57,11 +57,11 @@ public sealed class FollowingStreams(RunningGateway gateway)
     [Fact]
     public async Task a_reconnecting_client_gets_only_a_gone_event_for_an_update_withdrawn_meanwhile()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await using var other = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream"); // so that something is kept
         var before = other.LastId;
-        var published = await RunningGateway.Published(gateway.Operator, centre, "Angret");
-        await other.Count(1);
+        var published = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Angret");
+        await other.WaitForCount(1);
         await gateway
             .Operator.Post(
                 $"/v1/updates/{published.Text("id")}/withdraw",
@@ -69,19 +69,19 @@ public sealed class FollowingStreams(RunningGateway gateway)
                 ("If-Match", published.Tag!)
             )
             .IsStatus(200);
-        await other.Count(2);
+        await other.WaitForCount(2);
         await using var reader = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream", before);
-        await reader.Count(1);
+        await reader.WaitForCount(1);
         Assert.Equal("gone", Assert.Single(reader.Has).Type);
     }
 
     [Fact]
     public async Task a_stream_event_has_the_same_json_as_the_feed_entry()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await using var reader = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream?lang=nb");
-        await RunningGateway.Published(gateway.Operator, centre, "Kafé");
-        await reader.Count(1);
+        await RunningGateway.PublishUpdate(gateway.Operator, centre, "Kafé");
+        await reader.WaitForCount(1);
         var shown = Assert.Single((await gateway.Public.Get($"/v1/feeds/centres/{centre}?lang=nb")).Items);
         Assert.Equal(shown.GetRawText(), reader.Has.Single().Data.GetRawText());
     }
@@ -89,12 +89,12 @@ public sealed class FollowingStreams(RunningGateway gateway)
     [Fact]
     public async Task the_change_stream_sends_the_selected_types_with_their_sequence_numbers()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await using var reader = await EventReader.Begin(
             Http,
             "/v1/changes/stream?types=update.published,update.withdrawn"
         );
-        var published = await RunningGateway.Published(gateway.Operator, centre);
+        var published = await RunningGateway.PublishUpdate(gateway.Operator, centre);
         await gateway
             .Operator.Post(
                 $"/v1/updates/{published.Text("id")}/withdraw",
@@ -102,7 +102,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
                 ("If-Match", published.Tag!)
             )
             .IsStatus(200);
-        await reader.Until("update.withdrawn", it => it.GetProperty("id").GetString() == published.Text("id"));
+        await reader.WaitFor("update.withdrawn", it => it.GetProperty("id").GetString() == published.Text("id"));
         var told = reader.Has.Where(it => it.Data.GetProperty("id").GetString() == published.Text("id")).ToArray();
         Assert.Equal(
             [("update.published", false), ("update.withdrawn", true)],
@@ -117,7 +117,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     [Fact]
     public async Task reconnecting_with_last_event_id_misses_and_repeats_no_event()
     {
-        var centres = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => gateway.Centre()));
+        var centres = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => gateway.CreateCentre()));
         var first = await EventReader.Begin(Http, "/v1/changes/stream");
         var start = first.LastId;
         await first.DisposeAsync();
@@ -127,7 +127,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
                 List<string> made = [];
                 for (var i = 0; i < 12; i++)
                 {
-                    made.Add((await RunningGateway.Published(gateway.Operator, centre, $"Nytt {i}")).Text("id"));
+                    made.Add((await RunningGateway.PublishUpdate(gateway.Operator, centre, $"Nytt {i}")).Text("id"));
                 }
 
                 return made;
@@ -143,13 +143,13 @@ public sealed class FollowingStreams(RunningGateway gateway)
         {
             isDone = writers.All(it => it.IsCompleted);
             await using var reader = await EventReader.Begin(Http, "/v1/changes/stream", last);
-            await (isDone ? HasAll(reader) : Task.Delay(random.Next(1, 200)));
+            await (isDone ? AssertReceivesAll(reader) : Task.Delay(random.Next(1, 200)));
             await reader.DisposeAsync();
             has.AddRange(reader.Has);
             last = reader.Has.LastOrDefault().Id ?? last;
         }
 
-        async Task HasAll(EventReader reader)
+        async Task AssertReceivesAll(EventReader reader)
         {
             var all = (await Task.WhenAll(writers)).SelectMany(it => it).ToHashSet();
             await Waiting.Until(() =>
@@ -182,7 +182,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     public async Task a_last_event_id_from_the_future_or_another_epoch_gets_a_reset_event(string address, string last)
     {
         await using var reader = await EventReader.Begin(Http, address, last);
-        await reader.Count(1);
+        await reader.WaitForCount(1);
         Assert.Equal("reset", reader.Has.First().Type);
         Assert.NotEqual(last, reader.LastId);
     }
@@ -197,7 +197,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     [Fact]
     public async Task a_members_only_stream_gives_outsiders_404_and_ends_when_the_member_leaves()
     {
-        var (network, member) = (await gateway.Network(), await gateway.Centre());
+        var (network, member) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         await gateway
             .Operator.Put(
                 $"/v1/networks/{network}/members:sync",
@@ -216,7 +216,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
             )
             .IsStatus(200);
         await gateway.Public.Get($"/v1/feeds/networks/{network}/members/stream").IsProblem(404, "feed.not_found");
-        var key = (await gateway.KeyFor(member, "editor")).Key;
+        var key = (await gateway.IssueKeyFor(member, "editor")).Key;
         await using var reader = await EventReader.Begin(
             Http,
             $"/v1/feeds/networks/{network}/members/stream",
@@ -229,7 +229,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
         await gateway
             .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
             .IsStatus(200);
-        await reader.Count(1);
+        await reader.WaitForCount(1);
         Assert.Equal("Innad", reader.Has.Single().Data.GetProperty("title").GetString());
         await gateway
             .Operator.Put(
@@ -257,21 +257,21 @@ public sealed class FollowingStreams(RunningGateway gateway)
                 ("If-Match", later.Tag!)
             )
             .IsStatus(200);
-        await reader.Over();
+        await reader.WaitForEnd();
         Assert.Single(reader.Has);
     }
 
     [Fact]
     public async Task a_members_only_stream_ends_without_further_events_when_its_key_is_revoked()
     {
-        var (network, member) = (await gateway.Network(), await gateway.Centre());
+        var (network, member) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         await gateway
             .Operator.Put(
                 $"/v1/networks/{network}/members:sync",
                 new { members = new[] { new { member, role = "member" } } }
             )
             .IsStatus(200);
-        var key = (await gateway.KeyFor(member, "reader")).Key!;
+        var key = (await gateway.IssueKeyFor(member, "reader")).Key!;
         await using var reader = await EventReader.Begin(
             Http,
             $"/v1/feeds/networks/{network}/members/stream",
@@ -285,7 +285,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
         await gateway
             .Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
             .IsStatus(200);
-        await reader.Over();
+        await reader.WaitForEnd();
         Assert.Empty(reader.Has);
     }
 

@@ -38,7 +38,7 @@ public class ImpatientGateway : RunningGateway
     /// <summary>
     /// Somebody who asks for something and takes no more of it than the system does without asking them.
     /// </summary>
-    internal async Task<Socket> Asks(string path, string fields = "")
+    internal async Task<Socket> SendWithoutReading(string path, string fields = "")
     {
         Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
         {
@@ -53,14 +53,14 @@ public class ImpatientGateway : RunningGateway
     }
 
     /// <summary>What has come until the other side ended it, within a minute.</summary>
-    internal static async Task<string> Rest(Socket socket)
+    internal static async Task<string> ReadToEnd(Socket socket)
     {
         using MemoryStream all = new();
-        using CancellationTokenSource patience = new(TimeSpan.FromMinutes(1));
+        using CancellationTokenSource timeout = new(TimeSpan.FromMinutes(1));
         var buffer = new byte[4096];
         try
         {
-            while (await socket.ReceiveAsync(buffer, patience.Token) is > 0 and var read)
+            while (await socket.ReceiveAsync(buffer, timeout.Token) is > 0 and var read)
             {
                 all.Write(buffer, 0, read);
             }

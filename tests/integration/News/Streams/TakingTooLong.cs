@@ -18,22 +18,22 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     [Fact]
     public async Task a_stalled_stream_client_is_disconnected_and_loses_no_event_on_reconnecting()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await Waiting.Until(() => Readers.ClientCount == 0);
-        using var slow = await gateway.Asks($"/v1/feeds/centres/{centre}/stream");
+        using var slow = await gateway.SendWithoutReading($"/v1/feeds/centres/{centre}/stream");
         await Waiting.Until(() => slow.Available > 0);
         List<string> published = [];
         for (var i = 0; i < 60; i++)
         {
             published.Add(
-                (await RunningGateway.Published(gateway.Operator, centre, $"Nytt {i} {new string('x', 150)}")).Text(
+                (await RunningGateway.PublishUpdate(gateway.Operator, centre, $"Nytt {i} {new string('x', 150)}")).Text(
                     "id"
                 )
             );
         }
 
         await Waiting.Until(() => Readers.ClientCount == 0);
-        var had = Events(await ImpatientGateway.Rest(slow));
+        var had = Events(await ImpatientGateway.ReadToEnd(slow));
         Assert.InRange(had.Count, 1, published.Count - 1);
 
         await using var back = await EventReader.Begin(
@@ -41,7 +41,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
             $"/v1/feeds/centres/{centre}/stream",
             had[^1].Id
         );
-        await back.Count(published.Count - had.Count);
+        await back.WaitForCount(published.Count - had.Count);
         Assert.Equal(
             published,
             [.. had.Select(it => it.Update), .. back.Has.Select(it => it.Data.GetProperty("update").GetString()!)]
@@ -53,7 +53,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     {
         const string path = "/openapi/v1.json";
         var whole = (await gateway.Public.Get(path)).Body.Length;
-        using var slow = await gateway.Asks(path);
+        using var slow = await gateway.SendWithoutReading(path);
         await Waiting.Until(async () =>
         {
             try
@@ -66,7 +66,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
                 return true;
             }
         });
-        Assert.InRange((await ImpatientGateway.Rest(slow)).Length, 0, whole / 2);
+        Assert.InRange((await ImpatientGateway.ReadToEnd(slow)).Length, 0, whole / 2);
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
             9999
         );
         var begun = await lines.ReadLineAsync();
-        await RunningGateway.Published(gateway.Operator, await gateway.Centre());
+        await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre());
 
         // Longer than a slow one is waited for. Nothing of it was for this reader, who yet goes on from later than it
         // began.
@@ -125,7 +125,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
             await EventReader.Begin(
                 http,
                 "/v1/feeds/all/stream",
-                key: (await gateway.KeyFor(await gateway.Centre(), "reader")).Key
+                key: (await gateway.IssueKeyFor(await gateway.CreateCentre(), "reader")).Key
             )
         ).DisposeAsync();
         await all[0].DisposeAsync();

@@ -5,8 +5,8 @@ namespace NetworkBackend.Tests.Updates;
 /// <summary>Makes activities and op-eds, and waits for their announcements.</summary>
 internal static class AnnouncedSources
 {
-    public static async Task<(string Id, string Update)> Dinner(
-        RunningGateway on,
+    public static async Task<(string Id, string Update)> AnnounceDinner(
+        RunningGateway gateway,
         string owner,
         string? house = null,
         string? network = null,
@@ -14,7 +14,7 @@ internal static class AnnouncedSources
     )
     {
         string[] organisers = partner is null ? [] : [partner];
-        var proposed = await on.Operator.Post(
+        var proposed = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(
                 owner,
@@ -31,24 +31,28 @@ internal static class AnnouncedSources
         var id = proposed.IsStatus(201).Text("id");
         if (partner is not null)
         {
-            await on.Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null).IsStatus(200);
+            await gateway.Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null).IsStatus(200);
         }
 
-        await on.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
-        return (id, await Delivered(on, ActivityAnnouncement.IdFor(new(id)).Value));
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
+        return (id, await WaitForUpdate(gateway, ActivityAnnouncement.IdFor(new(id)).Value));
     }
 
     /// <summary>The lead does not sign, unless it is the signer.</summary>
-    public static async Task<(string Id, string Update)> OpEd(RunningGateway on, string lead, string signer)
+    public static async Task<(string Id, string Update)> AnnounceOpEd(
+        RunningGateway gateway,
+        string lead,
+        string signer
+    )
     {
         var opEd = ExampleItems.Consultation(lead, "Ettervern", kind: "op-ed", issuer: "Avisa");
-        var id = (await on.Operator.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
+        var id = (await gateway.Operator.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
         var path = $"/v1/consultations/{id}/response";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Frist", text = "Vi ber om fire uker." }];
         string[] centres = signer == lead ? [] : [signer];
-        await on.Operator.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
-        await on
+        await gateway.Operator.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
+        await gateway
             .Operator.Post(
                 path,
                 new
@@ -60,28 +64,31 @@ internal static class AnnouncedSources
                 }
             )
             .IsStatus(201);
-        await on.Operator.Post($"{path}/freeze", null).IsStatus(200);
-        await on.Operator.Post($"{path}/signing", null).IsStatus(200);
-        object[] read = [new { section = 1, hash = (await on.Operator.Get($"{path}/sections/1")).Text("hash") }];
+        await gateway.Operator.Post($"{path}/freeze", null).IsStatus(200);
+        await gateway.Operator.Post($"{path}/signing", null).IsStatus(200);
+        object[] read = [new { section = 1, hash = (await gateway.Operator.Get($"{path}/sections/1")).Text("hash") }];
         if (signer != lead)
         {
-            await on.Operator.Put($"{path}/verdicts/{lead}", new { verdict = "abstain", read }).IsStatus(200);
+            await gateway.Operator.Put($"{path}/verdicts/{lead}", new { verdict = "abstain", read }).IsStatus(200);
         }
 
-        await on.Operator.Put($"{path}/verdicts/{signer}", new { verdict = "sign", read }).IsStatus(200);
-        var submitted = await on.Operator.Post($"{path}/submit", new { format = "markdown", channel = "På trykk" });
-        return (id, await Delivered(on, submitted.IsStatus(201).Text("update")));
+        await gateway.Operator.Put($"{path}/verdicts/{signer}", new { verdict = "sign", read }).IsStatus(200);
+        var submitted = await gateway.Operator.Post(
+            $"{path}/submit",
+            new { format = "markdown", channel = "På trykk" }
+        );
+        return (id, await WaitForUpdate(gateway, submitted.IsStatus(201).Text("update")));
     }
 
-    public static async Task<string> Delivered(RunningGateway on, string update)
+    public static async Task<string> WaitForUpdate(RunningGateway gateway, string update)
     {
-        await Waiting.Until(async () => (await on.Operator.Get($"/v1/updates/{update}")).Status == 200);
+        await Waiting.Until(async () => (await gateway.Operator.Get($"/v1/updates/{update}")).Status == 200);
         return update;
     }
 
-    public static async Task Unlist(RunningGateway on, string activity, string update)
+    public static async Task Unlist(RunningGateway gateway, string activity, string update)
     {
-        await on.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, IfMatch.Any).IsStatus(200);
-        await Waiting.Until(async () => (await on.Public.Get($"/v1/updates/{update}")).Status == 410);
+        await gateway.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, IfMatch.Any).IsStatus(200);
+        await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates/{update}")).Status == 410);
     }
 }

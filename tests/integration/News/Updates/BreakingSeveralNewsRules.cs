@@ -34,9 +34,9 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         var longAlt = valid with { PictureAlt = tooLong };
         var late = longAlt with { PublishAt = InDays(-9) };
 
-        await IsRefused("update.schedule_past", update.Draft(By(Owner), late, default));
-        await IsRefused("text.too_long", update.Draft(By(Owner), longAlt, default));
-        await IsRefused("centre.closed", update.Draft(By(Owner), valid, default));
+        await AssertRefused("update.schedule_past", update.Draft(By(Owner), late, default));
+        await AssertRefused("text.too_long", update.Draft(By(Owner), longAlt, default));
+        await AssertRefused("centre.closed", update.Draft(By(Owner), valid, default));
     }
 
     [Fact]
@@ -46,22 +46,22 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         var published = Grains.Update(await Drafted(new(Owner, content, Invite: [], Publish: true)));
         await Close(Owner);
 
-        await IsRefused("update.schedule_past", draft.Schedule(By(Owner), InDays(-9), default));
-        await IsRefused("centre.closed", draft.Schedule(By(Owner), InDays(9), default));
-        await IsRefused("centre.closed", draft.Publish(By(Owner), default));
+        await AssertRefused("update.schedule_past", draft.Schedule(By(Owner), InDays(-9), default));
+        await AssertRefused("centre.closed", draft.Schedule(By(Owner), InDays(9), default));
+        await AssertRefused("centre.closed", draft.Publish(By(Owner), default));
         await Succeeds(published.Publish(By(Owner), default));
     }
 
     [Fact]
     public async Task an_answer_checks_the_consent_then_the_comment_then_closed_centres()
     {
-        OrganisationId invited = new(await Gateway.Centre());
+        OrganisationId invited = new(await Gateway.CreateCentre());
         var update = Grains.Update(await Drafted(new(Owner, content, [invited])));
         await Close(invited);
 
-        await IsRefused(UpdateRefusals.HasNotAccepted.Code, Answer(ConsentAnswer.Withdraw, tooLong));
-        await IsRefused("text.too_long", Answer(ConsentAnswer.Accept, tooLong));
-        await IsRefused("centre.closed", Answer(ConsentAnswer.Accept, "Ja"));
+        await AssertRefused(UpdateRefusals.HasNotAccepted.Code, Answer(ConsentAnswer.Withdraw, tooLong));
+        await AssertRefused("text.too_long", Answer(ConsentAnswer.Accept, tooLong));
+        await AssertRefused("centre.closed", Answer(ConsentAnswer.Accept, "Ja"));
 
         Task<Outcome<UpdateView>> Answer(ConsentAnswer answer, string comment) =>
             update.Answer(By(invited), new(invited, answer, comment), default);
@@ -70,16 +70,16 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
     [Fact]
     public async Task a_page_checks_the_editor_then_languages_then_files_then_lengths()
     {
-        var page = Grains.Page(new(Gateway.Name("side")));
+        var page = Grains.Page(new(Gateway.UniqueName("side")));
         UpdateText text = new("nb", tooLong, "Tekst.");
         var asOperator = By(Owner) with { By = Caller.System };
 
-        await IsRefused("page.not_editor", page.Write(By(Owner), [text, text], default));
-        await IsRefused("page.language_twice", page.Write(asOperator, [text, text], default));
-        await IsRefused("page.no_such_file", page.Revise(asOperator, new([text], [new(NewId("fil"))]), default));
-        await IsRefused("text.too_long", page.Write(asOperator, [text], default));
-        await IsRefused("page.not_editor", page.Versions(By(Owner).By, long.MaxValue, limit: 1, default));
-        await IsRefused("page.not_found", page.Versions(Caller.System, long.MaxValue, limit: 1, default));
+        await AssertRefused("page.not_editor", page.Write(By(Owner), [text, text], default));
+        await AssertRefused("page.language_twice", page.Write(asOperator, [text, text], default));
+        await AssertRefused("page.no_such_file", page.Revise(asOperator, new([text], [new(NewId("fil"))]), default));
+        await AssertRefused("text.too_long", page.Write(asOperator, [text], default));
+        await AssertRefused("page.not_editor", page.Versions(By(Owner).By, long.MaxValue, limit: 1, default));
+        await AssertRefused("page.not_found", page.Versions(Caller.System, long.MaxValue, limit: 1, default));
     }
 
     [Fact]
@@ -93,16 +93,16 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         var unknownLanguage = SourceRefusals.UnknownLanguage.Code;
         var registration = By(Owner);
 
-        await IsRefused(unknownLanguage, source.Register(By(Owner), longDraft with { Language = "de" }, default));
-        await IsRefused("text.too_long", source.Register(By(Owner), longDraft, default));
+        await AssertRefused(unknownLanguage, source.Register(By(Owner), longDraft with { Language = "de" }, default));
+        await AssertRefused("text.too_long", source.Register(By(Owner), longDraft, default));
         await Succeeds(source.Register(registration, valid, default));
         await Succeeds(source.Change(By(Owner), resume with { IsStopped = true }, default));
         await Close(Owner);
 
-        await IsRefused("centre.closed", source.Register(registration, valid, default));
-        await IsRefused(unknownLanguage, source.Change(By(Owner), longChange with { Language = "de" }, default));
-        await IsRefused("text.too_long", source.Change(By(Owner), longChange, default));
-        await IsRefused("centre.closed", source.Change(By(Owner), resume, default));
+        await AssertRefused("centre.closed", source.Register(registration, valid, default));
+        await AssertRefused(unknownLanguage, source.Change(By(Owner), longChange with { Language = "de" }, default));
+        await AssertRefused("text.too_long", source.Change(By(Owner), longChange, default));
+        await AssertRefused("centre.closed", source.Change(By(Owner), resume, default));
     }
 
     [Fact]
@@ -112,14 +112,14 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         var list = Grains.Recommendations(await Drafted(new(Owner, report, Invite: [], Publish: true)));
         WrittenRecommendation item = new(Number: null, tooLong, Service: null, "Kommunen");
 
-        await IsRefused(RecommendationRefusals.NoSuchNumber.Code, Write(item with { Number = 7 }));
-        await IsRefused("text.too_long", Write(item));
+        await AssertRefused(RecommendationRefusals.NoSuchNumber.Code, Write(item with { Number = 7 }));
+        await AssertRefused("text.too_long", Write(item));
         await Succeeds(Write(item with { Text = "Ring." }));
-        await IsRefused(RecommendationRefusals.NotAnswered.Code, See(tooLong));
-        await IsRefused(RecommendationRefusals.NoDate.Code, Answer(ServiceAnswer.WillDo, tooLong));
-        await IsRefused("text.too_long", Answer(ServiceAnswer.WillNot, tooLong));
+        await AssertRefused(RecommendationRefusals.NotAnswered.Code, See(tooLong));
+        await AssertRefused(RecommendationRefusals.NoDate.Code, Answer(ServiceAnswer.WillDo, tooLong));
+        await AssertRefused("text.too_long", Answer(ServiceAnswer.WillNot, tooLong));
         await Succeeds(Answer(ServiceAnswer.WillNot, "Nei."));
-        await IsRefused("text.too_long", See(tooLong));
+        await AssertRefused("text.too_long", See(tooLong));
 
         Task<Outcome<RecommendationsView>> Write(WrittenRecommendation written) =>
             list.Write(By(Owner), [written], default);
@@ -150,6 +150,6 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
 
     private static async Task Succeeds<T>(Task<Outcome<T>> call) => Assert.Null((await call).Refusal);
 
-    private static async Task IsRefused<T>(string code, Task<Outcome<T>> call) =>
+    private static async Task AssertRefused<T>(string code, Task<Outcome<T>> call) =>
         Assert.Equal(code, (await call).Refusal?.Code);
 }

@@ -16,10 +16,10 @@ public sealed partial class BringingAPostInOnce
     private static readonly object reason = new { reason = "Etter ønske" };
 
     /// <summary>The ids of all entries that a feed reader has seen.</summary>
-    private readonly HashSet<string> seen = [];
+    private readonly HashSet<string> _seen = [];
 
-    private string[] titles = ["Bål"];
-    private string? source;
+    private string[] _titles = ["Bål"];
+    private string? _source;
 
     private string Host => $"{Centre}.example";
 
@@ -27,7 +27,7 @@ public sealed partial class BringingAPostInOnce
 
     private async Task AssertNotStored(string name)
     {
-        var tables = await EveryTable.Contents(Gateway.Services.GetRequiredService<IDatabase>());
+        var tables = await EveryTable.ReadContents(Gateway.Services.GetRequiredService<IDatabase>());
         var texts = string.Concat(tables.Where(it => it.Item1 == "content").Select(it => it.Text));
         Assert.NotEmpty(texts);
         Assert.DoesNotContain(name, texts, StringComparison.Ordinal);
@@ -47,12 +47,12 @@ public sealed partial class BringingAPostInOnce
         {
             'S' => Poll(),
             'W' => Import(),
-            _ => Task.WhenAll(titles.Select(SendWithPicture)),
+            _ => Task.WhenAll(_titles.Select(SendWithPicture)),
         };
 
     private async Task Poll(bool held = false)
     {
-        var items = titles.Select(
+        var items = _titles.Select(
             (title, age) =>
                 GivenFeeds.Item(
                     title,
@@ -60,14 +60,17 @@ public sealed partial class BringingAPostInOnce
                     $"<link>{AddressOf(title)}</link><pubDate>{yesterday.AddDays(-10 - age):R}</pubDate>"
                 )
         );
-        source ??= await Registered(GivenFeeds.Rss(string.Concat(items), $"<link>https://{Host}/</link>"), held: held);
-        await Polled(source);
+        _source ??= await RegisterSource(
+            GivenFeeds.Rss(string.Concat(items), $"<link>https://{Host}/</link>"),
+            held: held
+        );
+        await PollSource(_source);
     }
 
     private async Task Import(string folder = "")
     {
         WordPressFile site = new(Host);
-        var uploads = Databases.Folder();
+        var uploads = Databases.CreateFolder();
         await File.WriteAllBytesAsync(Path.Combine(uploads, "forside.png"), Drawings.Png(8, 6));
         await File.WriteAllBytesAsync(Path.Combine(uploads, "galleri.png"), Drawings.Png(320, 6));
         await File.WriteAllBytesAsync(Path.Combine(uploads, "rapport.pdf"), Papers.Pdf("Rapport"));
@@ -76,7 +79,7 @@ public sealed partial class BringingAPostInOnce
         site.AddPicture("rapport.pdf", "");
         var there = $"https://{Host}/wp-content/uploads";
         var attachments = $"<img src=\"{there}/galleri.png\"> <a href=\"{there}/rapport.pdf\">Rapport</a>";
-        foreach (var title in titles)
+        foreach (var title in _titles)
         {
             var slug = SlugOf(title);
             var isRich = title == "Bål";
@@ -84,7 +87,7 @@ public sealed partial class BringingAPostInOnce
             site.Add(title, text, slug, tag: "friluft", leadPicture: isRich ? lead : null, path: $"{folder}/{slug}/");
         }
 
-        var file = site.Save(Databases.Folder());
+        var file = site.Save(Databases.CreateFolder());
         var report = await NetworkSilo.ImportWordPress(
             Gateway.Services,
             new(file, uploads, Centre),
@@ -151,7 +154,7 @@ public sealed partial class BringingAPostInOnce
     {
         Assert.Equal(expected, (await Entries()).Select(it => $"{it.GetProperty("title")}").Order());
         var feed = await Gateway.Public.Get($"/feeds/centres/{Centre}.json");
-        seen.UnionWith(feed.Items.Select(it => $"{it.GetProperty("id")}"));
+        _seen.UnionWith(feed.Items.Select(it => $"{it.GetProperty("id")}"));
     }
 
     private async Task AssertHasEveryPart(string path)

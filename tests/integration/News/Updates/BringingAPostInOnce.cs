@@ -12,11 +12,11 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [InlineData("SWM"), InlineData("SMW"), InlineData("WSM"), InlineData("WMS"), InlineData("MSW"), InlineData("MWS")]
     public async Task source_import_and_mirror_in_any_order_list_each_post_once_and_keep_staff_edits(string order)
     {
-        titles = ["Bål", "Trukket", "Slettet", "Redigert", "Senere"];
+        _titles = ["Bål", "Trukket", "Slettet", "Redigert", "Senere"];
         await Bring(order[0]);
         var first = await PathOf("Bål");
         await AssertLinkIsResolved(first);
-        await AssertListed([.. titles.Order()]);
+        await AssertListed([.. _titles.Order()]);
         await Editor.Patch(first, new { topics = (string[])["hope"] }, IfMatch.Any).IsStatus(200);
         await Withdraw("Trukket");
         await Erase("Slettet");
@@ -47,8 +47,8 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         await Bring('M');
         await AssertListed("Bål");
         await AssertHasEveryPart(first);
-        Assert.Equal(titles.Length, seen.Count);
-        Assert.Equal(titles.Length, (await Editor.Get($"/v1/updates?centre={Centre}")).Items.Count());
+        Assert.Equal(_titles.Length, _seen.Count);
+        Assert.Equal(_titles.Length, (await Editor.Get($"/v1/updates?centre={Centre}")).Items.Count());
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await Bring('W');
         var id = (await Send("Bål", "Navngitt")).Text("id");
-        using var staff = await Visitor.For(Gateway, Centre);
+        using var staff = await Visitor.SignInAt(Gateway, Centre);
         await staff.Open($"/desk/{Centre}/saker/{id}");
         staff.Shows("kom fra nettstedet deres");
         var tags = staff.Page.QuerySelector("input[value=friluft]")!.GetAttribute("name")!;
@@ -108,7 +108,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [Theory, InlineData(true), InlineData(false)]
     public async Task new_external_ids_neither_duplicate_posts_nor_republish_removed_ones(bool deletesFirst)
     {
-        titles = ["Bål", "Trukket", "Slettet"];
+        _titles = ["Bål", "Trukket", "Slettet"];
         await Bring('S');
         await Bring('M');
         await Withdraw("Trukket");
@@ -125,7 +125,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         await Editor.Delete($"{Posts}/Bål").IsStatus(204);
 
         await AssertListed("Bål");
-        Assert.Single(seen);
+        Assert.Single(_seen);
         Assert.True((await Editor.Get($"{Posts}/ny-3")).Json.GetProperty("locked").GetBoolean());
         Assert.Contains((await Editor.Get(Posts)).Items, it => it.GetProperty("externalId").ValueEquals("ny-1"));
     }
@@ -138,13 +138,13 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
                 Named($"{system}-1", "en", "Trukket", "Første sak.")
                     + Named($"{system}-2", "to", "Slettet", "Andre sak.")
             );
-        source = await Registered(FeedOf("gammel"));
-        await Polled(source);
+        _source = await RegisterSource(FeedOf("gammel"));
+        await PollSource(_source);
         await Withdraw("Trukket");
         await Erase("Slettet");
 
         Serve(FeedOf("ny"));
-        await Polled(source);
+        await PollSource(_source);
 
         await AssertListed();
     }
@@ -199,7 +199,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     public async Task a_key_without_the_publish_scope_cannot_rewrite_a_published_post()
     {
         await Bring('S');
-        var program = await Gateway.KeyFor(Centre, "editor", "updates.write");
+        var program = await Gateway.IssueKeyFor(Centre, "editor", "updates.write");
 
         var reply = await program.Put($"{Posts}/1", new { texts = Texts("Rettet"), originalUrl = AddressOf("Bål") });
 
@@ -233,11 +233,11 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [Theory, InlineData('S'), InlineData('W')]
     public async Task old_duplicates_are_merged_once_their_original_url_is_recorded(char way)
     {
-        titles = ["Bål", "Trukket", "Redigert"];
+        _titles = ["Bål", "Trukket", "Redigert"];
         await Bring(way);
         await Withdraw("Trukket");
         await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, IfMatch.Any).IsStatus(200);
-        foreach (var title in titles)
+        foreach (var title in _titles)
         {
             await Editor.Put($"{Posts}/{title}", new { texts = Texts(title) }).IsStatus(201);
         }
@@ -312,8 +312,8 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [Theory, InlineData("S"), InlineData("SW"), InlineData("SWM")]
     public async Task an_erasure_leaves_no_text_url_or_external_id_from_any_import_route(string ways)
     {
-        var name = Gateway.Name("navngitt");
-        titles = [name];
+        var name = Gateway.UniqueName("navngitt");
+        _titles = [name];
         foreach (var way in ways)
         {
             await Bring(way);
@@ -329,8 +329,8 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [Fact]
     public async Task a_correction_erases_a_name_from_merged_copies_and_their_urls_still_resolve()
     {
-        var name = Gateway.Name("Navngitt").ToUpperInvariant();
-        titles = [name];
+        var name = Gateway.UniqueName("Navngitt").ToUpperInvariant();
+        _titles = [name];
         await Bring('S');
         var first = await PathOf(name);
         await Bring('W');

@@ -12,7 +12,7 @@ public class FindingAnOldStory(RunningGateway gateway)
     [InlineData("to=2019-05-01T00:00:00Z", 0)]
     public async Task the_date_filter_matches_a_published_update_by_its_publication_date(string when, int found)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var id = new UpdateId($"upd-old{centre.Replace("-", "", StringComparison.Ordinal)}");
         var story = gateway.Services.GetRequiredService<IGrainFactory>().Update(id);
         var content = new UpdateContent([new("nb", "Gammelt", "")], [], [], []);
@@ -30,7 +30,7 @@ public class FindingAnOldStory(RunningGateway gateway)
     [Fact]
     public async Task the_date_filter_matches_a_draft_by_its_creation_date()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await RunningGateway.Draft(gateway.Operator, centre);
         Assert.Single((await gateway.Operator.Get($"/v1/updates?owner={centre}&from=2019-06-01T00:00:00Z")).Items);
         Assert.Empty((await gateway.Operator.Get($"/v1/updates?owner={centre}&to=2019-06-01T00:00:00Z")).Items);

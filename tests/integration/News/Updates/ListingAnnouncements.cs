@@ -12,12 +12,12 @@ public class ListingAnnouncements(RunningGateway gateway)
 {
     [Theory, OnDatabases, Trait("Size", "rest")]
     public Task many_activity_announcements_do_not_push_a_story_off_the_news_pages(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var network = await SmallNetwork.Start(on);
+            var network = await SmallNetwork.Start(host);
             var owner = network.Centre;
-            var title = on.Name("Nytt kjøkken");
-            var story = await on.Operator.Post(
+            var title = host.UniqueName("Nytt kjøkken");
+            var story = await host.Operator.Post(
                 "/v1/updates",
                 ExampleItems.Update(
                     owner,
@@ -30,9 +30,9 @@ public class ListingAnnouncements(RunningGateway gateway)
             );
             var year = story.IsStatus(201).Text("published")[..4];
             var dinners = await Task.WhenAll(
-                Enumerable.Range(0, 21).Select(_ => Dinner(on, owner, network: network.Id))
+                Enumerable.Range(0, 21).Select(_ => AnnounceDinner(host, owner, network: network.Id))
             );
-            using var reader = await Visitor.For(on, owner);
+            using var reader = await Visitor.SignInAt(host, owner);
             string[] pages =
             [
                 "/",
@@ -56,38 +56,38 @@ public class ListingAnnouncements(RunningGateway gateway)
 
             await reader.Open($"/nyheter?senter={owner}");
             Assert.Null(reader.Page.QuerySelector("a[rel=next]"));
-            Assert.Equal(22, (await on.Public.Get($"/v1/feeds/centres/{owner}?limit=50")).Items.Count());
+            Assert.Equal(22, (await host.Public.Get($"/v1/feeds/centres/{owner}?limit=50")).Items.Count());
         });
 
     [Theory, OnDatabases]
     public Task news_outputs_reference_an_activity_only_while_the_activity_is_listed(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var owner = await on.Centre();
-            var (activity, update) = await Dinner(on, owner);
+            var owner = await host.CreateCentre();
+            var (activity, update) = await AnnounceDinner(host, owner);
             var outputs = Outputs(owner, update);
-            Assert.Equal(activity, (await on.Public.Get($"/v1/updates/{update}")).Text("activity"));
-            Assert.Equal(outputs, await Naming(activity, on.Public, outputs));
+            Assert.Equal(activity, (await host.Public.Get($"/v1/updates/{update}")).Text("activity"));
+            Assert.Equal(outputs, await Naming(activity, host.Public, outputs));
 
-            await Unlist(on, activity, update);
-            Assert.Empty(await Naming(activity, on.Public, outputs));
-            Assert.Empty(await Naming(activity, on.Operator, outputs));
+            await Unlist(host, activity, update);
+            Assert.Empty(await Naming(activity, host.Public, outputs));
+            Assert.Empty(await Naming(activity, host.Operator, outputs));
 
-            await on.Operator.Patch($"/v1/activities/{activity}", new { listed = true }, IfMatch.Any).IsStatus(200);
-            outputs = Outputs(owner, await Delivered(on, ActivityAnnouncement.IdFor(new(activity), 1).Value));
-            Assert.Equal(outputs, await Naming(activity, on.Public, outputs));
+            await host.Operator.Patch($"/v1/activities/{activity}", new { listed = true }, IfMatch.Any).IsStatus(200);
+            outputs = Outputs(owner, await WaitForUpdate(host, ActivityAnnouncement.IdFor(new(activity), 1).Value));
+            Assert.Equal(outputs, await Naming(activity, host.Public, outputs));
         });
 
     [Theory, OnDatabases]
     public Task news_outputs_reference_a_joint_text_and_the_news_page_lists_its_announcement(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var owner = await on.Centre();
-            var (text, update) = await OpEd(on, owner, signer: owner);
+            var owner = await host.CreateCentre();
+            var (text, update) = await AnnounceOpEd(host, owner, signer: owner);
 
-            Assert.Equal(text, (await on.Public.Get($"/v1/updates/{update}")).Text("consultation"));
-            Assert.Equal(Outputs(owner, update), await Naming(text, on.Public, Outputs(owner, update)));
-            using var reader = await Visitor.For(on, owner);
+            Assert.Equal(text, (await host.Public.Get($"/v1/updates/{update}")).Text("consultation"));
+            Assert.Equal(Outputs(owner, update), await Naming(text, host.Public, Outputs(owner, update)));
+            using var reader = await Visitor.SignInAt(host, owner);
             await reader.Open($"/nyheter?senter={owner}");
             await reader.Follow("Kronikk: Ettervern");
             reader.Shows("fire uker");

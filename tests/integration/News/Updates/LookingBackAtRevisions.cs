@@ -52,9 +52,9 @@ public class LookingBackAtRevisions(RunningGateway gateway)
 
     private async Task<string> Revised(int times)
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
-        var reply = await RunningGateway.Published(editor, centre);
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        var reply = await RunningGateway.PublishUpdate(editor, centre);
         var path = $"/v1/updates/{reply.Text("id")}";
         for (var i = 1; i <= times; i++)
         {

@@ -13,16 +13,16 @@ namespace NetworkBackend.Tests.Updates;
 [Trait("Size", "rest")]
 public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 {
-    private string centre = "";
-    private Client program = null!;
+    private string _centre = "";
+    private Client _program = null!;
 
-    private string Posts => $"/v1/external-updates/{centre}";
+    private string Posts => $"/v1/external-updates/{_centre}";
 
     public async Task InitializeAsync()
     {
-        centre = await gateway.Centre();
-        program = await gateway.KeyFor(
-            centre,
+        _centre = await gateway.CreateCentre();
+        _program = await gateway.IssueKeyFor(
+            _centre,
             "editor",
             "updates.write",
             "updates.publish",
@@ -36,7 +36,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_mirrored_post_is_created_once_and_can_be_corrected_deleted_and_reinstated()
     {
-        await RunningGateway.Published(program, centre, "I dag");
+        await RunningGateway.PublishUpdate(_program, _centre, "I dag");
         var first = await Task.WhenAll(Send("Tur"), Send("Tur"), Send("Tur"));
         Assert.Equal(["created", "unchanged", "unchanged"], first.Select(it => it.Text("result")).Order());
         Assert.Equal(first[0].Tag, (await Send("Tur", date: "2022-01-01")).Tag);
@@ -45,13 +45,13 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
         Assert.Equal("changed", (await Send("Lang tur")).Text("result"));
         Assert.Equal(["I dag", "Lang tur"], await Titles());
-        await program.Delete($"{Posts}/17").IsStatus(204);
-        await program.Delete($"{Posts}/17").IsStatus(204);
+        await _program.Delete($"{Posts}/17").IsStatus(204);
+        await _program.Delete($"{Posts}/17").IsStatus(204);
         Assert.Equal(["I dag"], await Titles());
 
         await Send("Kort tur");
         Assert.Equal(["I dag", "Kort tur"], await Titles());
-        var item = (await gateway.Public.Get($"/feeds/centres/{centre}.json")).Items.Last();
+        var item = (await gateway.Public.Get($"/feeds/centres/{_centre}.json")).Items.Last();
         Assert.Equal("https://senteret.example/17", item.GetProperty("external_url").GetString());
     }
 
@@ -69,7 +69,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         var update = (await Send("Tur")).Header("Location")!;
         if (isDeletedFirst)
         {
-            await program.Delete($"{Posts}/17");
+            await _program.Delete($"{Posts}/17");
         }
 
         var acted = await (
@@ -83,7 +83,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
         var again = await Send("Lang tur").IsStatus(200);
         Assert.Equal(("ignored", acted.Tag), (again.Text("result"), again.Tag));
-        await program.Delete($"{Posts}/17");
+        await _program.Delete($"{Posts}/17");
         await Send("Tur");
         Assert.Empty(await Titles());
     }
@@ -93,7 +93,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     {
         const string slug = "møt-navngitt-nordmann";
         await Send("Først", slug);
-        await program.Put(
+        await _program.Put(
             $"{Posts}/{slug}",
             new
             {
@@ -104,14 +104,14 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         );
         var reverted = await Send("Først", slug);
         Assert.Equal("ignored", reverted.Text("result"));
-        Assert.Equal(slug, Assert.Single((await program.Get(Posts)).Items).GetProperty("externalId").GetString());
+        Assert.Equal(slug, Assert.Single((await _program.Get(Posts)).Items).GetProperty("externalId").GetString());
 
-        await program
+        await _program
             .Post($"/v1/updates/{reverted.Text("id")}/redactions", new { revision = 2, reason = "Etter ønske" })
             .IsStatus(200);
         await Send("Så", slug);
 
-        var tables = await EveryTable.Contents(gateway.Services.GetRequiredService<IDatabase>());
+        var tables = await EveryTable.ReadContents(gateway.Services.GetRequiredService<IDatabase>());
         Assert.DoesNotContain(tables, it => it.Item2.Contains("navngitt-nordmann", StringComparison.Ordinal));
     }
 
@@ -133,12 +133,14 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task mirrored_new_content_needs_consent_again_and_does_not_reinvite_a_removed_centre()
     {
-        string[] inviteCentres = [await gateway.Centre(), await gateway.Centre()];
-        var update = (await program.Put($"{Posts}/17", new { texts = Texts("Tur"), inviteCentres })).Header("Location");
+        string[] inviteCentres = [await gateway.CreateCentre(), await gateway.CreateCentre()];
+        var update = (await _program.Put($"{Posts}/17", new { texts = Texts("Tur"), inviteCentres })).Header(
+            "Location"
+        );
         await gateway.Operator.Post($"{update}/consents/{inviteCentres[0]}", new { answer = "accept" }).IsStatus(200);
         await gateway.Operator.Delete($"{update}/consents/{inviteCentres[1]}");
 
-        var changed = await program.Put(
+        var changed = await _program.Put(
             $"{Posts}/17",
             new
             {
@@ -157,9 +159,9 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_reinstated_post_omits_a_centre_and_a_network_removed_in_the_meantime()
     {
-        var other = await gateway.Centre();
-        var network = await gateway.Network();
-        var members = new[] { new { member = centre, role = "member" } };
+        var other = await gateway.CreateCentre();
+        var network = await gateway.CreateNetwork();
+        var members = new[] { new { member = _centre, role = "member" } };
         await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members }).IsStatus(200);
         var post = new
         {
@@ -167,18 +169,18 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
             inviteCentres = new[] { other },
             networks = new[] { network },
         };
-        var id = (await program.Put($"{Posts}/17", post)).Text("id");
-        var consent = $"/v1/updates/{id}/consents/{other}";
-        await gateway.Operator.Post(consent, new { answer = "accept" });
-        await program.Delete($"{Posts}/17");
+        var id = (await _program.Put($"{Posts}/17", post)).Text("id");
+        var consentPath = $"/v1/updates/{id}/consents/{other}";
+        await gateway.Operator.Post(consentPath, new { answer = "accept" });
+        await _program.Delete($"{Posts}/17");
 
-        await gateway.Operator.Post(consent, new { answer = "withdraw" }).IsStatus(200);
-        await gateway.Operator.Post(consent, new { answer = "accept" }).IsProblem(409, "update.is_withdrawn");
+        await gateway.Operator.Post(consentPath, new { answer = "withdraw" }).IsStatus(200);
+        await gateway.Operator.Post(consentPath, new { answer = "accept" }).IsProblem(409, "update.is_withdrawn");
         await gateway
             .Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" })
             .IsStatus(204);
         Assert.Empty(await Titles());
-        await program.Put($"{Posts}/17", post);
+        await _program.Put($"{Posts}/17", post);
 
         Assert.Equal(["Tur"], await Titles());
         Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{other}")).Items);
@@ -202,11 +204,11 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         {
             var encoded = Uri.EscapeDataString(id);
             await Send("Tur", encoded).IsStatus(201);
-            Assert.Equal(id, (await program.Get($"{Posts}/{encoded}")).Text("externalId"));
-            await program.Delete($"{Posts}/{encoded}").IsStatus(204);
+            Assert.Equal(id, (await _program.Get($"{Posts}/{encoded}")).Text("externalId"));
+            await _program.Delete($"{Posts}/{encoded}").IsStatus(204);
         }
 
-        var listed = (await program.Get(Posts)).Items.Select(it => it.GetProperty("externalId").GetString());
+        var listed = (await _program.Get(Posts)).Items.Select(it => it.GetProperty("externalId").GetString());
         Assert.Equal(ids.Order(), listed.Order());
         await Send("Tur", "%20").IsProblem(422, "update.external_id");
     }
@@ -224,14 +226,14 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     public async Task a_mirror_without_the_publish_scope_gets_403_and_can_only_save_drafts()
     {
         await Send("Tur");
-        await program.Delete($"{Posts}/17");
-        program = await gateway.KeyFor(centre, "editor", "updates.write");
+        await _program.Delete($"{Posts}/17");
+        _program = await gateway.IssueKeyFor(_centre, "editor", "updates.write");
 
         await Send("Tur").IsProblem(403, "update.publish_out_of_scope");
         await Send("Ny", "18").IsProblem(403, "update.publish_out_of_scope");
         Assert.Equal(
             "draft",
-            (await program.Put($"{Posts}/18", new { texts = Texts("Ny"), publish = false })).Text("state")
+            (await _program.Put($"{Posts}/18", new { texts = Texts("Ny"), publish = false })).Text("state")
         );
         await Send("Ny", "18").IsProblem(403, "update.publish_out_of_scope");
     }
@@ -245,13 +247,13 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal([200, 201], both.Select(it => it.Status).Order());
         Assert.Equal(both[0].Text("id"), (await Upload()).IsStatus(200).Text("id"));
 
-        await program.Delete(both.Single(it => it.Status == 201).Header("Location")!).IsStatus(204);
+        await _program.Delete(both.Single(it => it.Status == 201).Header("Location")!).IsStatus(204);
         await Upload().IsProblem(410, $"{kind}.erased");
 
         Task<Reply> Upload() =>
-            program.Send(
+            _program.Send(
                 "POST",
-                $"/v1/{kind}s?owner={centre}&{query}&externalId=https://senteret.example/a",
+                $"/v1/{kind}s?owner={_centre}&{query}&externalId=https://senteret.example/a",
                 new ByteArrayContent(kind == "file" ? Papers.Pdf("Hei") : Drawings.Png(8, 6)),
                 ("Content-Type", "application/octet-stream")
             );
@@ -260,9 +262,9 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_mirror_corrects_caption_and_byline_but_cannot_restore_an_erased_caption()
     {
-        var uploaded = await program.Send(
+        var uploaded = await _program.Send(
             "POST",
-            $"/v1/pictures?owner={centre}&alt=Fjell",
+            $"/v1/pictures?owner={_centre}&alt=Fjell",
             new ByteArrayContent(Drawings.Png(8, 6)),
             ("Content-Type", "image/png")
         );
@@ -274,16 +276,16 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal("Ola", changed.Text("byline"));
         Assert.Equal("Navngitt på toppen", changed.Json.GetProperty("pictures")[0].GetProperty("caption").GetString());
 
-        await program.Delete($"/v1/pictures/{id}").IsStatus(204);
+        await _program.Delete($"/v1/pictures/{id}").IsStatus(204);
         await SendWith("Navngitt på toppen", "Ola").IsProblem(422, "update.no_such_picture");
         Assert.DoesNotContain(
             "Navngitt",
-            (await program.Get($"{Posts}/17")).IsStatus(200).Json.GetRawText(),
+            (await _program.Get($"{Posts}/17")).IsStatus(200).Json.GetRawText(),
             StringComparison.Ordinal
         );
 
         Task<Reply> SendWith(string caption, string byline) =>
-            program.Put(
+            _program.Put(
                 $"{Posts}/17",
                 new
                 {
@@ -297,8 +299,8 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task the_desk_accepts_an_original_date_and_url_and_the_date_is_fixed_after_publishing()
     {
-        await RunningGateway.Published(program, centre, "I dag");
-        using var editor = await Visitor.For(gateway, centre);
+        await RunningGateway.PublishUpdate(_program, _centre, "I dag");
+        using var editor = await Visitor.SignInAt(gateway, _centre);
         await editor.Follow("Skriv en sak");
         await editor.Press(
             "Publiser",
@@ -313,23 +315,23 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
             ("opprinnelig-adresse", "avisa.example/tur")
         );
         await editor.Press("Lagre endringen", ("tittel-nb", "Lang tur"));
-        var update = $"/v1/updates/{editor.CurrentId}";
+        var updatePath = $"/v1/updates/{editor.CurrentId}";
 
         Assert.Equal(["I dag", "Lang tur"], await Titles());
         await editor.Follow("Vis på nettstedet");
         Assert.Matches("(?s)mai.2021.*avisa.example", editor.Text);
-        await program
-            .Patch(update, new { originalDate = "2021-10-31T02:30" }, IfMatch.Any)
+        await _program
+            .Patch(updatePath, new { originalDate = "2021-10-31T02:30" }, IfMatch.Any)
             .IsProblem(409, "update.original_date_fixed");
-        await program
-            .Patch(update, new { originalUrl = "javascript:x" }, IfMatch.Any)
+        await _program
+            .Patch(updatePath, new { originalUrl = "javascript:x" }, IfMatch.Any)
             .IsProblem(422, "update.original_url");
     }
 
     private static object[] Texts(string title) => ExampleItems.InBokmal(title, "Tekst.");
 
     private Task<Reply> Send(string title, string id = "17", string date = "2021-05-17") =>
-        program.Put(
+        _program.Put(
             $"{Posts}/{id}",
             new
             {
@@ -340,7 +342,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         );
 
     private async Task<IEnumerable<string?>> Titles() =>
-        (await gateway.Public.Get($"/v1/feeds/centres/{centre}")).Items.Select(it =>
+        (await gateway.Public.Get($"/v1/feeds/centres/{_centre}")).Items.Select(it =>
             it.GetProperty("title").GetString()
         );
 }

@@ -6,8 +6,8 @@ public class PostingInANetwork(RunningGateway gateway)
     [Fact]
     public async Task only_members_of_a_network_can_post_in_the_network()
     {
-        var (network, centre) = (await gateway.Network(), await gateway.Centre());
-        var editor = await gateway.KeyFor(centre, "editor");
+        var (network, centre) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         await editor.Post("/v1/updates", In(network, centre)).IsProblem(403, "update.not_a_member");
 
         await Join(network, centre);
@@ -23,8 +23,8 @@ public class PostingInANetwork(RunningGateway gateway)
     [Fact]
     public async Task a_closed_network_refuses_new_updates_and_the_publication_of_earlier_drafts()
     {
-        var (network, centre) = (await gateway.Network(), await gateway.Centre());
-        var editor = await gateway.KeyFor(centre, "editor");
+        var (network, centre) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         await Join(network, centre);
         var draft = await editor.Post("/v1/updates", In(network, centre));
 

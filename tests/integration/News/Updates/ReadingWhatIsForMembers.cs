@@ -6,10 +6,10 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task outsiders_see_no_trace_of_a_members_only_update()
     {
-        var (network, owner) = (await gateway.Network(), await gateway.Centre());
+        var (network, owner) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         var (editor, stranger) = (
-            await gateway.KeyFor(owner, "editor"),
-            await gateway.KeyFor(await gateway.Centre(), "leader")
+            await gateway.IssueKeyFor(owner, "editor"),
+            await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader")
         );
         await Join(network, owner);
         await Publish(editor, For(network, owner, "public"));
@@ -29,48 +29,55 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         ];
         var before = await Seen(pages, gateway.Public, stranger);
 
-        var there = $"/v1/updates/{(await Publish(editor, For(network, owner, "members"))).Text("id")}";
-        var mine = await editor.Get(there);
+        var path = $"/v1/updates/{(await Publish(editor, For(network, owner, "members"))).Text("id")}";
+        var mine = await editor.Get(path);
 
         Assert.Equal(before, await Seen(pages, gateway.Public, stranger));
-        foreach (var who in new[] { gateway.Public, stranger })
+        foreach (var client in new[] { gateway.Public, stranger })
         {
-            foreach (var address in new[] { there, $"{there}/revisions", $"{there}/revisions/1" })
+            foreach (var address in new[] { path, $"{path}/revisions", $"{path}/revisions/1" })
             {
-                await who.Get(address).IsProblem(404, "update.not_found");
-                await who.Get(address, ("If-None-Match", mine.Tag!)).IsProblem(404, "update.not_found");
-                await who.Get(address, ("If-None-Match", "*")).IsProblem(404, "update.not_found");
+                await client.Get(address).IsProblem(404, "update.not_found");
+                await client.Get(address, ("If-None-Match", mine.Tag!)).IsProblem(404, "update.not_found");
+                await client.Get(address, ("If-None-Match", "*")).IsProblem(404, "update.not_found");
             }
 
-            await who.Get($"/v1/feeds/networks/{network}/members").IsProblem(404, "feed.not_found");
+            await client.Get($"/v1/feeds/networks/{network}/members").IsProblem(404, "feed.not_found");
         }
 
         await stranger
-            .Patch(there, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!))
+            .Patch(path, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!))
             .IsProblem(404, "update.not_found");
         await stranger
-            .Post($"{there}/withdraw", new { reason = "r" }, ("If-Match", "\"99\""))
+            .Post($"{path}/withdraw", new { reason = "r" }, ("If-Match", "\"99\""))
             .IsProblem(404, "update.not_found");
-        await stranger.Post($"{there}/consents/{owner}", new { answer = "accept" }).IsProblem(404, "update.not_found");
+        await stranger.Post($"{path}/consents/{owner}", new { answer = "accept" }).IsProblem(404, "update.not_found");
     }
 
     [Fact]
     public async Task a_member_reads_members_only_updates_and_gets_404_after_leaving_the_network()
     {
-        var (network, owner, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Member());
-        var (editor, reader) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(member, "reader"));
+        var (network, owner, member) = (
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateMember()
+        );
+        var (editor, reader) = (
+            await gateway.IssueKeyFor(owner, "editor"),
+            await gateway.IssueKeyFor(member, "reader")
+        );
         await Join(network, owner);
         await Join(network, member);
         var id = (await Publish(editor, For(network, owner, "members"))).Text("id");
-        var (there, feed) = ($"/v1/updates/{id}", $"/v1/feeds/networks/{network}/members");
+        var (path, feed) = ($"/v1/updates/{id}", $"/v1/feeds/networks/{network}/members");
 
-        var seen = await reader.Get(there);
+        var seen = await reader.Get(path);
         Assert.Equal(
             (200, "members", "no-cache, private"),
             (seen.Status, seen.Text("audience"), seen.Header("Cache-Control"))
         );
-        Assert.Equal(304, (await reader.Get(there, ("If-None-Match", seen.Tag!))).Status);
-        Assert.Equal(200, (await reader.Get($"{there}/revisions/1")).Status);
+        Assert.Equal(304, (await reader.Get(path, ("If-None-Match", seen.Tag!))).Status);
+        Assert.Equal(200, (await reader.Get($"{path}/revisions/1")).Status);
         Assert.Equal(
             [id],
             (await reader.Get($"/v1/updates?network={network}")).Items.Select(it => it.GetProperty("id").GetString())
@@ -78,10 +85,10 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         Assert.Contains($"networks/{network}/members", await Feeds(reader));
         var page = await reader.Get(feed);
         Assert.Equal([id], page.Items.Select(it => it.GetProperty("update").GetString()));
-        await reader.Post($"{there}/publish", null, ("If-Match", seen.Tag!)).IsProblem(403, "update.not_owner");
+        await reader.Post($"{path}/publish", null, ("If-Match", seen.Tag!)).IsProblem(403, "update.not_owner");
 
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null)).Status);
-        await reader.Get(there, ("If-None-Match", seen.Tag!)).IsProblem(404, "update.not_found");
+        await reader.Get(path, ("If-None-Match", seen.Tag!)).IsProblem(404, "update.not_found");
         await reader.Get(feed, ("If-None-Match", page.Tag!)).IsProblem(404, "feed.not_found");
         Assert.Empty((await reader.Get($"/v1/updates?network={network}")).Items);
         Assert.DoesNotContain($"networks/{network}/members", await Feeds(reader));
@@ -103,14 +110,18 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task an_invited_centre_outside_the_network_can_read_a_members_only_update()
     {
-        var (network, owner, asked) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
+        var (network, owner, asked) = (
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         await Join(network, owner);
-        var there =
-            $"/v1/updates/{(await Publish(await gateway.KeyFor(owner, "editor"), For(network, owner, "members", asked))).Text("id")}";
-        var invited = await gateway.KeyFor(asked, "editor");
+        var path =
+            $"/v1/updates/{(await Publish(await gateway.IssueKeyFor(owner, "editor"), For(network, owner, "members", asked))).Text("id")}";
+        var invited = await gateway.IssueKeyFor(asked, "editor");
 
-        Assert.Equal(200, (await invited.Get(there)).Status);
-        Assert.Equal(200, (await invited.Post($"{there}/consents/{asked}", new { answer = "accept" })).Status);
+        Assert.Equal(200, (await invited.Get(path)).Status);
+        Assert.Equal(200, (await invited.Post($"{path}/consents/{asked}", new { answer = "accept" })).Status);
         Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{asked}")).Items);
         Assert.Single((await invited.Get($"/v1/updates?centre={asked}")).Items);
     }
@@ -118,21 +129,28 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task a_withdrawn_members_only_update_gives_410_to_members_and_404_to_the_public()
     {
-        var (network, owner, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
-        var (editor, reader) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(member, "reader"));
+        var (network, owner, member) = (
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
+        var (editor, reader) = (
+            await gateway.IssueKeyFor(owner, "editor"),
+            await gateway.IssueKeyFor(member, "reader")
+        );
         await Join(network, owner);
         await Join(network, member);
         var published = await Publish(editor, For(network, owner, "members"));
-        var there = $"/v1/updates/{published.Text("id")}";
+        var path = $"/v1/updates/{published.Text("id")}";
         var changes = (await gateway.Public.Get("/v1/changes?limit=100")).Said();
 
         Assert.Equal(
             200,
-            (await editor.Post($"{there}/withdraw", new { reason = "Feil dato" }, ("If-Match", published.Tag!))).Status
+            (await editor.Post($"{path}/withdraw", new { reason = "Feil dato" }, ("If-Match", published.Tag!))).Status
         );
 
-        await reader.Get(there).IsProblem(410, "update.withdrawn");
-        await gateway.Public.Get(there).IsProblem(404, "update.not_found");
+        await reader.Get(path).IsProblem(410, "update.withdrawn");
+        await gateway.Public.Get(path).IsProblem(404, "update.not_found");
         Assert.Empty((await reader.Get($"/v1/feeds/networks/{network}/members")).Items);
         Assert.Equal(changes, (await gateway.Public.Get("/v1/changes?limit=100")).Said());
     }
@@ -141,12 +159,12 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     public async Task a_members_only_update_needs_a_network_and_its_audience_is_fixed_after_an_invitation()
     {
         var (network, other, owner, asked) = (
-            await gateway.Network(),
-            await gateway.Network(),
-            await gateway.Centre(),
-            await gateway.Centre()
+            await gateway.CreateNetwork(),
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
         );
-        var editor = await gateway.KeyFor(owner, "editor");
+        var editor = await gateway.IssueKeyFor(owner, "editor");
         await Join(network, owner);
         await Join(other, owner);
         await editor
@@ -154,30 +172,30 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
             .IsProblem(422, "update.members_of_nothing");
 
         var draft = await editor.Post("/v1/updates", For(network, owner, "members"));
-        var there = $"/v1/updates/{draft.Text("id")}";
-        var open = await editor.Patch(there, new { audience = "public" }, ("If-Match", draft.Tag!));
+        var path = $"/v1/updates/{draft.Text("id")}";
+        var open = await editor.Patch(path, new { audience = "public" }, ("If-Match", draft.Tag!));
         Assert.Equal("public", open.Text("audience"));
         var shut = await editor.Patch(
-            there,
+            path,
             new { audience = "members", networks = new[] { network, other } },
             ("If-Match", open.Tag!)
         );
         await editor
-            .Patch(there, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!))
+            .Patch(path, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!))
             .IsProblem(422, "update.members_of_nothing");
-        var inviting = await editor.Patch(there, new { inviteCentres = new[] { asked } }, ("If-Match", shut.Tag!));
+        var inviting = await editor.Patch(path, new { inviteCentres = new[] { asked } }, ("If-Match", shut.Tag!));
         await editor
-            .Patch(there, new { audience = "public" }, ("If-Match", inviting.Tag!))
+            .Patch(path, new { audience = "public" }, ("If-Match", inviting.Tag!))
             .IsProblem(409, "update.audience_fixed");
-        var published = await editor.Post($"{there}/publish", null, ("If-Match", inviting.Tag!));
+        var published = await editor.Post($"{path}/publish", null, ("If-Match", inviting.Tag!));
         await editor
-            .Patch(there, new { audience = "public" }, ("If-Match", published.Tag!))
+            .Patch(path, new { audience = "public" }, ("If-Match", published.Tag!))
             .IsProblem(409, "update.audience_fixed");
-        var fewer = await editor.Patch(there, new { networks = new[] { other } }, ("If-Match", published.Tag!));
+        var fewer = await editor.Patch(path, new { networks = new[] { other } }, ("If-Match", published.Tag!));
         Assert.Equal(200, fewer.Status);
         Assert.Empty((await editor.Get($"/v1/feeds/networks/{network}/members")).Items);
         await editor
-            .Patch(there, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!))
+            .Patch(path, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!))
             .IsProblem(409, "update.audience_fixed");
     }
 

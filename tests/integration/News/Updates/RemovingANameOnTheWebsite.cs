@@ -17,8 +17,8 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
 {
     private const string Anonymous = "deltakeren";
 
-    private readonly string name = $"gunnvor{Guid.NewGuid():N}"[..19];
-    private string? source;
+    private readonly string _name = $"gunnvor{Guid.NewGuid():N}"[..19];
+    private string? _source;
 
     [Theory]
     [
@@ -30,19 +30,19 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     ]
     public async Task the_revision_with_a_removed_name_is_private_and_staff_can_find_and_erase_the_name(string way)
     {
-        await Post(way, name);
-        var path = $"/v1/updates/{Assert.Single(await Listed())}";
+        await Post(way, _name);
+        var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
         await Post(way, Anonymous);
 
         var revisions = await Gateway.Public.Get($"{path}/revisions");
         Assert.Equal(2, Assert.Single(revisions.Items).GetProperty("number").GetInt32());
         await Gateway.Public.Get($"{path}/revisions/1").IsProblem(404, "update.no_revision");
         Assert.DoesNotContain(
-            name,
+            _name,
             await Read(Gateway.Public, path, $"{path}/revisions/2", $"/feeds/centres/{Centre}.atom"),
             StringComparison.Ordinal
         );
-        Assert.Contains(name, await Read(Editor, $"{path}/revisions/1"), StringComparison.Ordinal);
+        Assert.Contains(_name, await Read(Editor, $"{path}/revisions/1"), StringComparison.Ordinal);
 
         using var staff = await FindEarlierVersion();
         staff.Shows("ikke offentlige");
@@ -56,13 +56,13 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     [InlineData("source"), InlineData("mirror")]
     public async Task after_an_erasure_corrections_arrive_but_the_name_does_not_return(string way)
     {
-        await Post(way, name);
+        await Post(way, _name);
         await Post(way, Anonymous);
-        var path = $"/v1/updates/{Assert.Single(await Listed())}";
+        var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
         using var staff = await FindEarlierVersion();
         await staff.Press("Slett alle for godt");
 
-        await Post(way, name);
+        await Post(way, _name);
         await AssertErased(staff);
         await Post(way, "gjesten");
         Assert.Contains("gjesten", await Read(Gateway.Public, path), StringComparison.Ordinal);
@@ -72,8 +72,8 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     [InlineData(false), InlineData(true)]
     public async Task a_name_only_in_an_earlier_version_of_a_held_draft_is_found_and_erased(bool isPublished)
     {
-        source = await Registered(Feed(""), held: true);
-        await Post("source", name);
+        _source = await RegisterSource(Feed(""), held: true);
+        await Post("source", _name);
         await Post("source", Anonymous);
         if (isPublished)
         {
@@ -94,13 +94,13 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     [Fact]
     public async Task correcting_the_link_after_the_title_removes_the_name_from_public_outputs()
     {
-        await Post("title and link", name);
-        await Poll(Named("1", $"veien-{name}", $"Veien tilbake for {Anonymous}", Story));
+        await Post("title and link", _name);
+        await Poll(Named("1", $"veien-{_name}", $"Veien tilbake for {Anonymous}", Story));
         await Post("title and link", Anonymous);
 
-        var path = $"/v1/updates/{Assert.Single(await Listed())}";
+        var path = $"/v1/updates/{Assert.Single(await ReadFeedUpdateIds())}";
         Assert.DoesNotContain(
-            name,
+            _name,
             await Read(Gateway.Public, path, $"/feeds/centres/{Centre}.atom"),
             StringComparison.Ordinal
         );
@@ -112,36 +112,38 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     [Fact]
     public async Task a_co_publisher_does_not_find_the_owners_earlier_texts()
     {
-        var partner = await Gateway.Centre();
-        await Post("mirror", name);
+        var partner = await Gateway.CreateCentre();
+        await Post("mirror", _name);
         var post = new { texts = Texts(Anonymous), inviteCentres = new[] { partner } };
         var id = (await Editor.Put($"/v1/external-updates/{Centre}/1", post)).IsStatus(200).Text("id");
-        var key = await Gateway.KeyFor(partner, "editor");
+        var key = await Gateway.IssueKeyFor(partner, "editor");
         await key.Post($"/v1/updates/{id}/consents/{partner}", new { answer = "accept" }, IfMatch.Any).IsStatus(200);
-        using var staff = await Visitor.For(Gateway, partner);
+        using var staff = await Visitor.SignInAt(Gateway, partner);
 
         await staff.Open($"/desk/{partner}/saker?sok={Anonymous}");
         staff.Shows("Veien tilbake");
-        await staff.Open($"/desk/{partner}/saker?sok={name}");
+        await staff.Open($"/desk/{partner}/saker?sok={_name}");
         staff.Shows("Vi fant ingen saker");
     }
 
     [Fact]
     public async Task a_removed_name_disappears_from_an_earlier_export_and_a_feed_archive()
     {
-        await Post("mirror", name);
-        await Task.WhenAll(Enumerable.Range(0, 100).Select(it => RunningGateway.Published(Editor, Centre, $"Nr {it}")));
-        var archive = $"/feeds/centres/{Centre}/archives/1-0.atom";
-        var parts = (await Paged("/v1/export?limit=100", "next")).Where(it =>
+        await Post("mirror", _name);
+        await Task.WhenAll(
+            Enumerable.Range(0, 100).Select(it => RunningGateway.PublishUpdate(Editor, Centre, $"Nr {it}"))
+        );
+        var archivePath = $"/feeds/centres/{Centre}/archives/1-0.atom";
+        var parts = (await ReadAllPages("/v1/export?limit=100", "next")).Where(it =>
             it.GetProperty("type").ValueEquals("update")
         );
         string[] export = [.. parts.Select(it => it.GetProperty("address").GetString()!)];
-        Assert.Contains(name, await Read(Gateway.Public, archive), StringComparison.Ordinal);
-        Assert.Contains(name, await Read(Gateway.Public, export), StringComparison.Ordinal);
+        Assert.Contains(_name, await Read(Gateway.Public, archivePath), StringComparison.Ordinal);
+        Assert.Contains(_name, await Read(Gateway.Public, export), StringComparison.Ordinal);
 
         await Post("mirror", Centre);
 
-        Assert.DoesNotContain(name, await Read(Gateway.Public, [archive, .. export]), StringComparison.Ordinal);
+        Assert.DoesNotContain(_name, await Read(Gateway.Public, [archivePath, .. export]), StringComparison.Ordinal);
         Assert.Contains(StoryOf(Centre), await Read(Gateway.Public, export), StringComparison.Ordinal);
         Assert.Contains(
             StoryOf(Centre),
@@ -174,8 +176,8 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     private async Task Poll(string item)
     {
         Serve(Feed(item));
-        source ??= await Registered(feed: null);
-        await Polled(source);
+        _source ??= await RegisterSource(feed: null);
+        await PollSource(_source);
     }
 
     private async Task Import(string text)
@@ -184,7 +186,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         site.Add("Veien tilbake", text, "veien");
         await NetworkSilo.ImportWordPress(
             Gateway.Services,
-            new(site.Save(Databases.Folder()), null, Centre),
+            new(site.Save(Databases.CreateFolder()), null, Centre),
             (_, _) => { },
             default
         );
@@ -193,12 +195,12 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     private async Task Search(Visitor staff)
     {
         await staff.Open($"/desk/{Centre}/saker");
-        await staff.Press("Søk", ("sok", name));
+        await staff.Press("Søk", ("sok", _name));
     }
 
     private async Task<Visitor> FindEarlierVersion()
     {
-        var staff = await Visitor.For(Gateway, Centre);
+        var staff = await Visitor.SignInAt(Gateway, Centre);
         await Search(staff);
         staff.Shows("Funnet i en tidligere versjon");
         await staff.Open(staff.Page.QuerySelector("ul.found a")!.GetAttribute("href")!);
@@ -209,7 +211,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     {
         await Search(staff);
         staff.Shows("Vi fant ingen saker");
-        var tables = await EveryTable.Contents(Gateway.Services.GetRequiredService<IDatabase>());
-        Assert.Empty(tables.Where(it => it.Text.Contains(name, StringComparison.Ordinal)).Select(it => it.Item1));
+        var tables = await EveryTable.ReadContents(Gateway.Services.GetRequiredService<IDatabase>());
+        Assert.Empty(tables.Where(it => it.Text.Contains(_name, StringComparison.Ordinal)).Select(it => it.Item1));
     }
 }

@@ -8,27 +8,27 @@ public class SchedulingAPublication(RunningGateway gateway)
     [Fact]
     public async Task the_owner_can_read_move_and_clear_the_scheduled_time()
     {
-        var owner = await gateway.Centre();
-        var editor = await gateway.KeyFor(owner, "editor");
+        var owner = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(owner, "editor");
         var draft = await editor.Post("/v1/updates", Later(owner, "2099-07-01T09:00"));
-        var there = $"/v1/updates/{draft.Text("id")}";
+        var path = $"/v1/updates/{draft.Text("id")}";
         Assert.Equal((201, "2099-07-01T07:00:00+00:00"), (draft.Status, draft.Text("publishAt")));
 
         var moved = await editor.Put(
-            $"{there}/schedule",
+            $"{path}/schedule",
             new { publishAt = "2099-12-01T09:00:00+05:00" },
             ("If-Match", draft.Tag!)
         );
         Assert.Equal("2099-12-01T04:00:00+00:00", moved.Text("publishAt"));
         await editor
-            .Put($"{there}/schedule", new { publishAt = "2099-12-02T09:00" })
+            .Put($"{path}/schedule", new { publishAt = "2099-12-02T09:00" })
             .IsProblem(428, "precondition.required");
         Assert.Equal(
             "2099-12-01T04:00:00+00:00",
             Assert.Single((await editor.Get($"/v1/updates?owner={owner}")).Items).GetProperty("publishAt").GetString()
         );
 
-        var none = await editor.Delete($"{there}/schedule", ("If-Match", moved.Tag!));
+        var none = await editor.Delete($"{path}/schedule", ("If-Match", moved.Tag!));
         Assert.False(none.Json.TryGetProperty("publishAt", out JsonElement _));
     }
 
@@ -44,8 +44,8 @@ public class SchedulingAPublication(RunningGateway gateway)
         string code
     )
     {
-        var owner = await gateway.Centre();
-        await (await gateway.KeyFor(owner, "editor"))
+        var owner = await gateway.CreateCentre();
+        await (await gateway.IssueKeyFor(owner, "editor"))
             .Post("/v1/updates", Later(owner, publishAt))
             .IsProblem(status, code);
     }
@@ -53,8 +53,8 @@ public class SchedulingAPublication(RunningGateway gateway)
     [Fact]
     public async Task scheduling_gets_403_without_the_publish_scope()
     {
-        var owner = await gateway.Centre();
-        var writer = await gateway.KeyFor(owner, "editor", "updates.write");
+        var owner = await gateway.CreateCentre();
+        var writer = await gateway.IssueKeyFor(owner, "editor", "updates.write");
         await writer
             .Post("/v1/updates", Later(owner, "2099-07-01T09:00"))
             .IsProblem(403, "update.schedule_out_of_scope");

@@ -21,19 +21,19 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     [Fact]
     public async Task editing_a_centre_checks_picture_caller_lengths_logo_name_and_alt_text_in_order()
     {
-        OrganisationId id = new(await gateway.Centre());
+        OrganisationId id = new(await gateway.CreateCentre());
         var centre = Grains.Centre(id);
         var valid = (await centre.Get(default)).Value!.Profile with { Picture = await Upload(id) };
         await centre.Put(By(id), valid, default).Succeeds();
         var renamed = valid with { Name = await TakenName() };
         var withLogo = renamed with { Logo = unknownPicture };
 
-        await Refuses("centre.no_such_picture", Edit(withLogo with { Picture = unknownPicture }, Role.Reader));
-        await Refuses("centre.not_leader", Edit(withLogo, Role.Reader));
-        await Refuses("text.too_long", Edit(withLogo with { Summary = tooLong }));
-        await Refuses("picture.no_such_logo", Edit(withLogo));
-        await Refuses("member.name_taken", Edit(renamed));
-        await Refuses("text.too_long", Edit(valid));
+        await AssertRefused("centre.no_such_picture", Edit(withLogo with { Picture = unknownPicture }, Role.Reader));
+        await AssertRefused("centre.not_leader", Edit(withLogo, Role.Reader));
+        await AssertRefused("text.too_long", Edit(withLogo with { Summary = tooLong }));
+        await AssertRefused("picture.no_such_logo", Edit(withLogo));
+        await AssertRefused("member.name_taken", Edit(renamed));
+        await AssertRefused("text.too_long", Edit(valid));
 
         Task<Outcome<CentreView>> Edit(CentreProfile profile, Role role = Role.Leader) =>
             centre.Edit(By(id, role), profile, pictureAlt: tooLong, erasesEarlier: false, default);
@@ -42,85 +42,91 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     [Fact]
     public async Task a_redaction_checks_caller_and_reason_even_with_nothing_to_erase()
     {
-        OrganisationId id = new(await gateway.Centre());
+        OrganisationId id = new(await gateway.CreateCentre());
 
-        await Refuses("centre.not_leader", Grains.Centre(id).Redact(By(id, Role.Reader), tooLong, default));
-        await Refuses("text.too_long", Grains.Centre(id).Redact(By(id), tooLong, default));
+        await AssertRefused("centre.not_leader", Grains.Centre(id).Redact(By(id, Role.Reader), tooLong, default));
+        await AssertRefused("text.too_long", Grains.Centre(id).Redact(By(id), tooLong, default));
     }
 
     [Fact]
     public async Task saving_a_member_checks_site_name_lengths_and_logo_in_order()
     {
-        OrganisationId id = new(await gateway.Member());
+        OrganisationId id = new(await gateway.CreateMember());
         var member = Grains.Member(id);
         var withLogo = (await member.Get(default)).Value!.Profile with { Logo = unknownPicture };
         var withSummary = withLogo with { Summary = tooLong };
         var renamed = withSummary with { Name = await TakenName() };
 
-        await Refuses("member.site", member.Put(By(id), renamed with { Site = "nowhere" }, default));
-        await Refuses("member.name_taken", member.Put(By(id), renamed, default));
-        await Refuses("text.too_long", member.Put(By(id), withSummary, default));
-        await Refuses("picture.no_such_logo", member.Put(By(id), withLogo, default));
+        await AssertRefused("member.site", member.Put(By(id), renamed with { Site = "nowhere" }, default));
+        await AssertRefused("member.name_taken", member.Put(By(id), renamed, default));
+        await AssertRefused("text.too_long", member.Put(By(id), withSummary, default));
+        await AssertRefused("picture.no_such_logo", member.Put(By(id), withLogo, default));
     }
 
     [Fact]
     public async Task a_network_checks_lengths_and_logo_before_a_closed_founder()
     {
         var founder = await ClosedCentre();
-        var name = gateway.Name("nettverk");
+        var name = gateway.UniqueName("nettverk");
         var network = Grains.Network(new(name));
         NetworkProfile valid = new(NetworkKind.Regional, name, Goals: [], From: null, To: null);
         var withLogo = valid with { Logo = unknownPicture };
 
-        await Refuses("text.too_long", network.Put(By(founder), withLogo with { Purpose = tooLong }, default));
-        await Refuses("picture.no_such_logo", network.Put(By(founder), withLogo, default));
-        await Refuses("centre.closed", network.Put(By(founder), valid, default));
+        await AssertRefused("text.too_long", network.Put(By(founder), withLogo with { Purpose = tooLong }, default));
+        await AssertRefused("picture.no_such_logo", network.Put(By(founder), withLogo, default));
+        await AssertRefused("centre.closed", network.Put(By(founder), valid, default));
     }
 
     [Fact]
     public async Task a_membership_checks_a_closed_centre_last()
     {
-        NetworkId network = new(await gateway.Network());
-        OrganisationId coordinator = new(await gateway.Member());
+        NetworkId network = new(await gateway.CreateNetwork());
+        OrganisationId coordinator = new(await gateway.CreateMember());
         var closed = await ClosedCentre();
         var membership = Grains.Membership(network, closed);
         await Grains.Membership(network, coordinator).Sync(BySystem(), "coordinator", since: null, default);
 
-        await Refuses("centre.closed", membership.Apply(By(closed), "member", default));
-        await Refuses("centre.closed", membership.Invite(By(coordinator), "member", default));
-        await Refuses(MembershipRefusals.UnknownRole.Code, membership.Invite(By(coordinator), "king", default));
-        await Refuses(MembershipRefusals.NotFound.Code, membership.ChangeRole(By(coordinator), "member", default));
+        await AssertRefused("centre.closed", membership.Apply(By(closed), "member", default));
+        await AssertRefused("centre.closed", membership.Invite(By(coordinator), "member", default));
+        await AssertRefused(MembershipRefusals.UnknownRole.Code, membership.Invite(By(coordinator), "king", default));
+        await AssertRefused(
+            MembershipRefusals.NotFound.Code,
+            membership.ChangeRole(By(coordinator), "member", default)
+        );
         Assert.Equal("centre.closed", (await membership.Sync(By(coordinator), "member", since: null, default)).Code);
 
         await membership.Invite(BySystem(), "member", default);
         await membership.Invite(By(coordinator), "member", default).Succeeds();
-        await Refuses("centre.closed", membership.Accept(By(closed), since: null, default));
+        await AssertRefused("centre.closed", membership.Accept(By(closed), since: null, default));
     }
 
     [Fact]
     public async Task a_picture_checks_the_caption_last()
     {
-        OrganisationId id = new(await gateway.Centre());
+        OrganisationId id = new(await gateway.CreateCentre());
         var stored = Grains.Picture(await Upload(id));
         PictureCaption caption = new(tooLong);
         PictureFile file = new(Width: 1, Height: 1, Content: [0]);
 
-        await Refuses("picture.exists", stored.Store(By(id), id, caption, [file], default));
-        await Refuses("text.too_long", Grains.Picture(unknownPicture).Store(By(id), id, caption, [file], default));
-        await Refuses("picture.not_editor", stored.Describe(By(id, Role.Reader), caption, default));
-        await Refuses("text.too_long", stored.Describe(By(id), caption, default));
+        await AssertRefused("picture.exists", stored.Store(By(id), id, caption, [file], default));
+        await AssertRefused(
+            "text.too_long",
+            Grains.Picture(unknownPicture).Store(By(id), id, caption, [file], default)
+        );
+        await AssertRefused("picture.not_editor", stored.Describe(By(id, Role.Reader), caption, default));
+        await AssertRefused("text.too_long", stored.Describe(By(id), caption, default));
     }
 
     [Fact]
     public async Task opening_hours_check_centre_date_and_lengths_in_order()
     {
-        OrganisationId id = new(await gateway.Centre());
+        OrganisationId id = new(await gateway.CreateCentre());
         CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn, FirstVisit: tooLong);
         var checkedLater = hours with { Checked = DateOnly.MaxValue };
 
-        await Refuses("centre.not_found", Grains.Hours(new("no-such-centre")).Put(By(id), checkedLater, default));
-        await Refuses("hours.checked_later", Grains.Hours(id).Put(By(id), checkedLater, default));
-        await Refuses("text.too_long", Grains.Hours(id).Put(By(id), hours, default));
+        await AssertRefused("centre.not_found", Grains.Hours(new("no-such-centre")).Put(By(id), checkedLater, default));
+        await AssertRefused("hours.checked_later", Grains.Hours(id).Put(By(id), checkedLater, default));
+        await AssertRefused("text.too_long", Grains.Hours(id).Put(By(id), hours, default));
         Assert.Equal("text.too_long", (await Grains.Hours(id).Validate(Caller.System, hours, default))?.Code);
     }
 
@@ -132,22 +138,22 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     {
         HelpEntry entry = new(Words: [tooLong], LeadsTo: [new(kind, target, "Hjelp")]);
 
-        await Refuses(code, Grains.HelpWords.Write(BySystem(), [entry], default));
+        await AssertRefused(code, Grains.HelpWords.Write(BySystem(), [entry], default));
     }
 
     [Fact]
     public async Task a_key_checks_the_length_of_the_label_last()
     {
-        OrganisationId id = new(await gateway.Centre());
+        OrganisationId id = new(await gateway.CreateCentre());
         var key = Grains.ApiKey(new("key-neverissued"));
         KeyRequest request = new(tooLong, id, Role.Editor, Person: null, Scopes: [], Expires: null);
         var forStranger = request with { Person = new("per-doesnotexist") };
 
-        await Refuses(KeyRefusals.BeyondThePerson.Code, key.Issue(By(id), forStranger, default));
-        await Refuses("text.too_long", key.Issue(By(id), request, default));
+        await AssertRefused(KeyRefusals.BeyondThePerson.Code, key.Issue(By(id), forStranger, default));
+        await AssertRefused("text.too_long", key.Issue(By(id), request, default));
     }
 
-    private static async Task Refuses<T>(string code, Task<Outcome<T>> command) =>
+    private static async Task AssertRefused<T>(string code, Task<Outcome<T>> command) =>
         Assert.Equal(code, (await command).Refusal?.Code);
 
     private static Command BySystem() => new(Caller.System, $"{Guid.NewGuid():N}", Fingerprint: "");
@@ -168,13 +174,13 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
 
     private async Task<string> TakenName()
     {
-        var network = Grains.Network(new(await gateway.Network()));
+        var network = Grains.Network(new(await gateway.CreateNetwork()));
         return (await network.Get(default)).Value!.Profile.Name;
     }
 
     private async Task<OrganisationId> ClosedCentre()
     {
-        OrganisationId id = new(await gateway.Centre());
+        OrganisationId id = new(await gateway.CreateCentre());
         await Grains.Centre(id).Close(BySystem(), successor: null, default).Succeeds();
         return id;
     }

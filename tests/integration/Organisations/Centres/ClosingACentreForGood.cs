@@ -12,8 +12,8 @@ public class ClosingACentreForGood(RunningGateway gateway)
     [Fact]
     public async Task a_closed_centre_leaves_the_lists_but_keeps_its_page_and_news()
     {
-        var (centre, successor) = (await gateway.Centre(), await gateway.Centre());
-        var editor = await gateway.KeyFor(centre, "editor");
+        var (centre, successor) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var update = (await editor.Post("/v1/updates", Update(centre, "Siste sommerfest"))).IsStatus(201).Text("id");
         await editor.Post($"/v1/updates/{update}/publish", null, IfMatch.Any).IsStatus(200);
         Assert.Contains($"/sentre/{centre}\"", await Html("/sentre"), StringComparison.Ordinal);
@@ -45,15 +45,19 @@ public class ClosingACentreForGood(RunningGateway gateway)
     [Fact]
     public async Task a_closed_centre_cannot_start_or_join_anything_but_can_still_leave()
     {
-        var (closed, other, network) = (await gateway.Centre(), await gateway.Centre(), await gateway.Network());
-        var former = await gateway.PersonFor(closed, "leader");
-        var editor = await gateway.KeyFor(other, "leader");
+        var (closed, other, network) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateNetwork()
+        );
+        var former = await gateway.CreatePersonFor(closed, "leader");
+        var editor = await gateway.IssueKeyFor(other, "leader");
         var tomorrow = TestClock.Now.AddDays(1);
         object Course(string owner, params string[] organisers) =>
             ExampleItems.Activity(owner, tomorrow, tomorrow.AddHours(1), format: "digital", organisers: organisers);
         async Task<string> Made(Client by, string path, object body) =>
             $"{path}/{(await by.Post(path, body)).IsStatus(201).Text("id")}";
-        object Hearing(string owner) => ExampleItems.Consultation(owner, gateway.Name("NOU"));
+        object Hearing(string owner) => ExampleItems.Consultation(owner, gateway.UniqueName("NOU"));
         var (invitedTo, alone) = (
             await Made(editor, "/v1/activities", Course(other, closed)),
             await Made(editor, "/v1/activities", Course(other))
@@ -62,7 +66,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
             await Made(former, "/v1/activities", Course(closed)),
             await Made(former, "/v1/updates", Update(closed, "Utkast"))
         );
-        var news = await Made(editor, "/v1/updates", RunningGateway.Drafted(other, invite: [closed]));
+        var news = await Made(editor, "/v1/updates", RunningGateway.DraftBody(other, invite: [closed]));
         var (ownNews, hearing) = (
             await Made(editor, "/v1/updates", Update(other, "Egen")),
             await Made(editor, "/v1/consultations", Hearing(other))
@@ -91,7 +95,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
                 ),
                 await former.Post($"{invitedTo}/organisers/{closed}/accept", null),
                 await former.Post($"{proposal}/confirm", null, IfMatch.Any),
-                await editor.Post("/v1/updates", RunningGateway.Drafted(other, invite: [closed])),
+                await editor.Post("/v1/updates", RunningGateway.DraftBody(other, invite: [closed])),
                 await editor.Patch(ownNews, new { inviteCentres = new[] { closed } }, IfMatch.Any),
                 await former.Post($"{news}/consents/{closed}", new { answer = "accept" }),
                 await former.Post($"{draft}/publish", null, IfMatch.Any),
@@ -122,31 +126,31 @@ public class ClosingACentreForGood(RunningGateway gateway)
     [Fact]
     public async Task a_closed_co_organiser_of_a_proposal_cannot_read_registrations_after_confirmation()
     {
-        var closed = await gateway.Centre();
-        var owner = await gateway.Centre();
+        var closed = await gateway.CreateCentre();
+        var owner = await gateway.CreateCentre();
         var (former, editor, tomorrow) = (
-            await gateway.KeyFor(closed, "editor"),
-            await gateway.KeyFor(owner, "editor"),
+            await gateway.IssueKeyFor(closed, "editor"),
+            await gateway.IssueKeyFor(owner, "editor"),
             TestClock.Now.AddDays(1)
         );
         var proposed = await editor.Post(
             "/v1/activities",
             ExampleItems.Activity(owner, tomorrow, tomorrow.AddHours(1), format: "digital", organisers: [closed])
         );
-        var there = $"/v1/activities/{proposed.Text("id")}";
-        await former.Post($"{there}/organisers/{closed}/accept", null).IsStatus(200);
+        var path = $"/v1/activities/{proposed.Text("id")}";
+        await former.Post($"{path}/organisers/{closed}/accept", null).IsStatus(200);
         await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any).IsStatus(200);
 
-        await editor.Post($"{there}/confirm", null, IfMatch.Any).IsStatus(200);
+        await editor.Post($"{path}/confirm", null, IfMatch.Any).IsStatus(200);
 
-        await former.Get($"{there}/registrations").IsProblem(403, "registration.not_organiser");
+        await former.Get($"{path}/registrations").IsProblem(403, "registration.not_organiser");
     }
 
     [Fact]
     public async Task closing_gets_409_while_the_centre_has_a_published_offering_or_confirmed_activity()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var offering = (
             await editor.Post(
                 "/v1/offerings",
@@ -199,7 +203,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
     [Fact]
     public async Task the_operator_adds_a_centre_after_reviewing_its_url_then_closes_and_reopens_the_centre()
     {
-        var name = gateway.Name("Lillehamer");
+        var name = gateway.UniqueName("Lillehamer");
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         var link = (
             await gateway.Operator.Post(

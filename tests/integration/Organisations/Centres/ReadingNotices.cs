@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Centres;
 public class ReadingNotices
 {
     private static readonly CancellationToken none = CancellationToken.None;
-    private static readonly ConsultationId hearing = new("con-bbbbbbbbbbbb");
+    private static readonly ConsultationId consultationId = new("con-bbbbbbbbbbbb");
     private static readonly ActivityId activity = new("act-bbbbbbbb");
     private static readonly OrganisationId sagatun = Arranging.Sagatun;
     private static readonly OrganisationId kbt = Arranging.Kbt;
@@ -19,7 +19,7 @@ public class ReadingNotices
     [Theory, OnDatabases]
     public async Task notices_are_listed_in_chronological_order_across_pages(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Happens(silo.Grains);
 
@@ -30,7 +30,7 @@ public class ReadingNotices
         );
         Assert.All(all, notice =>
             Assert.Equal(
-                notice.Type[0] == 'a' ? (null, activity) : ((ConsultationId?)hearing, (ActivityId?)null),
+                notice.Type[0] == 'a' ? (null, activity) : ((ConsultationId?)consultationId, (ActivityId?)null),
                 (notice.Consultation, notice.Activity)
             )
         );
@@ -56,7 +56,7 @@ public class ReadingNotices
     [Fact]
     public async Task only_the_centres_own_staff_can_read_its_notices()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Happens(silo.Grains);
         Assert.Equal(
@@ -72,10 +72,13 @@ public class ReadingNotices
 
     private static async Task<ImmutableArray<CentreNotice>> Notices(
         SiloHost silo,
-        OrganisationId of,
+        OrganisationId organisation,
         NoticeCursor? after,
         int limit
-    ) => (await silo.Grains.CentreQueries.Notices(Arranging.Editor(of), of, after, limit, none)).Value;
+    ) =>
+        (
+            await silo.Grains.CentreQueries.Notices(Arranging.Editor(organisation), organisation, after, limit, none)
+        ).Value;
 
     /// <summary>Sagatun and kbt arrange something, and answer a hearing meanwhile.</summary>
     private static async Task Happens(IGrainFactory grains)
@@ -92,7 +95,11 @@ public class ReadingNotices
                 .Succeeds();
         }
 
-        var (now, there, answer) = (TestClock.Now, grains.Activity(activity), grains.Consultation(hearing));
+        var (now, activityGrain, answer) = (
+            TestClock.Now,
+            grains.Activity(activity),
+            grains.Consultation(consultationId)
+        );
         ActivityTime time = new(new(now.AddDays(100), null), new(now.AddDays(100).AddHours(7), null), null);
         await answer
             .Discover(
@@ -107,7 +114,7 @@ public class ReadingNotices
             )
             .Succeeds();
         await answer.Open(Does(sagatun), none).Succeeds();
-        await there
+        await activityGrain
             .Propose(Does(sagatun), Arranging.Conference with { Organisers = [kbt], Time = time }, none)
             .Succeeds();
         NewResponse response = new(
@@ -119,11 +126,12 @@ public class ReadingNotices
             [new("En", "Vi støtter forslaget.", null)]
         );
         await answer.BeginResponse(Does(sagatun), response, none).Succeeds();
-        await there.Accept(Does(kbt), kbt, none).Succeeds();
-        await there.Confirm(Does(sagatun), null, none).Succeeds();
+        await activityGrain.Accept(Does(kbt), kbt, none).Succeeds();
+        await activityGrain.Confirm(Does(sagatun), null, none).Succeeds();
         await answer.Freeze(Does(sagatun), none).Succeeds();
-        await there.Reshape(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none).Succeeds();
+        await activityGrain.Reshape(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none).Succeeds();
     }
 
-    private static Command Does(OrganisationId of) => new(Arranging.Editor(of), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId organisation) =>
+        new(Arranging.Editor(organisation), Guid.NewGuid().ToString(), "");
 }

@@ -9,7 +9,7 @@ public class ShowingABoard(RunningGateway gateway)
     [InlineData(null, "in-office")]
     public async Task a_board_is_shown_as_in_office_until_its_term_ends(string? termEnds, string state)
     {
-        var id = gateway.Name("centre");
+        var id = gateway.UniqueName("centre");
         var path = $"/v1/centres/{id}";
         Assert.Equal(
             201,

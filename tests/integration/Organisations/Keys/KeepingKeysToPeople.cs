@@ -52,8 +52,8 @@ public class KeepingKeysToPeople(RunningGateway gateway)
     [Fact]
     public async Task the_key_list_shows_the_issuer_and_the_time_of_issue()
     {
-        var centre = await gateway.Centre();
-        var machine = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var machine = await gateway.IssueKeyFor(centre, "leader");
         var person = (await machine.Post("/v1/persons", new { name = "Kari" })).Text("id");
         Assert.Equal(200, (await machine.Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" })).Status);
         var own = await machine.Post(

@@ -20,7 +20,7 @@ public class LabellingAKey
     [Theory, OnDatabases]
     public async Task erasing_a_person_erases_the_labels_of_their_keys(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Issue(silo);
         Assert.Equal(["command", "key_label"], await Traces(silo));
@@ -38,7 +38,7 @@ public class LabellingAKey
     [Theory, OnDatabases]
     public async Task key_labels_survive_a_rebuild_of_the_read_model(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         await Issue(silo);
 
@@ -84,5 +84,5 @@ public class LabellingAKey
     }
 
     private static Task<IReadOnlyList<string>> Traces(SiloHost silo) =>
-        EveryTable.With(silo.Get<IDatabase>(), "Ragnhild");
+        EveryTable.FindContaining(silo.Get<IDatabase>(), "Ragnhild");
 }

@@ -8,8 +8,8 @@ public class LimitingAKey(RunningGateway gateway)
     [Fact]
     public async Task a_key_with_an_empty_scope_list_has_no_permissions()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var issued = await leader
             .Post(
                 "/v1/keys",
@@ -24,7 +24,7 @@ public class LimitingAKey(RunningGateway gateway)
             .IsStatus(201);
         var key = gateway.Public.With(issued.Text("key"));
 
-        await key.Post("/v1/updates", RunningGateway.Drafted(centre)).IsProblem(403, "auth.out_of_scope");
+        await key.Post("/v1/updates", RunningGateway.DraftBody(centre)).IsProblem(403, "auth.out_of_scope");
         await key.Get("/v1/keys").IsProblem(403, "auth.out_of_scope");
         await key.Get($"/v1/centres/{centre}/staff").IsProblem(403, "auth.out_of_scope");
         Assert.Empty(
@@ -42,7 +42,7 @@ public class LimitingAKey(RunningGateway gateway)
     [Fact]
     public async Task a_key_issued_without_a_scope_list_is_not_limited()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var issued = await gateway
             .Operator.Post(
                 "/v1/keys",
@@ -64,8 +64,8 @@ public class LimitingAKey(RunningGateway gateway)
     [Fact]
     public async Task a_limited_key_cannot_gain_scopes_by_issuing_or_rotation()
     {
-        var centre = await gateway.Centre();
-        var issuer = await gateway.KeyFor(centre, "leader", "keys.write");
+        var centre = await gateway.CreateCentre();
+        var issuer = await gateway.IssueKeyFor(centre, "leader", "keys.write");
         await issuer
             .Post(
                 "/v1/keys",

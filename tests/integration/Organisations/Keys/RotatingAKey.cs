@@ -69,7 +69,7 @@ public class RotatingAKey(RunningGateway gateway)
     [Fact]
     public async Task rotation_issues_a_new_key_with_the_same_label_role_and_scopes()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var first = await gateway
             .Operator.Post(
                 "/v1/keys",
@@ -127,7 +127,7 @@ public class RotatingAKey(RunningGateway gateway)
     [Fact]
     public async Task rotation_without_overlap_invalidates_the_old_key_immediately()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var first = await gateway
             .Operator.Post(
                 "/v1/keys",
@@ -150,8 +150,8 @@ public class RotatingAKey(RunningGateway gateway)
     [Fact]
     public async Task concurrent_rotations_issue_exactly_one_successor()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var first = await leader
             .Post(
                 "/v1/keys",
@@ -188,8 +188,8 @@ public class RotatingAKey(RunningGateway gateway)
     [Fact]
     public async Task revoking_with_successors_also_revokes_keys_from_concurrent_rotations()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var taken = await leader
             .Post(
                 "/v1/keys",
@@ -225,8 +225,8 @@ public class RotatingAKey(RunningGateway gateway)
     [Fact]
     public async Task revoking_only_the_old_key_leaves_its_successor_valid()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var first = await leader
             .Post(
                 "/v1/keys",
@@ -247,8 +247,8 @@ public class RotatingAKey(RunningGateway gateway)
     [Fact]
     public async Task the_key_list_shows_the_hour_of_last_use()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var issued = await leader
             .Post(
                 "/v1/keys",

@@ -27,7 +27,7 @@ public class BelongingToANetwork(RunningGateway gateway)
         await network.Coordinator.Post("/v1/updates", network.Update(network.Centre)).IsProblem(409, "network.closed");
         var ofCentre = ExampleItems.Seminar(network.Centre, network.Id);
         await network.Coordinator.Post("/v1/activities", ofCentre).IsProblem(403, "network.not_a_member");
-        using var editor = await Visitor.For(gateway, network.Member);
+        using var editor = await Visitor.SignInAt(gateway, network.Member);
         await editor.Follow("Skriv en sak");
         await editor.Press("Publiser", ("tittel-nb", "Dette lærte vi"), ("tekst-nb", "Mye."));
         Assert.Single((await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items);
@@ -47,7 +47,7 @@ public class BelongingToANetwork(RunningGateway gateway)
             await centre.Post($"{network.Path}/members/{network.Centre}/leave", null).IsStatus(200);
         }
 
-        using var editor = await Visitor.For(gateway, network.Centre);
+        using var editor = await Visitor.SignInAt(gateway, network.Centre);
         await editor.Open($"/desk/{network.Centre}/aktiviteter/{id}/referat");
         await editor.Press("Lagre", ("tittel-tekst", "Referat"), ("tekst-tekst", "Vi møttes."));
         await editor.Press("Lag en sak av teksten");
@@ -68,8 +68,8 @@ public class BelongingToANetwork(RunningGateway gateway)
     public async Task a_rejected_application_is_visible_only_to_the_applicant_and_the_coordinator()
     {
         var network = await SmallNetwork.Start(gateway);
-        var member = await gateway.Member();
-        var applicant = await gateway.KeyFor(member, "leader");
+        var member = await gateway.CreateMember();
+        var applicant = await gateway.IssueKeyFor(member, "leader");
         await applicant.Post($"{network.Path}/applications", new { member }).IsStatus(201);
         await network.Coordinator.Post($"{network.Path}/members/{member}/leave", null).IsStatus(200);
 
@@ -93,10 +93,10 @@ public class BelongingToANetwork(RunningGateway gateway)
     )
     {
         var network = await SmallNetwork.Start(gateway);
-        var member = await gateway.Member();
+        var member = await gateway.CreateMember();
         await gateway.Operator.Post($"{network.Path}/{requests}", new { member }).IsStatus(201);
 
-        foreach (var client in new[] { await gateway.KeyFor(member, "reader"), network.Coordinator })
+        foreach (var client in new[] { await gateway.IssueKeyFor(member, "reader"), network.Coordinator })
         {
             Assert.Single((await client.Get($"{network.Path}/members?state={state}&role=member")).Items);
         }
@@ -114,17 +114,17 @@ public class BelongingToANetwork(RunningGateway gateway)
     public async Task a_former_member_with_a_new_application_is_still_shown_as_left()
     {
         var network = await SmallNetwork.Start(gateway);
-        var members = $"{network.Path}/members";
-        await gateway.Operator.Post($"{members}/{network.Member}/leave", null).IsStatus(200);
-        var before = await gateway.Public.Get(members);
+        var membersPath = $"{network.Path}/members";
+        await gateway.Operator.Post($"{membersPath}/{network.Member}/leave", null).IsStatus(200);
+        var before = await gateway.Public.Get(membersPath);
 
         var application = new { member = network.Member, role = "observer" };
         await gateway.Operator.Post($"{network.Path}/applications", application).IsStatus(201);
 
-        Assert.Equal(before.Body, (await gateway.Public.Get(members)).Body);
-        Assert.Single((await gateway.Public.Get($"{members}?state=left&role=member")).Items);
-        Assert.Empty((await gateway.Public.Get($"{members}?state=applied")).Items);
-        Assert.Empty((await gateway.Public.Get($"{members}?role=observer")).Items);
+        Assert.Equal(before.Body, (await gateway.Public.Get(membersPath)).Body);
+        Assert.Single((await gateway.Public.Get($"{membersPath}?state=left&role=member")).Items);
+        Assert.Empty((await gateway.Public.Get($"{membersPath}?state=applied")).Items);
+        Assert.Empty((await gateway.Public.Get($"{membersPath}?role=observer")).Items);
     }
 
     [Fact]

@@ -157,7 +157,7 @@ public class NamingOthers(RunningGateway gateway)
         await item.Editor.Patch(item.Path, naming, IfMatch.Any).IsStatus(200);
 
         await Remove(item);
-        using var owner = await Visitor.For(gateway, item.Owner);
+        using var owner = await Visitor.SignInAt(gateway, item.Owner);
         owner.Shows(Reason);
         Assert.True(await IsReasonStored(item));
         await owner.Press("Greit, slett begrunnelsen");
@@ -278,8 +278,8 @@ public class NamingOthers(RunningGateway gateway)
     private async Task<Item> Publish(Way way)
     {
         var network = await SmallNetwork.Start(gateway);
-        var owner = await gateway.Centre();
-        var editor = await gateway.KeyFor(owner, "leader");
+        var owner = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(owner, "leader");
         var id = (await editor.Post($"/v1/{way.Kind}", ExampleItems.Of(way.Kind, owner))).IsStatus(201).Text("id");
         Item item = new(way.Kind, id, owner, editor, network, way.Named);
         if (way.Kind == "activities")

@@ -16,7 +16,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
             .Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, IfMatch.Any)
             .IsStatus(200);
         await SmallNetwork.Expect(gateway, network.Member, isListed: false, path, $"/aktiviteter/{id}");
-        using var member = await Visitor.For(gateway, network.Member);
+        using var member = await Visitor.SignInAt(gateway, network.Member);
 
         await member.Press("Ja, vi er med og arrangerer");
         await member.Open($"/desk/{network.Member}/aktiviteter");
@@ -58,7 +58,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
             (await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items.Any()
         );
 
-        using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
+        using var coordinator = await Visitor.SignInAt(gateway, network.Centre, "leader");
         await coordinator.Follow("Nettverk");
         await coordinator.Follow(network.Id);
         await coordinator.Follow("Ta ut");

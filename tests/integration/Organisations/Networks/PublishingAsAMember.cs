@@ -32,7 +32,7 @@ public class PublishingAsAMember(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Publish(network);
-        var consent = $"/v1/updates/{id}/consents/{network.Centre}";
+        var consentPath = $"/v1/updates/{id}/consents/{network.Centre}";
         string[] lists =
         [
             "/v1/feeds/all?",
@@ -60,11 +60,11 @@ public class PublishingAsAMember(RunningGateway gateway)
         await network
             .Municipality.Patch($"/v1/updates/{id}", new { inviteCentres = new[] { network.Centre } }, IfMatch.Any)
             .IsStatus(200);
-        await network.Coordinator.Post(consent, new { answer = "accept" }).IsStatus(200);
+        await network.Coordinator.Post(consentPath, new { answer = "accept" }).IsStatus(200);
         await Expect(id, isListed: true, [.. common, .. own]);
         await Expect(id, isListed: false, "/v1/feeds/joint", $"/v1/feeds/joint?network={network.Id}");
 
-        await network.Coordinator.Post(consent, new { answer = "withdraw" }).IsStatus(200);
+        await network.Coordinator.Post(consentPath, new { answer = "withdraw" }).IsStatus(200);
         await Expect(id, isListed: false, common);
         await Expect(id, isListed: true, own);
     }

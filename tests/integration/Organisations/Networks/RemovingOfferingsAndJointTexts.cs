@@ -12,7 +12,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     public async Task the_coordinator_can_permanently_remove_an_offering_from_the_network()
     {
         var network = await SmallNetwork.Start(gateway);
-        using var leader = await Visitor.For(gateway, network.Centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, network.Centre, "leader");
         await leader.Follow("Nettverk");
         await leader.Follow(network.Id);
         await leader.Follow("Nytt tilbud hver uke");
@@ -57,7 +57,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         ];
         await Tests.Waiting.Until(IsAnnounced);
         await SmallNetwork.Expect(gateway, "Fylkesplan", isListed: true, lists);
-        using var leader = await Visitor.For(gateway, network.Centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, network.Centre, "leader");
 
         await Remove(leader, network, id);
         await network
@@ -96,8 +96,8 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     /// <summary>A response that the centre and the member have signed.</summary>
     private async Task<string> Submit(SmallNetwork network)
     {
-        var lead = await gateway.PersonFor(network.Centre, "leader");
-        var member = await gateway.PersonFor(network.Member, "leader");
+        var lead = await gateway.CreatePersonFor(network.Centre, "leader");
+        var member = await gateway.CreatePersonFor(network.Member, "leader");
         var hearing = ExampleItems.Consultation(
             network.Centre,
             "Fylkesplan",
@@ -108,11 +108,11 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         var id = (await lead.Post("/v1/consultations", hearing)).IsStatus(201).Text("id");
         await lead.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
 
-        var response = $"/v1/consultations/{id}/response";
+        var responsePath = $"/v1/consultations/{id}/response";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         var sections = new[] { new { title = "Bolig", text = "Alle trenger et hjem." } };
         await lead.Post(
-                response,
+                responsePath,
                 new
                 {
                     lead = network.Centre,
@@ -122,14 +122,14 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
                 }
             )
             .IsStatus(201);
-        await lead.Post($"{response}/freeze", null).IsStatus(200);
-        await lead.Post($"{response}/signing", null).IsStatus(200);
+        await lead.Post($"{responsePath}/freeze", null).IsStatus(200);
+        await lead.Post($"{responsePath}/signing", null).IsStatus(200);
 
-        var hash = (await lead.Get($"{response}/sections/1")).Text("hash");
+        var hash = (await lead.Get($"{responsePath}/sections/1")).Text("hash");
         var signature = new { verdict = "sign", read = new[] { new { section = 1, hash } } };
-        await member.Put($"{response}/verdicts/{network.Member}", signature).IsStatus(200);
-        await lead.Put($"{response}/verdicts/{network.Centre}", signature).IsStatus(200);
-        await lead.Post($"{response}/submit", new { format = "docx", channel = "e-post" }).IsStatus(201);
+        await member.Put($"{responsePath}/verdicts/{network.Member}", signature).IsStatus(200);
+        await lead.Put($"{responsePath}/verdicts/{network.Centre}", signature).IsStatus(200);
+        await lead.Post($"{responsePath}/submit", new { format = "docx", channel = "e-post" }).IsStatus(201);
         return id;
     }
 }

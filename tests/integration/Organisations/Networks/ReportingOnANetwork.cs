@@ -9,10 +9,10 @@ public class ReportingOnANetwork(RunningGateway gateway)
     public async Task the_report_lists_participating_organisations_and_their_membership_periods()
     {
         var (network, centre, member, guest) = (
-            await gateway.Network(),
-            await gateway.Centre(),
-            await gateway.Member(),
-            await gateway.Member()
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateMember(),
+            await gateway.CreateMember()
         );
         await Sync(network, (centre, "coordinator", "2018-01-01"), (member, "member", "2018-02-01"));
         await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = guest });
@@ -46,7 +46,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     [Fact]
     public async Task the_report_counts_a_rejoined_organisation_once_with_its_current_kind_and_role()
     {
-        var (network, member) = (await gateway.Network(), await gateway.Member());
+        var (network, member) = (await gateway.CreateNetwork(), await gateway.CreateMember());
         await Sync(network, (member, "member", "2018-02-01"));
         await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null);
         await Sync(network, (member, "supporter", null));
@@ -70,7 +70,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     [Fact]
     public async Task the_report_counts_only_the_networks_public_updates()
     {
-        var (network, centre) = (await gateway.Network(), await gateway.Centre());
+        var (network, centre) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         await Sync(network, (centre, "member", null));
         async Task<Reply> Draft(string audience = "public") =>
             await gateway.Operator.Post(
@@ -109,11 +109,11 @@ public class ReportingOnANetwork(RunningGateway gateway)
     [Fact]
     public async Task the_report_is_paginated_and_lists_every_organisation_once()
     {
-        var network = await gateway.Network();
+        var network = await gateway.CreateNetwork();
         List<string> all = [];
         for (var i = 0; i < 5; i++)
         {
-            all.Add(await gateway.Member());
+            all.Add(await gateway.CreateMember());
         }
 
         await Sync(network, [.. all.Select(it => (it, "member", (string?)null))]);
@@ -131,7 +131,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     [Fact]
     public async Task the_report_of_a_closed_network_shows_the_closing_time()
     {
-        var network = await gateway.Network();
+        var network = await gateway.CreateNetwork();
         await gateway.Operator.Put(
             $"/v1/networks/{network}",
             new
@@ -152,10 +152,10 @@ public class ReportingOnANetwork(RunningGateway gateway)
     public async Task the_member_list_can_be_filtered_by_state_and_role()
     {
         var (network, centre, member, guest) = (
-            await gateway.Network(),
-            await gateway.Centre(),
-            await gateway.Member(),
-            await gateway.Member()
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateMember(),
+            await gateway.CreateMember()
         );
         await Sync(network, (centre, "coordinator", null), (member, "member", null));
         await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = guest });

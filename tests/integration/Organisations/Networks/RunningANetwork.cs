@@ -10,13 +10,13 @@ public class RunningANetwork(RunningGateway gateway)
     [Fact]
     public async Task only_one_of_several_concurrent_requests_gets_a_network_name()
     {
-        var leader = await gateway.KeyFor(await gateway.Member(), "leader");
-        var body = new { kind = "regional", name = gateway.Name("Sammen") };
+        var leader = await gateway.IssueKeyFor(await gateway.CreateMember(), "leader");
+        var body = new { kind = "regional", name = gateway.UniqueName("Sammen") };
 
         var replies = await Task.WhenAll(
             Enumerable
                 .Range(0, 4)
-                .Select(_ => leader.Put($"/v1/networks/{gateway.Name("n")}", body, SmallNetwork.IsNew))
+                .Select(_ => leader.Put($"/v1/networks/{gateway.UniqueName("n")}", body, SmallNetwork.IsNew))
         );
 
         Assert.Single(replies, it => it.Status == 201);
@@ -31,7 +31,7 @@ public class RunningANetwork(RunningGateway gateway)
 
         await Rename(network.Municipality, $"{centre.ToUpperInvariant()}.").IsProblem(409, "member.name_taken");
         await Rename(network.Municipality, network.Id).IsProblem(409, "member.name_taken");
-        await Rename(network.Municipality, gateway.Name("Ledig")).IsStatus(200);
+        await Rename(network.Municipality, gateway.UniqueName("Ledig")).IsStatus(200);
         await Rename(gateway.Operator, network.Id).IsStatus(200);
         await Rename(network.Municipality, network.Id.ToUpperInvariant()).IsStatus(200);
 
@@ -64,8 +64,8 @@ public class RunningANetwork(RunningGateway gateway)
     public async Task one_coordinator_remains_when_both_leave_concurrently()
     {
         var network = await SmallNetwork.Start(gateway);
-        using var centre = await Visitor.For(gateway, network.Centre, "leader");
-        using var member = await Visitor.For(gateway, network.Member, "leader");
+        using var centre = await Visitor.SignInAt(gateway, network.Centre, "leader");
+        using var member = await Visitor.SignInAt(gateway, network.Member, "leader");
         await centre.Follow("Nettverk");
         await centre.Follow(network.Id);
         centre.ShowsNo("Gjør til");
@@ -85,14 +85,14 @@ public class RunningANetwork(RunningGateway gateway)
     public async Task an_admitted_applicant_stays_active_after_a_stale_withdrawal_of_the_application()
     {
         var network = await SmallNetwork.Start(gateway);
-        var other = await gateway.Member();
-        using var applicant = await Visitor.For(gateway, other, "leader");
+        var other = await gateway.CreateMember();
+        using var applicant = await Visitor.SignInAt(gateway, other, "leader");
         await applicant.Open($"/desk/{other}/nettverk/{network.Id}");
         await applicant.Press("Søk om å bli med");
         applicant.Shows("Søknaden er sendt.");
-        using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
+        using var coordinator = await Visitor.SignInAt(gateway, network.Centre, "leader");
         coordinator.Shows("Noen søker om å bli med");
-        var mail = await TaskMail.About(gateway, network.Centre, "membership.applied");
+        var mail = await TaskMail.Compose(gateway, network.Centre, "membership.applied");
         Assert.EndsWith($"fra {other}", mail.Subject, StringComparison.Ordinal);
         await coordinator.Follow("Nettverk");
         await coordinator.Follow(network.Id);
@@ -108,7 +108,7 @@ public class RunningANetwork(RunningGateway gateway)
     public async Task members_see_members_only_news_at_the_desk_until_they_leave()
     {
         var network = await SmallNetwork.Start(gateway);
-        using var writer = await Visitor.For(gateway, network.Centre);
+        using var writer = await Visitor.SignInAt(gateway, network.Centre);
         await writer.Open($"/desk/{network.Centre}/saker/ny?nettverk={network.Id}");
         await writer.Press(
             "Publiser",
@@ -116,7 +116,7 @@ public class RunningANetwork(RunningGateway gateway)
             ("tekst-nb", "Mellom oss."),
             ("bare-medlemmer", "on")
         );
-        using var reader = await Visitor.For(gateway, network.Member, "leader");
+        using var reader = await Visitor.SignInAt(gateway, network.Member, "leader");
 
         Assert.Equal("Internt referat", reader.Page.QuerySelector(".notices a")?.TextContent);
         await reader.Follow("Nettverk");

@@ -9,14 +9,14 @@ internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator
 
     public static async Task<SmallNetwork> Start(RunningGateway gateway, bool membersPublish = true)
     {
-        var centre = await gateway.Centre();
-        var member = await gateway.Member();
+        var centre = await gateway.CreateCentre();
+        var member = await gateway.CreateMember();
         SmallNetwork network = new(
-            gateway.Name("nettverk"),
+            gateway.UniqueName("nettverk"),
             centre,
-            await gateway.KeyFor(centre, "leader"),
+            await gateway.IssueKeyFor(centre, "leader"),
             member,
-            await gateway.KeyFor(member, "leader")
+            await gateway.IssueKeyFor(member, "leader")
         );
         await network
             .Coordinator.Put(

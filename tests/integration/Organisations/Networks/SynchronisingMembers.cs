@@ -9,7 +9,11 @@ public class SynchronisingMembers(RunningGateway gateway)
     [Fact]
     public async Task an_operators_sync_makes_members_active_immediately()
     {
-        var (network, centre, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Member());
+        var (network, centre, member) = (
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateMember()
+        );
         var reply = await gateway.Operator.Put(
             At(network),
             List((centre, "coordinator", "2018-01-01"), (member, "member", null))
@@ -37,11 +41,15 @@ public class SynchronisingMembers(RunningGateway gateway)
     public async Task a_coordinators_sync_invites_newcomers_accepts_applicants_and_changes_roles()
     {
         var (network, leader, _) = await Coordinated();
-        var (asked, applicant, other) = (await gateway.Member(), await gateway.Centre(), await gateway.Centre());
+        var (asked, applicant, other) = (
+            await gateway.CreateMember(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         Assert.Equal(
             201,
             (
-                await (await gateway.KeyFor(applicant, "leader")).Post(
+                await (await gateway.IssueKeyFor(applicant, "leader")).Post(
                     $"/v1/networks/{network}/applications",
                     new { member = applicant, role = "observer" }
                 )
@@ -76,14 +84,14 @@ public class SynchronisingMembers(RunningGateway gateway)
     public async Task anybody_but_a_coordinators_leader_gets_403_for_a_sync()
     {
         var (network, _, centre) = await Coordinated();
-        var member = await gateway.Centre();
+        var member = await gateway.CreateCentre();
         await gateway.Operator.Put(At(network), List((member, "member", null)));
         foreach (
             var client in new[]
             {
-                await gateway.KeyFor(centre, "editor"),
-                await gateway.KeyFor(member, "leader"),
-                await gateway.KeyFor(await gateway.Centre(), "leader"),
+                await gateway.IssueKeyFor(centre, "editor"),
+                await gateway.IssueKeyFor(member, "leader"),
+                await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader"),
             }
         )
         {
@@ -97,7 +105,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     public async Task an_invalid_sync_names_the_wrong_entries_and_changes_nothing()
     {
         var (network, leader, centre) = await Coordinated();
-        var member = await gateway.Member();
+        var member = await gateway.CreateMember();
         Assert.Equal(
             ["$.members[1].member", "$.members[2].member"],
             Paths(
@@ -152,7 +160,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     public async Task a_sync_does_not_remove_members_missing_from_the_list()
     {
         var (network, leader, centre) = await Coordinated();
-        var member = await gateway.Member();
+        var member = await gateway.CreateMember();
         await leader.Put(At(network), List((member, "member", null)));
         Assert.Contains(await Members(network), it =>
             it.GetProperty("member").GetString() == centre && it.GetProperty("state").GetString() == "active"
@@ -163,7 +171,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     public async Task a_sync_repeated_with_the_same_idempotency_key_replays_the_first_response()
     {
         var (network, leader, centre) = await Coordinated();
-        var (asked, key) = (await gateway.Member(), ("Idempotency-Key", gateway.Name("key")));
+        var (asked, key) = (await gateway.CreateMember(), ("Idempotency-Key", gateway.UniqueName("key")));
         var list = List((centre, "observer", null), (asked, "member", null));
         var first = await leader.Put(At(network), list, key);
         Assert.Equal(["role-changed active observer", "invited invited member"], Results(first));
@@ -188,7 +196,7 @@ public class SynchronisingMembers(RunningGateway gateway)
         var centres = new List<string>();
         for (var i = 0; i < 30; i++)
         {
-            centres.Add(await gateway.Centre());
+            centres.Add(await gateway.CreateCentre());
         }
 
         var reply = await leader.Put(At(network), List([.. centres.Select(it => (it, "member", (string?)null))]));
@@ -235,8 +243,8 @@ public class SynchronisingMembers(RunningGateway gateway)
 
     private async Task<(string Network, Client Leader, string Centre)> Coordinated()
     {
-        var (network, centre) = (await gateway.Network(), await gateway.Centre());
+        var (network, centre) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         await gateway.Operator.Put(At(network), List((centre, "coordinator", null))).IsStatus(200);
-        return (network, await gateway.KeyFor(centre, "leader"), centre);
+        return (network, await gateway.IssueKeyFor(centre, "leader"), centre);
     }
 }

@@ -15,7 +15,7 @@ public class AnsweringTheFirstQuestions
     [Theory, OnDatabases]
     public async Task opening_status_answers_follow_confirmed_hours_and_the_evening_cafe(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(At(12));
         GatewayWithClock gateway = new(database, clock);
         await gateway.InitializeAsync();
@@ -56,7 +56,7 @@ public class AnsweringTheFirstQuestions
             ["Stengt nå. Åpner i morgen kl. 9", NoCall, Street, "Bare kom Kafé, i dag kl. 18–21.", HelpLine],
             await Top(gateway, "huset")
         );
-        Assert.Null((await new AgendaOutputs(gateway).Page("/")).QuerySelector(".map .glow"));
+        Assert.Null((await new AgendaOutputs(gateway).ReadPage("/")).QuerySelector(".map .glow"));
 
         clock.Now = At(18);
         Assert.Equal([Cafe, Street], await Top(gateway, "huset"));
@@ -65,7 +65,7 @@ public class AnsweringTheFirstQuestions
             await Top(gateway, "ring")
         );
         Assert.Equal(["Ring før du kommer", Street, HelpLine], await Top(gateway, "usjekket"));
-        Assert.NotNull((await new AgendaOutputs(gateway).Page("/")).QuerySelector(".map .glow"));
+        Assert.NotNull((await new AgendaOutputs(gateway).ReadPage("/")).QuerySelector(".map .glow"));
         var door = (await gateway.Public.Get("/v1/doors?centre=huset")).Json.GetProperty("items")[0];
         Assert.Equal(
             ("has-closed", true),
@@ -131,7 +131,7 @@ public class AnsweringTheFirstQuestions
 
     private static async Task<string[]> Top(RunningGateway gateway, string centre)
     {
-        var page = await new AgendaOutputs(gateway).Page($"/sentre/{centre}");
+        var page = await new AgendaOutputs(gateway).ReadPage($"/sentre/{centre}");
         return
         [
             .. page.QuerySelectorAll("main > .night p:not(.buttons)")

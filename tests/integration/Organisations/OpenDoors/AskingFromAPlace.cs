@@ -15,7 +15,7 @@ public class AskingFromAPlace(RunningGateway gateway)
     )
     {
         await gateway.Operator.Put(
-            $"/v1/centres/{gateway.Name("hamar")}",
+            $"/v1/centres/{gateway.UniqueName("hamar")}",
             new
             {
                 kind = "local",
@@ -39,8 +39,8 @@ public class AskingFromAPlace(RunningGateway gateway)
     [Fact]
     public async Task a_centre_has_a_task_until_its_address_resolves_to_one_place()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
 
         Assert.Equal(["centre.place_unknown"], await TasksWith("Storgata 12"));
         Assert.Equal(["centre.place_ambiguous"], await TasksWith("Storgata 12, Bø"));

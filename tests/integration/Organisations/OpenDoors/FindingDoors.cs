@@ -16,7 +16,7 @@ public class FindingDoors
     [Theory, OnDatabases]
     public async Task door_queries_return_each_centres_opening_status_and_the_nearest_centres(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         DateTimeOffset monday = new(2026, 3, 2, 9, 0, 0, TimeSpan.Zero);
         await using var silo = await SiloHost.Start(database, with: new SetClock(monday).Set);
         await silo.Grains.Centre(borkenes).Put(Do("b"), Profile("Bikuben", "Borkenes", null), none);
@@ -37,8 +37,8 @@ public class FindingDoors
         );
         Assert.Equal(hamar, doors[1].Instead!.Centre);
 
-        var near = await silo.Grains.DoorQueries.Near("elverum", monday, none);
-        Assert.Equal((hamar, "Elverum"), (near!.Doors[0].Centre, near.Name));
+        var nearby = await silo.Grains.DoorQueries.Near("elverum", monday, none);
+        Assert.Equal((hamar, "Elverum"), (nearby!.Doors[0].Centre, nearby.Name));
         Assert.Null(await silo.Grains.DoorQueries.Near("krise", monday, none));
 
         var centre = (await silo.Grains.DoorQueries.Of(hamar, monday, none))!;

@@ -22,7 +22,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task changing_the_phone_number_on_the_centre_or_the_hours_updates_both()
     {
         var centre = await NewCentre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var written = await editor
             .Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create)
             .IsStatus(201);
@@ -44,7 +44,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task a_refused_or_replayed_hours_request_leaves_the_phone_number_unchanged()
     {
         var centre = await NewCentre();
-        var key = ("Idempotency-Key", gateway.Name("key"));
+        var key = ("Idempotency-Key", gateway.UniqueName("key"));
         await gateway
             .Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create)
             .IsStatus(201);
@@ -79,7 +79,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task the_api_accepts_back_a_free_text_phone_number_stored_by_the_desk()
     {
         var centre = await NewCentre();
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/apningstider");
         await kari.Press("Lagre", ("telefon", $"{First} eller {Second}"));
         var read = await gateway.Public.Get(HoursOf(centre));
@@ -98,7 +98,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
             .IsStatus(200);
         await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, IfMatch.Any).IsStatus(200);
         await PutCentre(centre, First, IfMatch.Any);
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/senteret");
         await kari.Press("Lagre", ("om", "Vi baker."));
         Assert.Equal((First, Second), await Numbers(centre));
@@ -116,7 +116,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task the_contact_page_shows_the_phone_number_from_the_hours_and_no_conflicting_hours_text()
     {
         var centre = await CentreWithTwo();
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open("/kontakt");
         var card = kari.Page.QuerySelector($"h3 a[href$='/{centre}']")!.Closest("li")!.TextContent;
         Assert.Contains(Second, card, StringComparison.Ordinal);
@@ -153,7 +153,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         var centre = await CentreWithTwo();
         var grain = Grains.Centre(new(centre));
         var profile = (await grain.Get(default)).Value!.Profile with { Summary = "Vi baker." };
-        Command command = new(Caller.System, gateway.Name("edit"), "");
+        Command command = new(Caller.System, gateway.UniqueName("edit"), "");
         await grain.Put(command, profile, default).Succeeds();
         Assert.Equal((First, Second), await Numbers(centre));
 
@@ -169,7 +169,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
 
     private async Task<string> NewCentre()
     {
-        var centre = gateway.Name("senter");
+        var centre = gateway.UniqueName("senter");
         await PutCentre(centre, First, create);
         return centre;
     }

@@ -11,8 +11,8 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task two_fields_set_the_hours_of_all_weekdays_and_single_days_can_differ()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"), ("fra-5", "12"), ("til-5", "14.30"));
         Assert.Equal($"/desk/{centre}/apningstider?gjort=apningstider-ok", person.Address);
@@ -33,8 +33,8 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task an_end_before_the_start_is_refused_and_the_form_keeps_the_input()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-0", "15:00"), ("til-0", "09:00"), ("forste", "Bare kom"));
         person.Shows("Sluttiden må være etter starttiden");
@@ -50,8 +50,8 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task staff_can_add_and_remove_a_closed_period()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
         await person.Send(Answer(centre, "2099-12-24", "2100-01-01", "stengt", "Stengt i jula"));
@@ -64,7 +64,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task saving_the_form_keeps_opening_times_beyond_the_daily_rows()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await gateway
             .Operator.Send(
                 "PUT",
@@ -81,7 +81,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
             )
             .IsStatus(201);
         var before = await Times(centre);
-        using var person = await Visitor.For(gateway, centre);
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
 
         await person.Press("Lagre", ("forste", "Bare kom"));
@@ -106,8 +106,8 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task long_overnight_hours_are_saved_after_a_confirmation()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("dag", "Friday"), ("fra-ny", "16:00"), ("til-ny", "08:00"));
         await person.Press(
@@ -122,8 +122,8 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task an_exception_over_closed_days_or_another_exception_is_saved_after_a_confirmation()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
 
@@ -155,7 +155,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task staff_are_prompted_to_confirm_old_opening_hours_with_one_tap()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var week = new[]
         {
             new
@@ -175,7 +175,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
             },
             ("If-None-Match", "*")
         );
-        using var person = await Visitor.For(gateway, centre);
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Follow("Stemmer tidene?");
         await person.Press("Ja, alt stemmer");
         await person.Open($"/desk/{centre}");
@@ -185,11 +185,11 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     [Fact]
     public async Task a_help_word_added_at_the_desk_is_found_in_the_shared_list()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/hjelpeord");
         var forms = person.Page.QuerySelectorAll("[name='nummer']");
-        var word = gateway.Name("vaffel");
+        var word = gateway.UniqueName("vaffel");
         await person.Send(
             new(HttpMethod.Post, $"/desk/{centre}/hjelpeord")
             {

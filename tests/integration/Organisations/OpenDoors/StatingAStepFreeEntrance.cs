@@ -9,8 +9,8 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     [Fact]
     public async Task each_answer_at_the_desk_reaches_the_page_and_the_api()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         person.Shows("Er det aldersgrense?");
         (string, string, string)[] answers =
@@ -87,7 +87,7 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
 
     private async Task<string> StepFreeCentre()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var hours = new
         {
             visits = "walk-in",
@@ -99,5 +99,5 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     }
 
     private async Task<string> TextOf(string address) =>
-        (await new AgendaOutputs(gateway).Page(address)).QuerySelector("main")!.TextContent;
+        (await new AgendaOutputs(gateway).ReadPage(address)).QuerySelector("main")!.TextContent;
 }

@@ -26,9 +26,9 @@ public class WritingOpeningHours(RunningGateway gateway)
     [Fact]
     public async Task opening_hours_round_trip_through_get_and_put_without_a_new_etag()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await gateway.Public.Get($"/v1/centres/{centre}/hours").IsProblem(404, "hours.not_found");
-        var editor = await gateway.KeyFor(centre, "editor");
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var written = await editor
             .Put(
                 $"/v1/centres/{centre}/hours",
@@ -90,7 +90,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     )]
     public async Task invalid_opening_hours_get_422_naming_the_field_and_nothing_is_stored(string body, string field)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var refused = await gateway.Operator.Send("PUT", $"/v1/centres/{centre}/hours", Client.Raw(body), create);
         Assert.Equal(422, refused.Status);
         Assert.Equal(field, Assert.Single(refused.Json.GetProperty("errors").EnumerateObject()).Name);
@@ -100,13 +100,13 @@ public class WritingOpeningHours(RunningGateway gateway)
     [Fact]
     public async Task another_centres_leader_gets_403_and_an_unknown_centre_gets_404()
     {
-        var centre = await gateway.Centre();
-        var other = await gateway.KeyFor(await gateway.Centre(), "leader");
+        var centre = await gateway.CreateCentre();
+        var other = await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader");
         await other
             .Put($"/v1/centres/{centre}/hours", new { visits = "walk-in" }, create)
             .IsProblem(403, "hours.not_editor");
         await gateway
-            .Operator.Put($"/v1/centres/{gateway.Name("nobody")}/hours", new { visits = "walk-in" }, create)
+            .Operator.Put($"/v1/centres/{gateway.UniqueName("nobody")}/hours", new { visits = "walk-in" }, create)
             .IsProblem(404, "centre.not_found");
     }
 
@@ -114,7 +114,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     [Fact]
     public async Task the_computed_hours_text_still_follows_the_hours_after_an_older_client_replaces_the_centre()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await gateway.Operator.Put(
             $"/v1/centres/{centre}/hours",
             new
@@ -173,7 +173,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     [Fact]
     public async Task saving_opening_hours_leaves_the_centres_own_hours_text_unchanged()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await gateway.Operator.Put(
             $"/v1/centres/{centre}",
             new
@@ -200,7 +200,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     [Fact]
     public async Task opening_hours_texts_stay_out_of_the_event_log_and_earlier_versions_are_erased()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await gateway.Operator.Put(
             $"/v1/centres/{centre}/hours",
             new { visits = "walk-in", firstVisit = "Spør etter Kari" },
@@ -236,7 +236,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     [Fact]
     public async Task a_place_search_lists_the_nearest_centre_first()
     {
-        var centre = gateway.Name("elverum");
+        var centre = gateway.UniqueName("elverum");
         await gateway.Operator.Put(
             $"/v1/centres/{centre}",
             new
@@ -268,8 +268,8 @@ public class WritingOpeningHours(RunningGateway gateway)
         // The tests share one list, and others look for its usual words.
         var words = JsonNode.Parse((await gateway.Public.Get("/v1/help-words")).Body)!;
         Assert.Contains(words["entries"]!.AsArray(), it => it!["words"]!.AsArray().Any(one => (string)one! == "rus"));
-        var editor = await gateway.KeyFor(await gateway.Centre(), "editor");
-        var word = gateway.Name("kaffe");
+        var editor = await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor");
+        var word = gateway.UniqueName("kaffe");
         words["entries"]!
             .AsArray()
             .Add(
@@ -294,9 +294,9 @@ public class WritingOpeningHours(RunningGateway gateway)
         };
         var script = new { entries = new[] { new { words = new[] { word }, leadsTo = code } } };
         await editor.Put("/v1/help-words", script, IfMatch.Any).IsProblem(422, "help.target");
-        var reader = await gateway.KeyFor(await gateway.Centre(), "reader");
+        var reader = await gateway.IssueKeyFor(await gateway.CreateCentre(), "reader");
         await reader.Put("/v1/help-words", words, IfMatch.Any).IsProblem(403, "help.not_editor");
-        var editorOfMember = await gateway.KeyFor(await gateway.Member(), "editor");
+        var editorOfMember = await gateway.IssueKeyFor(await gateway.CreateMember(), "editor");
         await editorOfMember.Put("/v1/help-words", words, IfMatch.Any).IsProblem(403, "help.not_editor");
     }
 

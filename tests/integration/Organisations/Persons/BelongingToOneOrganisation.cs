@@ -7,9 +7,9 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     [Fact]
     public async Task another_organisations_leader_cannot_read_or_add_a_centres_staff_member()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (person, key) = await Colleague(centre);
-        var stranger = await gateway.KeyFor(other, "leader");
+        var stranger = await gateway.IssueKeyFor(other, "leader");
 
         var refused = await stranger
             .Put($"/v1/centres/{other}/staff/{person}", new { role = "reader" })
@@ -41,10 +41,10 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     [Fact]
     public async Task one_organisations_key_cannot_manage_the_account_of_a_person_with_roles_in_two()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (person, key) = await Colleague(centre);
         await gateway.Operator.Put($"/v1/centres/{other}/staff/{person}", new { role = "editor" }).IsStatus(200);
-        var issued = await (await gateway.KeyFor(other, "leader")).Post(
+        var issued = await (await gateway.IssueKeyFor(other, "leader")).Post(
             "/v1/keys",
             new
             {
@@ -56,7 +56,9 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         );
         var made = gateway.Public.With(issued.IsStatus(201).Text("key"));
 
-        var token = gateway.Staff.Token(new { sub = gateway.Name("subject"), aud = "https://network.example" });
+        var token = gateway.Staff.IssueToken(
+            new { sub = gateway.UniqueName("subject"), aud = "https://network.example" }
+        );
         foreach (var client in new[] { key, made })
         {
             await client.Get($"/v1/persons/{person}").IsProblem(403, "person.acts_elsewhere");
@@ -70,7 +72,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
                 .IsProblem(403, "person.acts_elsewhere");
         }
 
-        var seen = (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}"))
+        var seen = (await (await gateway.IssueKeyFor(centre, "leader")).Get($"/v1/persons/{person}"))
             .IsStatus(200)
             .Json.GetRawText();
         Assert.Contains(centre, seen, StringComparison.Ordinal);
@@ -84,7 +86,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     [Fact]
     public async Task a_centre_cannot_erase_or_promote_a_colleague_with_an_operator_key()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var (person, key) = await Colleague(centre);
         await gateway
             .Operator.Post(
@@ -99,7 +101,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
             .IsStatus(201);
 
         await key.Post($"/v1/persons/{person}/erase", null).IsProblem(403, "person.acts_elsewhere");
-        var leader = await gateway.KeyFor(centre, "leader");
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         await leader
             .Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" })
             .IsProblem(403, "staff.needs_operator");
@@ -109,9 +111,9 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     [Fact]
     public async Task a_former_employer_gets_404_once_the_person_joins_another_organisation()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (person, _) = await Colleague(centre);
-        var former = await gateway.KeyFor(centre, "leader");
+        var former = await gateway.IssueKeyFor(centre, "leader");
         await former.Delete($"/v1/centres/{centre}/staff/{person}").IsStatus(204);
         await former.Get($"/v1/persons/{person}").IsStatus(200);
         await gateway.Operator.Put($"/v1/centres/{other}/staff/{person}", new { role = "editor" }).IsStatus(200);
@@ -127,7 +129,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     /// <summary>Somebody whom a centre's leader registered, and a key that the leader made for them.</summary>
     private async Task<(string Person, Client Key)> Colleague(string centre)
     {
-        var leader = await gateway.KeyFor(centre, "leader");
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" }))
             .IsStatus(201)
             .Text("id");

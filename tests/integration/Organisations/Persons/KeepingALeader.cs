@@ -6,14 +6,14 @@ public class KeepingALeader(RunningGateway gateway)
     [Fact]
     public async Task the_keep_leader_option_leaves_one_leader_when_all_resign_concurrently()
     {
-        var staff = $"/v1/centres/{await gateway.Centre()}/staff";
+        var staffPath = $"/v1/centres/{await gateway.CreateCentre()}/staff";
         var leaders = await Task.WhenAll(
             Enumerable
                 .Range(0, 4)
                 .Select(async _ =>
                 {
                     var path =
-                        $"{staff}/{(await gateway.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id")}";
+                        $"{staffPath}/{(await gateway.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id")}";
                     await gateway.Operator.Put(path, new { role = "leader" }).IsStatus(200);
                     return path;
                 })
@@ -21,7 +21,7 @@ public class KeepingALeader(RunningGateway gateway)
 
         var replies = await Task.WhenAll(leaders.Select(it => gateway.Operator.Delete($"{it}?keepLeader=true")));
         Assert.Single(replies, it => it.Status != 204).IsProblem(409, "staff.last_leader");
-        var last = $"{staff}/{Assert.Single((await gateway.Operator.Get(staff)).Items).GetProperty("person")}";
+        var last = $"{staffPath}/{Assert.Single((await gateway.Operator.Get(staffPath)).Items).GetProperty("person")}";
         await gateway
             .Operator.Put($"{last}?keepLeader=true", new { role = "editor" })
             .IsProblem(409, "staff.last_leader");

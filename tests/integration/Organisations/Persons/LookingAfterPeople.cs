@@ -20,7 +20,7 @@ public class LookingAfterPeople(RunningGateway gateway)
         );
 
         await gateway.Public.Get($"/v1/centres/{centre}/staff").IsProblem(401, "auth.required");
-        var stranger = await gateway.KeyFor(await gateway.Centre(), "leader");
+        var stranger = await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader");
         await stranger.Get($"/v1/centres/{centre}/staff").IsProblem(403, "staff.not_yours");
     }
 
@@ -28,10 +28,12 @@ public class LookingAfterPeople(RunningGateway gateway)
     public async Task a_person_is_visible_to_themselves_and_their_leaders_but_not_to_editors()
     {
         var (centre, person, key) = await Editor();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         Assert.Equal("Kari Nordmann", (await key.Get($"/v1/persons/{person}")).Text("name"));
         Assert.Equal("Kari Nordmann", (await leader.Get($"/v1/persons/{person}")).Text("name"));
-        await (await gateway.KeyFor(centre, "editor")).Get($"/v1/persons/{person}").IsProblem(404, "person.not_found");
+        await (await gateway.IssueKeyFor(centre, "editor"))
+            .Get($"/v1/persons/{person}")
+            .IsProblem(404, "person.not_found");
     }
 
     [Fact]
@@ -54,7 +56,7 @@ public class LookingAfterPeople(RunningGateway gateway)
             items.Select(it => it.GetProperty("type").GetString())
         );
         Assert.Equal($"update/u:{draft.Text("id")}", items[0].GetProperty("of").GetString());
-        await (await gateway.KeyFor(centre, "leader"))
+        await (await gateway.IssueKeyFor(centre, "leader"))
             .Get($"/v1/persons/{person}/export")
             .IsProblem(403, "person.not_oneself");
     }
@@ -63,8 +65,8 @@ public class LookingAfterPeople(RunningGateway gateway)
     public async Task erasing_a_person_removes_their_details_and_keeps_their_published_updates()
     {
         var (centre, person, key) = await Editor();
-        var published = await RunningGateway.Published(key, centre);
-        await (await gateway.KeyFor(centre, "leader"))
+        var published = await RunningGateway.PublishUpdate(key, centre);
+        await (await gateway.IssueKeyFor(centre, "leader"))
             .Post($"/v1/persons/{person}/erase", null)
             .IsProblem(403, "person.not_oneself");
 
@@ -93,8 +95,8 @@ public class LookingAfterPeople(RunningGateway gateway)
     {
         var (centre, person, key) = await Editor();
         var (leader, stranger) = (
-            await gateway.KeyFor(centre, "leader"),
-            await gateway.KeyFor(await gateway.Centre(), "leader")
+            await gateway.IssueKeyFor(centre, "leader"),
+            await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader")
         );
         var corrected = await leader.Patch($"/v1/persons/{person}", new { name = "Kari Nordman" }).IsStatus(200);
         Assert.Equal(("Kari Nordman", "kari@senteret.example"), (corrected.Text("name"), corrected.Text("email")));
@@ -109,7 +111,7 @@ public class LookingAfterPeople(RunningGateway gateway)
         await stranger.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(404, "person.not_found");
 
         await gateway
-            .Operator.Put($"/v1/centres/{await gateway.Centre()}/staff/{person}", new { role = "reader" })
+            .Operator.Put($"/v1/centres/{await gateway.CreateCentre()}/staff/{person}", new { role = "reader" })
             .IsStatus(200);
         await leader.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(403, "person.not_oneself");
         await key.Patch($"/v1/persons/{person}", new { name = "K" }).IsProblem(403, "person.acts_elsewhere");
@@ -119,10 +121,10 @@ public class LookingAfterPeople(RunningGateway gateway)
     [Fact]
     public async Task a_leader_can_erase_a_person_without_roles_registered_by_the_same_organisation()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Feil Person" })).Text("id");
-        await (await gateway.KeyFor(await gateway.Centre(), "leader"))
+        await (await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader"))
             .Post($"/v1/persons/{person}/erase", null)
             .IsProblem(404, "person.not_found");
         Assert.Equal(
@@ -135,8 +137,8 @@ public class LookingAfterPeople(RunningGateway gateway)
     /// <summary>A centre, somebody who edits for it, and their own key.</summary>
     private async Task<(string Centre, string Person, Client Key)> Editor()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var person = (
             await leader.Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" })
         ).Text("id");

@@ -37,7 +37,7 @@ public class RegisteringAPerson(RunningGateway gateway)
     [Fact]
     public async Task an_organisation_number_with_spaces_is_normalised()
     {
-        var member = gateway.Name("member");
+        var member = gateway.UniqueName("member");
         var made = await gateway.Operator.Put(
             $"/v1/members/{member}",
             new

@@ -9,21 +9,21 @@ namespace NetworkBackend.Tests.Persons;
 public class SigningInWhereOneWasInvited(RunningGateway gateway)
 {
     private string TokenOf(string subject) =>
-        gateway.Staff.Token(new { sub = subject, aud = "https://network.example" });
+        gateway.Staff.IssueToken(new { sub = subject, aud = "https://network.example" });
 
     private Client As(string subject) => gateway.Public.With(TokenOf(subject));
 
     /// <summary>Links somebody's login to a person, with an invitation of a centre's leader.</summary>
     private async Task<string> Link(string centre, string person)
     {
-        var subject = gateway.Name("subject");
+        var subject = gateway.UniqueName("subject");
         await Link(centre, person, subject);
         return subject;
     }
 
     private async Task Link(string centre, string person, string subject)
     {
-        var invitation = await (await gateway.KeyFor(centre, "leader")).Post(
+        var invitation = await (await gateway.IssueKeyFor(centre, "leader")).Post(
             "/v1/keys",
             new
             {
@@ -42,7 +42,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
 
     private async Task<string> Colleague(string centre)
     {
-        var leader = await gateway.KeyFor(centre, "leader");
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari" })).IsStatus(201).Text("id");
         await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
         return person;
@@ -51,7 +51,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     [Fact]
     public async Task an_identity_cannot_act_for_a_second_organisation_until_an_operator_links_the_identity_again()
     {
-        var (first, second) = (await gateway.Centre(), await gateway.Centre());
+        var (first, second) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var person = await Colleague(first);
         var (hers, leaders) = (await Link(first, person), await Link(first, person));
         await gateway.Operator.Put($"/v1/centres/{second}/staff/{person}", new { role = "leader" }).IsStatus(200);
@@ -76,7 +76,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     [Fact]
     public async Task after_a_move_an_identity_gets_403_until_the_new_organisation_invites_the_person()
     {
-        var (first, second) = (await gateway.Centre(), await gateway.Centre());
+        var (first, second) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var person = await Colleague(first);
         var (hers, leaders) = (await Link(first, person), await Link(first, person));
         await gateway.Operator.Delete($"/v1/centres/{first}/staff/{person}").IsStatus(204);
@@ -91,7 +91,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     [Fact]
     public async Task an_identity_does_not_see_registrations_made_with_the_persons_other_identity()
     {
-        var (centre, host) = (await gateway.Centre(), await gateway.Centre());
+        var (centre, host) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var person = await Colleague(centre);
         var (hers, leaders) = (await Link(centre, person), await Link(centre, person));
         var starts = TestClock.Now.AddDays(1);
@@ -99,21 +99,21 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
             "/v1/activities",
             ExampleItems.Activity(host, starts, starts.AddHours(1))
         );
-        var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
-        await gateway.Operator.Post($"{there}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"{there}/open", null, IfMatch.Any).IsStatus(200);
-        await As(hers).Post($"{there}/registrations", new { mode = "physical" }).IsStatus(201);
+        var path = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
+        await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
+        await As(hers).Post($"{path}/registrations", new { mode = "physical" }).IsStatus(201);
 
-        Assert.Single((await As(hers).Get($"{there}/registrations/own")).IsStatus(200).Items);
-        Assert.Empty((await As(leaders).Get($"{there}/registrations/own")).IsStatus(200).Items);
+        Assert.Single((await As(hers).Get($"{path}/registrations/own")).IsStatus(200).Items);
+        Assert.Empty((await As(leaders).Get($"{path}/registrations/own")).IsStatus(200).Items);
     }
 
     /// <summary>Earlier releases did not store the organisation with the identity, but the event log has it.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_migration_binds_identities_of_earlier_releases_to_their_organisation(DatabaseKind kind)
     {
-        await using var fresh = await Databases.Empty(kind);
-        await using var database = OpenStorage.Reach(fresh.Options);
+        await using var fresh = await Databases.CreateEmpty(kind);
+        await using var database = OpenStorage.Connect(fresh.Options);
         var all = MigrationScript.LoadEmbedded(database.Dialect);
         var before = all.Where(it => it.Number < 51).ToImmutableArray();
         Assert.True(before.Length < all.Length);

@@ -9,8 +9,8 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task the_audit_log_lists_actor_and_action_newest_first()
     {
-        var (owner, invited) = (await gateway.Centre(), await gateway.Centre());
-        var draft = await RunningGateway.Draft(await gateway.KeyFor(owner, "editor"), owner, invite: [invited]);
+        var (owner, invited) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var draft = await RunningGateway.Draft(await gateway.IssueKeyFor(owner, "editor"), owner, invite: [invited]);
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
 
         var items = (await gateway.Operator.Get($"/v1/audit?stream=update/{draft.Text("id")}")).Items.ToList();
@@ -41,7 +41,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task the_audit_log_contains_no_titles_or_withdrawal_reasons()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         var draft = await RunningGateway.Draft(gateway.Operator, owner, title: "Overskriften");
         var published = await gateway.Operator.Post(
             $"/v1/updates/{draft.Text("id")}/publish",
@@ -66,8 +66,12 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task a_leader_sees_only_the_events_concerning_their_organisation()
     {
-        var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
-        var draft = await RunningGateway.Draft(await gateway.KeyFor(owner, "editor"), owner, invite: [invited]);
+        var (owner, invited, other) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
+        var draft = await RunningGateway.Draft(await gateway.IssueKeyFor(owner, "editor"), owner, invite: [invited]);
         var update = $"update/{draft.Text("id")}";
 
         Assert.Equal(
@@ -78,24 +82,24 @@ public class ReadingTheHistory(RunningGateway gateway)
                 ("key", "key.issued"),
                 ($"centre/{owner}", "centre.created"),
             ],
-            Seen(await (await gateway.KeyFor(owner, "leader")).Get("/v1/audit"))
+            Seen(await (await gateway.IssueKeyFor(owner, "leader")).Get("/v1/audit"))
         );
         Assert.Equal(
             [("key", "key.issued"), (update, "update.centres_invited"), ($"centre/{invited}", "centre.created")],
-            Seen(await (await gateway.KeyFor(invited, "leader")).Get("/v1/audit"))
+            Seen(await (await gateway.IssueKeyFor(invited, "leader")).Get("/v1/audit"))
         );
         Assert.Equal(
             [("key", "key.issued"), ($"centre/{other}", "centre.created")],
-            Seen(await (await gateway.KeyFor(other, "leader")).Get("/v1/audit"))
+            Seen(await (await gateway.IssueKeyFor(other, "leader")).Get("/v1/audit"))
         );
     }
 
     [Fact]
     public async Task an_operator_filtering_by_organisation_sees_the_same_events_as_its_leader()
     {
-        var owner = await gateway.Centre();
-        var leader = await gateway.KeyFor(owner, "leader");
-        await RunningGateway.Published(leader, owner);
+        var owner = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(owner, "leader");
+        await RunningGateway.PublishUpdate(leader, owner);
 
         Assert.Equal(
             (await leader.Get("/v1/audit")).Items.Select(it => it.GetRawText()),
@@ -106,9 +110,9 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task the_audit_log_reveals_nothing_to_other_organisations_or_to_non_leaders()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
-        var leader = await gateway.KeyFor(other, "leader");
+        var leader = await gateway.IssueKeyFor(other, "leader");
         var there = await leader.Get($"/v1/audit?stream=update/{draft.Text("id")}");
         var nowhere = await leader.Get("/v1/audit?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa");
 
@@ -116,10 +120,10 @@ public class ReadingTheHistory(RunningGateway gateway)
         Assert.Equal(nowhere.Said(), there.Said());
         Assert.Equal(nowhere.Said(), (await leader.Get("/v1/audit?stream=nothing/of-the-kind")).Said());
         await leader.Get($"/v1/audit?organisation={owner}").IsProblem(403, "audit.not_leader");
-        await (await gateway.KeyFor(owner, "editor")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
-        await (await gateway.KeyFor(owner, "reader")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
+        await (await gateway.IssueKeyFor(owner, "editor")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
+        await (await gateway.IssueKeyFor(owner, "reader")).Get("/v1/audit").IsProblem(403, "audit.not_leader");
         await gateway.Public.Get("/v1/audit").IsProblem(401, "auth.required");
-        await (await gateway.KeyFor(owner, "leader", "updates.write"))
+        await (await gateway.IssueKeyFor(owner, "leader", "updates.write"))
             .Get("/v1/audit")
             .IsProblem(403, "auth.out_of_scope");
     }
@@ -127,8 +131,8 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task a_leader_sees_key_and_staff_events_without_an_erased_persons_name()
     {
-        var centre = await gateway.Centre();
-        var leader = await gateway.KeyFor(centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari Nordmann" })).Text("id");
         await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" });
         var key = gateway.Public.With(
@@ -176,15 +180,15 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task every_stream_named_in_the_audit_log_works_as_a_filter()
     {
-        var (centre, network) = (await gateway.Centre(), await gateway.Network());
-        await gateway.Member();
+        var (centre, network) = (await gateway.CreateCentre(), await gateway.CreateNetwork());
+        await gateway.CreateMember();
         await gateway.Operator.Post(
             $"/v1/networks/{network}/invitations",
             new { member = centre, role = "coordinator" }
         );
         await gateway.Operator.Post("/v1/persons", new { name = "Kari" });
-        await gateway.KeyFor(centre, "leader");
-        var published = await RunningGateway.Published(gateway.Operator, centre);
+        await gateway.IssueKeyFor(centre, "leader");
+        var published = await RunningGateway.PublishUpdate(gateway.Operator, centre);
         var all = await All(gateway.Operator, "/v1/audit?limit=100");
         var streams = all.Select(it => it.GetProperty("stream").GetString()!)
             .Append($"feed/centres/{centre}")
@@ -218,11 +222,11 @@ public class ReadingTheHistory(RunningGateway gateway)
     [InlineData("&from=2020-01-01T00:00:00Z&to=2100-01-01T00:00:00Z")]
     public async Task paging_through_the_audit_log_skips_no_event(string filter)
     {
-        var owner = await gateway.Centre();
-        var leader = await gateway.KeyFor(owner, "leader");
+        var owner = await gateway.CreateCentre();
+        var leader = await gateway.IssueKeyFor(owner, "leader");
         for (var i = 0; i < 3; i++)
         {
-            await RunningGateway.Published(leader, owner);
+            await RunningGateway.PublishUpdate(leader, owner);
         }
 
         var whole = (await leader.Get($"/v1/audit?limit=100{filter}")).Items.Select(Position).ToList();
@@ -238,8 +242,8 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task an_audit_cursor_used_with_another_filter_gets_400()
     {
-        var owner = await gateway.Centre();
-        await RunningGateway.Published(gateway.Operator, owner);
+        var owner = await gateway.CreateCentre();
+        await RunningGateway.PublishUpdate(gateway.Operator, owner);
         var next = (await gateway.Operator.Get($"/v1/audit?organisation={owner}&limit=1")).Text("next");
 
         Assert.Equal(200, (await gateway.Operator.Get(next)).Status);
@@ -252,12 +256,12 @@ public class ReadingTheHistory(RunningGateway gateway)
     [Fact]
     public async Task the_from_and_to_filters_exclude_events_outside_the_period()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         var first = (await gateway.Operator.Get($"/v1/audit?stream=centre/{owner}"))
             .Items.Single()
             .GetProperty("at")
             .GetString()!;
-        await RunningGateway.Published(gateway.Operator, owner);
+        await RunningGateway.PublishUpdate(gateway.Operator, owner);
 
         Assert.Equal(3, (await gateway.Operator.Get($"/v1/audit?organisation={owner}&from={first}")).Items.Count());
         Assert.Empty((await gateway.Operator.Get($"/v1/audit?organisation={owner}&to={first}")).Items);

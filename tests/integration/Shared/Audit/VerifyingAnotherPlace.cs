@@ -14,7 +14,7 @@ public class VerifyingAnotherPlace
     [Fact]
     public async Task a_cursor_from_another_stream_restarts_verification_of_the_requested_stream()
     {
-        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         foreach (var id in new[] { "upd-mine00000001", "upd-others000001" })
         {

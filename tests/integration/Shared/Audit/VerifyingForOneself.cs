@@ -6,19 +6,23 @@ public class VerifyingForOneself(RunningGateway gateway)
     [Fact]
     public async Task leaders_can_verify_their_own_streams_and_only_operators_the_whole_log()
     {
-        var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
+        var (owner, invited, other) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
-        var there = $"/v1/audit/verify?stream=update/{draft.Text("id")}";
+        var path = $"/v1/audit/verify?stream=update/{draft.Text("id")}";
         foreach (
             var client in new[]
             {
                 gateway.Operator,
-                await gateway.KeyFor(owner, "leader"),
-                await gateway.KeyFor(invited, "leader"),
+                await gateway.IssueKeyFor(owner, "leader"),
+                await gateway.IssueKeyFor(invited, "leader"),
             }
         )
         {
-            var seen = (await client.Get(there)).Json.GetProperty("checked");
+            var seen = (await client.Get(path)).Json.GetProperty("checked");
             Assert.Equal(
                 (1, 2, 1),
                 (
@@ -29,8 +33,8 @@ public class VerifyingForOneself(RunningGateway gateway)
             );
         }
 
-        var outsider = await gateway.KeyFor(other, "leader");
-        var hidden = await outsider.Get(there).IsProblem(404, "audit.no_stream");
+        var outsider = await gateway.IssueKeyFor(other, "leader");
+        var hidden = await outsider.Get(path).IsProblem(404, "audit.no_stream");
         Assert.Equal(
             (await outsider.Get("/v1/audit/verify?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa")).Said(),
             hidden.Said()
@@ -39,8 +43,8 @@ public class VerifyingForOneself(RunningGateway gateway)
         await gateway
             .Operator.Get("/v1/audit/verify?stream=update/upd-aaaaaaaaaaaaaaaaaaaaaaaa")
             .IsProblem(404, "audit.no_stream");
-        await (await gateway.KeyFor(owner, "editor")).Get(there).IsProblem(403, "audit.not_leader");
-        await (await gateway.KeyFor(owner, "leader")).Get("/v1/audit/verify").IsProblem(403, "audit.not_operator");
+        await (await gateway.IssueKeyFor(owner, "editor")).Get(path).IsProblem(403, "audit.not_leader");
+        await (await gateway.IssueKeyFor(owner, "leader")).Get("/v1/audit/verify").IsProblem(403, "audit.not_operator");
         await gateway.Public.Get("/v1/audit/verify").IsProblem(401, "auth.required");
         await gateway.Operator.Get("/v1/audit/verify?limit=1").IsProblem(400, "query.invalid");
     }

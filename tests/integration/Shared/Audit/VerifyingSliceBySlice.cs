@@ -16,7 +16,7 @@ public class VerifyingSliceBySlice
     [Theory, OnDatabases]
     public async Task the_totals_of_all_slices_equal_a_full_verification(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
 
         var slices = await Slices(storage, null);
@@ -38,7 +38,7 @@ public class VerifyingSliceBySlice
     [Theory, OnDatabases]
     public async Task verification_resumes_in_the_middle_of_a_long_stream(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
 
         Assert.Equal(
@@ -52,7 +52,7 @@ public class VerifyingSliceBySlice
     [MemberData(nameof(Tamperings))]
     public async Task sliced_verification_finds_the_same_break_as_a_full_verification(DatabaseKind kind, string sql)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
         await storage.Run(sql);
 
@@ -87,7 +87,7 @@ public class VerifyingSliceBySlice
     [Theory, OnDatabases]
     public async Task deleting_the_event_at_the_cursor_is_reported_as_a_break(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await Written(database);
         var first = await storage.Get<IEventLogVerifier>().Verify("update/u:2", null, CancellationToken.None);
         await storage.Run("DELETE FROM journal WHERE stream = 'update/u:2' AND version >= 1000");

@@ -15,13 +15,13 @@ public sealed class TimelessGateway : RunningGateway
 [Trait("Size", "rest")]
 public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessGateway>
 {
-    private readonly ChangingCentre centre = new(gateway);
+    private readonly ChangingCentre _centre = new(gateway);
 
     [Fact]
     public async Task every_public_list_and_page_is_cached()
     {
-        await centre.Create();
-        foreach (var path in centre.Outputs.Where(it => !it.Contains(centre.Activity, StringComparison.Ordinal)))
+        await _centre.Create();
+        foreach (var path in _centre.Outputs.Where(it => !it.Contains(_centre.Activity, StringComparison.Ordinal)))
         {
             await Warm(path);
         }
@@ -32,12 +32,12 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [Fact]
     public async Task authenticated_responses_and_unlisted_activities_are_not_cached()
     {
-        await centre.Create();
+        await _centre.Create();
         await gateway
-            .Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, IfMatch.Any)
+            .Operator.Patch($"/v1/activities/{_centre.Activity}", new { listed = false }, IfMatch.Any)
             .IsStatus(200);
         foreach (
-            var path in new[] { $"/aktiviteter/{centre.Activity}", $"/calendars/activities/{centre.Activity}.ics" }
+            var path in new[] { $"/aktiviteter/{_centre.Activity}", $"/calendars/activities/{_centre.Activity}.ics" }
         )
         {
             await gateway.Public.Get(path).IsStatus(200);
@@ -83,7 +83,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [InlineData("/en/horingssvar/con-0123456789abcdef0123")]
     public async Task under_overload_large_documents_get_503_and_pages_still_render(string path)
     {
-        var host = ("Host", $"{gateway.Name("host")}.example");
+        var host = ("Host", $"{gateway.UniqueName("host")}.example");
         await using FullQueue queue = new(gateway, OutputSize.Document);
 
         await gateway.Public.Get(path, host).IsStatus(503);
@@ -93,12 +93,12 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [Fact]
     public async Task a_cached_list_is_refreshed_after_a_sign_up_fills_an_activity()
     {
-        await centre.Create();
+        await _centre.Create();
         await Warm("/v1/activities?state=full");
 
         var participant = new { name = "Kari", mode = "physical" };
-        var editor = await gateway.KeyFor(centre.Id, "editor");
-        await editor.Post($"/v1/activities/{centre.Activity}/registrations", participant).IsStatus(201);
+        var editor = await gateway.IssueKeyFor(_centre.Id, "editor");
+        await editor.Post($"/v1/activities/{_centre.Activity}/registrations", participant).IsStatus(201);
 
         await Waiting.Until(async () => (await gateway.Public.Get("/v1/activities?state=full")).Items.Any());
     }
@@ -106,21 +106,21 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [Fact]
     public async Task a_write_and_its_webhook_wait_until_a_dead_gateways_cache_lease_expires()
     {
-        await centre.Create();
-        var editor = await gateway.KeyFor(await gateway.Centre(), "editor");
+        await _centre.Create();
+        var editor = await gateway.IssueKeyFor(await gateway.CreateCentre(), "editor");
         var receiver = new { url = $"{gateway.Public.Http.BaseAddress}health/live" };
-        var webhook = $"/v1/webhooks/{(await editor.Post("/v1/webhooks", receiver)).IsStatus(201).Text("id")}";
+        var webhookPath = $"/v1/webhooks/{(await editor.Post("/v1/webhooks", receiver)).IsStatus(201).Text("id")}";
         var sinceLease = Stopwatch.StartNew();
         await gateway.Services.GetRequiredService<IGrainFactory>().PublicVersion.Follow("dead", known: null, default);
 
-        var write = centre.Rename();
-        var delivery = Waiting.Until(async () => (await editor.Get($"{webhook}/deliveries")).Items.Any());
+        var write = _centre.Rename();
+        var delivery = Waiting.Until(async () => (await editor.Get($"{webhookPath}/deliveries")).Items.Any());
         await Task.WhenAny(write, delivery);
 
         Assert.True(sinceLease.Elapsed >= IPublicVersionGrain.Lease, $"after {sinceLease.Elapsed}");
         await write.IsStatus(200);
         await delivery;
-        await editor.Delete(webhook);
+        await editor.Delete(webhookPath);
     }
 
     private Task Warm(string path) =>

@@ -10,14 +10,14 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     private static readonly string[] formats = ["rss", "atom", "json", "html"];
     private static readonly string[] hope = ["hope"];
 
-    private string centre = "";
-    private string update = "";
-    private string offering = "";
-    private string name = "Huset Nord";
-    private string street = "Nordgata";
-    private int number;
+    private string _centre = "";
+    private string _update = "";
+    private string _offering = "";
+    private string _name = "Huset Nord";
+    private string _street = "Nordgata";
+    private int _number;
 
-    public string Id => centre;
+    public string Id => _centre;
 
     public string Activity { get; private set; } = "";
 
@@ -26,7 +26,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
             .. formats.SelectMany(format =>
                 new[]
                 {
-                    $"/feeds/centres/{centre}.{format}",
+                    $"/feeds/centres/{_centre}.{format}",
                     $"/feeds/all.{format}?topic=hope",
                     $"/feeds/activities.{format}",
                     $"/feeds/responses.{format}",
@@ -49,19 +49,19 @@ internal sealed class ChangingCentre(RunningGateway gateway)
             "/feeds/consultations.rss",
             "/calendars/consultations.ics",
             "/calendars/all.ics",
-            $"/calendars/agenda.ics?centre={centre}&to={Day(7)}",
-            $"/calendars/centres/{centre}.ics",
-            $"/calendars/centres/{centre}/offerings.ics",
+            $"/calendars/agenda.ics?centre={_centre}&to={Day(7)}",
+            $"/calendars/centres/{_centre}.ics",
+            $"/calendars/centres/{_centre}/offerings.ics",
             $"/calendars/activities/{Activity}.ics",
             "/",
             "/nn/sentre",
-            $"/sentre/{centre}",
+            $"/sentre/{_centre}",
             "/tilbud",
             "/nyheter",
             "/aktiviteter",
             "/sok?q=sak",
             "/sitemap.xml",
-            $"/updates/{update}.html",
+            $"/updates/{_update}.html",
         ];
 
     public Func<Task<Reply>>[] Changes =>
@@ -70,20 +70,20 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     /// <summary>Earlier names and addresses, which no output may show any more.</summary>
     public List<string> Outdated { get; } = [];
 
-    private string Address => $"{street} 1, 2317 Hamar";
+    private string Address => $"{_street} 1, 2317 Hamar";
 
     public async Task Create()
     {
-        centre = await gateway.Centre();
+        _centre = await gateway.CreateCentre();
         await Rename().IsStatus(200);
         await WriteHours(isNew).IsStatus(201);
-        update = (await Publish()).Text("id");
-        offering = (
+        _update = (await Publish()).Text("id");
+        _offering = (
             await gateway.Operator.Post(
                 "/v1/offerings",
                 new
                 {
-                    owner = centre,
+                    owner = _centre,
                     kind = "drop-in",
                     access = "walk-in",
                     town = "Hamar",
@@ -104,7 +104,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         Activity = (
             await gateway.Operator.Post(
                 "/v1/activities",
-                ExampleItems.Activity(centre, $"{Day(3)}T17:00", $"{Day(3)}T19:00", seats: 1, place: Address)
+                ExampleItems.Activity(_centre, $"{Day(3)}T17:00", $"{Day(3)}T19:00", seats: 1, place: Address)
             )
         )
             .IsStatus(201)
@@ -115,26 +115,29 @@ internal sealed class ChangingCentre(RunningGateway gateway)
 
     public Task<Reply> Rename()
     {
-        Outdated.Add(name);
-        name = $"{gateway.Name("Huset")} Nord";
-        return gateway.Operator.Patch($"/v1/centres/{centre}", new { name }, IfMatch.Any);
+        Outdated.Add(_name);
+        _name = $"{gateway.UniqueName("Huset")} Nord";
+        return gateway.Operator.Patch($"/v1/centres/{_centre}", new { name = _name }, IfMatch.Any);
     }
 
     public Task<Reply> Withdraw() =>
-        gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, IfMatch.Any);
+        gateway.Operator.Post($"/v1/updates/{_update}/withdraw", new { reason = "Feil" }, IfMatch.Any);
 
     private Task<Reply> Move()
     {
-        Outdated.Add(street);
-        street = $"Sørgat{new string('a', Outdated.Count)}n";
+        Outdated.Add(_street);
+        _street = $"Sørgat{new string('a', Outdated.Count)}n";
         return WriteHours(IfMatch.Any);
     }
 
     private Task<Reply> Mirror() =>
-        gateway.Operator.Put($"/v1/external-updates/{centre}/post", new { texts = Texts() });
+        gateway.Operator.Put($"/v1/external-updates/{_centre}/post", new { texts = Texts() });
 
     private Task<Reply> CancelDate() =>
-        gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Day(1)}", new { reason = gateway.Name("Sykdom") });
+        gateway.Operator.Put(
+            $"/v1/offerings/{_offering}/dates/{Day(1)}",
+            new { reason = gateway.UniqueName("Sykdom") }
+        );
 
     private Task<Reply> CloseDay() => WriteHours(IfMatch.Any);
 
@@ -143,7 +146,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
             "/v1/updates",
             new
             {
-                owner = centre,
+                owner = _centre,
                 publish = true,
                 topics = hope,
                 texts = Texts(),
@@ -151,16 +154,16 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         );
 
     private Task<Reply> Revise() =>
-        gateway.Operator.Patch($"/v1/updates/{update}", new { texts = Texts() }, IfMatch.Any);
+        gateway.Operator.Patch($"/v1/updates/{_update}", new { texts = Texts() }, IfMatch.Any);
 
     private Task<Reply> Pin()
     {
-        number++;
-        return gateway.Operator.Put($"/v1/feeds/all/pins/{update}", new { until = $"{Day(number)}T12:00" });
+        _number++;
+        return gateway.Operator.Put($"/v1/feeds/all/pins/{_update}", new { until = $"{Day(_number)}T12:00" });
     }
 
     private Task<Reply> RetitleActivity() =>
-        gateway.Operator.Patch($"/v1/activities/{Activity}", new { title = gateway.Name("Kurs") }, IfMatch.Any);
+        gateway.Operator.Patch($"/v1/activities/{Activity}", new { title = gateway.UniqueName("Kurs") }, IfMatch.Any);
 
     private Task<Reply> WriteHours((string, string) condition)
     {
@@ -173,7 +176,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
                 ends = "15:00",
             },
         };
-        var exceptions = new[] { new { date = Day(2), reason = gateway.Name("Maling") } };
+        var exceptions = new[] { new { date = Day(2), reason = gateway.UniqueName("Maling") } };
         var hours = new
         {
             visits = "walk-in",
@@ -182,10 +185,10 @@ internal sealed class ChangingCentre(RunningGateway gateway)
             address = Address,
             @checked = Day(0),
         };
-        return gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, condition);
+        return gateway.Operator.Put($"/v1/centres/{_centre}/hours", hours, condition);
     }
 
-    private object[] Texts() => ExampleItems.InBokmal(gateway.Name("Sak nummer"), "Velkommen.");
+    private object[] Texts() => ExampleItems.InBokmal(gateway.UniqueName("Sak nummer"), "Velkommen.");
 
     private static string Day(int ahead) =>
         RandomNetwork.Text(DateOnly.FromDateTime(TestClock.OrdinaryDay.Date).AddDays(ahead));

@@ -9,8 +9,8 @@ public class ReadingAfterAWrite
 {
     private const string Host = "h0000.example";
 
-    private readonly Random random = new(Trials.Seed);
-    private int round;
+    private readonly Random _random = new(Trials.Seed);
+    private int _round;
 
     [Theory, OnDatabases]
     public Task a_write_is_visible_immediately_in_every_output_of_another_gateway(DatabaseKind kind) =>
@@ -19,21 +19,21 @@ public class ReadingAfterAWrite
             ChangingCentre centre = new(gateways.First);
             await centre.Create();
             var changes = Enumerable.Repeat(centre.Changes, Trials.Size(1, 5, 30)).SelectMany(it => it).ToArray();
-            random.Shuffle(changes);
+            _random.Shuffle(changes);
             foreach (var change in changes.Append(centre.Withdraw))
             {
                 // Some changes come in the second of the one before.
-                gateways.Clock.Now += TimeSpan.FromSeconds(random.Next(2) == 0 ? 0.1 : 3);
+                gateways.Clock.Now += TimeSpan.FromSeconds(_random.Next(2) == 0 ? 0.1 : 3);
                 await Check(gateways.Second, centre, change);
             }
         });
 
     private async Task Check(Client reader, ChangingCentre centre, Func<Task<Reply>> change)
     {
-        round++;
-        var newHost = $"h{round:d4}.example";
+        _round++;
+        var newHost = $"h{_round:d4}.example";
         var paths = centre.Outputs;
-        random.Shuffle(paths);
+        _random.Shuffle(paths);
         var before = await Task.WhenAll(paths.Select(it => reader.Get(it, ("Host", Host))));
         Assert.All(before, it => it.IsStatus(200));
 

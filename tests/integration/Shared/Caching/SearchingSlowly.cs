@@ -25,7 +25,7 @@ public class SearchingSlowly
     [PostgresFact]
     public async Task slow_searches_leave_render_slots_and_connections_for_other_readers()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         SmallGateway gateway = new(database);
         try
         {

@@ -13,7 +13,7 @@ internal sealed record TwoGateways(RunningGateway First, Client Second, SetClock
 {
     public static async Task Run(DatabaseKind kind, Func<TwoGateways, Task> story)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         SetClock clock = new(TestClock.OrdinaryDay);
         GatewayWithClock first = new(database, clock);
         try
@@ -39,11 +39,11 @@ internal sealed record TwoGateways(RunningGateway First, Client Second, SetClock
         builder.Services.AddSingleton(clock).AddSingleton(first.Services.GetRequiredService<IGrainFactory>());
 
         // A busy machine must not count as an outage.
-        var patience = TimeSpan.FromMinutes(1);
+        var timeout = TimeSpan.FromMinutes(1);
         builder.Services.AddGateway(
             first.Options with
             {
-                OutageFallbackTimeouts = new() { ForPage = patience, ForProbe = patience },
+                OutageFallbackTimeouts = new() { ForPage = timeout, ForProbe = timeout },
             }
         );
         var app = builder.Build();

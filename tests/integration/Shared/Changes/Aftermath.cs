@@ -20,31 +20,31 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     public async Task Open()
     {
         var starts = TestClock.Now.AddDays(100);
-        var there = await Confirmed(Small, new(new(starts, null), new(starts.AddHours(3), null), null));
-        await there.Open(ByCentre, null, none).Succeeds();
+        var activity = await Confirmed(Small, new(new(starts, null), new(starts.AddHours(3), null), null));
+        await activity.Open(ByCentre, null, none).Succeeds();
     }
 
     /// <summary>The last that happens to it is that somebody takes its only seat.</summary>
     public async Task FillUp()
     {
-        var there = grains.Activity(Small);
+        var activity = grains.Activity(Small);
         Command somebody = new(TestCaller.Reader(centre, new("per-00000001")), $"aftermath-{seed}-somebody", "");
-        await there.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none).Succeeds();
-        Assert.Equal(ActivityState.Full, (await there.Get(Caller.Public, none)).Value!.State);
+        await activity.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none).Succeeds();
+        Assert.Equal(ActivityState.Full, (await activity.Get(Caller.Public, none)).Value!.State);
     }
 
     /// <summary>Some of it is written before everybody may read it, some of it after.</summary>
     public async Task Report()
     {
         ActivityId id = new($"act-{seed:x8}f2");
-        var there = await Confirmed(id, new(null, null, "2025"));
+        var activity = await Confirmed(id, new(null, null, "2025"));
         var (evaluation, proceedings) = (grains.Evaluation(id), grains.Proceedings(id));
         await evaluation
             .Plan(ByCentre, 0, new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3), none)
             .Succeeds();
         await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none).Succeeds();
-        await there.Hold(ByCentre, null, none).Succeeds();
-        await there.Report(ByCentre, null, none).Succeeds();
+        await activity.Hold(ByCentre, null, none).Succeeds();
+        await activity.Report(ByCentre, null, none).Succeeds();
         foreach (var code in (await evaluation.MakeCodes(ByCentre, 4, none)).Value)
         {
             await evaluation.Answer(ByCentre, code, [new("overall", 4, null)], none).Succeeds();
@@ -56,7 +56,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
 
     private async Task<IActivityGrain> Confirmed(ActivityId id, ActivityTime time)
     {
-        var there = grains.Activity(id);
+        var activity = grains.Activity(id);
         ActivityProfile profile = new(
             ActivityKind.Course,
             "Kurs",
@@ -70,7 +70,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
             ["hope"],
             []
         );
-        await there
+        await activity
             .Propose(
                 ByCentre,
                 new(
@@ -86,7 +86,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
                 none
             )
             .Succeeds();
-        await there.Confirm(ByCentre, null, none).Succeeds();
-        return there;
+        await activity.Confirm(ByCentre, null, none).Succeeds();
+        return activity;
     }
 }

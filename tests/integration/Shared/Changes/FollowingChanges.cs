@@ -11,9 +11,9 @@ public partial class FollowingChanges(RunningGateway gateway)
     [Fact]
     public async Task the_change_feed_lists_a_published_update_in_sequence_order()
     {
-        var next = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre);
+        var next = await gateway.Public.ReadToEnd("/v1/changes?limit=100");
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre);
         var page = await gateway.Public.Get(next);
         var seqs = page.Items.Select(it => it.GetProperty("seq").GetInt64()).ToArray();
         Assert.Equal(seqs.Order(), seqs);
@@ -26,7 +26,7 @@ public partial class FollowingChanges(RunningGateway gateway)
     [Fact]
     public async Task the_types_filter_excludes_other_change_types()
     {
-        await RunningGateway.Published(gateway.Operator, await gateway.Centre());
+        await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre());
         var page = await gateway.Public.Get("/v1/changes?types=update.published&limit=100");
         Assert.All(page.Items, it => Assert.Equal("update.published", it.GetProperty("type").GetString()));
     }

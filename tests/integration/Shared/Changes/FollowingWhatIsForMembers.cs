@@ -8,18 +8,18 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task the_members_change_feed_lists_members_only_changes_and_no_public_ones()
     {
-        var (network, owner) = (await gateway.Network(), await gateway.Centre());
+        var (network, owner) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         var (editor, reader) = (
             await Member(network, owner, "editor"),
-            await Member(network, await gateway.Centre(), "reader")
+            await Member(network, await gateway.CreateCentre(), "reader")
         );
         var mine = await Publish(editor, owner, "members", network);
         await Publish(editor, owner, "public", network);
-        var there = $"/v1/updates/{mine.Text("id")}";
-        var revised = await editor.Patch(there, new { tags = new[] { "ny" } }, ("If-Match", mine.Tag!));
+        var path = $"/v1/updates/{mine.Text("id")}";
+        var revised = await editor.Patch(path, new { tags = new[] { "ny" } }, ("If-Match", mine.Tag!));
         Assert.Equal(
             200,
-            (await editor.Post($"{there}/withdraw", new { reason = "Feil" }, ("If-Match", revised.Tag!))).Status
+            (await editor.Post($"{path}/withdraw", new { reason = "Feil" }, ("If-Match", revised.Tag!))).Status
         );
 
         var page = await reader.Get(Of(network));
@@ -43,17 +43,28 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task outsiders_and_former_members_get_404_for_the_members_change_feed()
     {
-        var (network, owner, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
+        var (network, owner, member) = (
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         var (editor, reader) = (await Member(network, owner, "editor"), await Member(network, member, "reader"));
         await Publish(editor, owner, "members", network);
         var next = (await reader.Get(Of(network))).Text("next");
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null)).Status);
 
-        foreach (var who in new[] { gateway.Public, reader, await gateway.KeyFor(await gateway.Centre(), "leader") })
+        foreach (
+            var client in new[]
+            {
+                gateway.Public,
+                reader,
+                await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader"),
+            }
+        )
         {
             foreach (var address in new[] { Of(network), next, Of("there-is-none") })
             {
-                await who.Get(address).IsProblem(404, "changes.not_found");
+                await client.Get(address).IsProblem(404, "changes.not_found");
             }
         }
 
@@ -63,7 +74,11 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task an_update_removed_from_a_network_is_marked_deleted_only_in_the_feed_of_the_network()
     {
-        var (one, other, owner) = (await gateway.Network(), await gateway.Network(), await gateway.Centre());
+        var (one, other, owner) = (
+            await gateway.CreateNetwork(),
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre()
+        );
         var editor = await Member(one, owner, "editor");
         await Join(other, owner);
         var update = await Publish(editor, owner, "members", one, other);
@@ -92,7 +107,11 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task a_co_publishers_consent_appears_in_the_members_change_feed()
     {
-        var (network, owner, asked) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
+        var (network, owner, asked) = (
+            await gateway.CreateNetwork(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
         var editor = await Member(network, owner, "editor");
         var update = await Publish(editor, owner, "members", network);
         Assert.Equal(
@@ -110,7 +129,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
         Assert.Equal(
             200,
             (
-                await (await gateway.KeyFor(asked, "editor")).Post(
+                await (await gateway.IssueKeyFor(asked, "editor")).Post(
                     $"/v1/updates/{update.Text("id")}/consents/{asked}",
                     new { answer = "accept" }
                 )
@@ -129,7 +148,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     private async Task<Client> Member(string network, string organisation, string role)
     {
         await Join(network, organisation);
-        return await gateway.KeyFor(organisation, role);
+        return await gateway.IssueKeyFor(organisation, role);
     }
 
     private async Task Join(string network, string organisation) =>

@@ -28,7 +28,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
     {
         var seed = Environment.TickCount & 0xffff;
         output.WriteLine($"seed {seed}");
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         var processes = await OpenSeveral(database, 8);
         await using var bystander = await Bystander.Stand(database);
 

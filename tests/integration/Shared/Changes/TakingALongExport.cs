@@ -17,7 +17,7 @@ public class TakingALongExport
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_large_export_is_complete_and_comes_in_parts_of_bounded_size(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.StartQuietly(database, _ => { });
         await Fill(silo.Get<IDatabase>());
 

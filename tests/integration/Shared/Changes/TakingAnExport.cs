@@ -11,8 +11,8 @@ public class TakingAnExport(RunningGateway gateway)
     [Fact]
     public async Task export_lines_equal_the_public_api_responses_and_each_part_matches_its_hash()
     {
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Ny linje");
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Ny linje");
         var draft = await RunningGateway.Draft(gateway.Operator, centre);
 
         var parts = await Parts(await gateway.Public.Get("/v1/export?limit=3"));
@@ -46,8 +46,8 @@ public class TakingAnExport(RunningGateway gateway)
     [Fact]
     public async Task an_export_is_a_stable_snapshot_and_the_change_feed_continues_from_its_position()
     {
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Først");
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Først");
         var export = await gateway.Public.Get("/v1/export?limit=100");
         var before = await Parts(export);
 
@@ -56,7 +56,7 @@ public class TakingAnExport(RunningGateway gateway)
             new { texts = ExampleItems.InBokmal("Siden", "") },
             ("If-Match", update.Tag!)
         );
-        var later = await RunningGateway.Published(gateway.Operator, centre, "Senere");
+        var later = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Senere");
 
         foreach (var (part, reply) in before)
         {
@@ -74,7 +74,7 @@ public class TakingAnExport(RunningGateway gateway)
     [Fact]
     public async Task opening_hours_are_exported_and_their_changes_link_to_the_hours_url()
     {
-        var (centre, withoutHours) = (await gateway.Centre(), await gateway.Centre());
+        var (centre, withoutHours) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var path = $"/v1/centres/{centre}/hours";
         var changes = (await gateway.Public.Get("/v1/export?limit=1")).Text("changes");
         var times = new[]
@@ -116,9 +116,9 @@ public class TakingAnExport(RunningGateway gateway)
     [Fact]
     public async Task the_change_feed_accepts_either_cursor_or_after_but_not_both()
     {
-        await gateway.Centre();
+        await gateway.CreateCentre();
         var position = (await gateway.Public.Get("/v1/export?limit=1")).Text("changes").Split('=')[1];
-        await gateway.Centre();
+        await gateway.CreateCentre();
 
         var after = await gateway.Public.Get($"/v1/changes?limit=1&after={position}");
         Assert.Equal(
@@ -131,10 +131,10 @@ public class TakingAnExport(RunningGateway gateway)
     [Fact]
     public async Task an_earlier_export_omits_texts_withdrawn_or_redacted_since()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var (withdrawn, redacted) = (
-            await RunningGateway.Published(gateway.Operator, centre, "Trukket"),
-            await RunningGateway.Published(gateway.Operator, centre, "Sladdet")
+            await RunningGateway.PublishUpdate(gateway.Operator, centre, "Trukket"),
+            await RunningGateway.PublishUpdate(gateway.Operator, centre, "Sladdet")
         );
         var before = (await Parts(await gateway.Public.Get("/v1/export")))
             .Where(it => it.Part.GetProperty("type").GetString() == "update")
@@ -178,7 +178,7 @@ public class TakingAnExport(RunningGateway gateway)
     [Fact]
     public async Task an_export_omits_members_only_updates()
     {
-        var (network, owner) = (await gateway.Network(), await gateway.Centre());
+        var (network, owner) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         await gateway.Operator.Put(
             $"/v1/networks/{network}/members:sync",
             new { members = new[] { new { member = owner, role = "member" } } }

@@ -84,7 +84,7 @@ public class ErasingEveryMarker
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task erased_texts_leave_no_marker_in_the_database_even_after_a_restore(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         Markers markers = new();
         SetClock clock = new(TestClock.Now);
         MarkedStory story = new(markers, clock);
@@ -92,22 +92,25 @@ public class ErasingEveryMarker
         {
             await story.Write(silo);
             var erasable = Markers.Declared.Where(it => it.Field.ErasedBy != ErasedBy.Nothing).Select(it => it.Place);
-            IsEmpty("Not written by MarkedStory", erasable.Except(markers.Places));
-            IsEmpty("Not stored", markers.MissingIn(await EveryTable.Contents(silo.Get<IDatabase>())));
+            AssertEmpty("Not written by MarkedStory", erasable.Except(markers.Places));
+            AssertEmpty("Not stored", markers.MissingIn(await EveryTable.ReadContents(silo.Get<IDatabase>())));
         }
 
         var restore = await Copy(database);
-        await IsErasedAfter("the erasure", await SiloHost.Start(database, with: clock.Set), story.Erase);
+        await AssertErasedAfter("the erasure", await SiloHost.Start(database, with: clock.Set), story.Erase);
         await restore();
-        await IsErasedAfter("the restore", await StartRestored(database, clock), MarkedStory.HasPlaceholders);
+        await AssertErasedAfter("the restore", await StartRestored(database, clock), MarkedStory.AssertPlaceholders);
 
-        async Task IsErasedAfter(string what, SiloHost silo, Func<SiloHost, Task> step)
+        async Task AssertErasedAfter(string what, SiloHost silo, Func<SiloHost, Task> step)
         {
             await using (silo)
             {
                 await step(silo);
                 await silo.Get<ErasureLog>().WriteMissingEntries(default);
-                IsEmpty($"In tables after {what}", markers.FoundIn(await EveryTable.Contents(silo.Get<IDatabase>())));
+                AssertEmpty(
+                    $"In tables after {what}",
+                    markers.FoundIn(await EveryTable.ReadContents(silo.Get<IDatabase>()))
+                );
                 Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
                 if (kind == DatabaseKind.Postgres)
                 {
@@ -118,7 +121,7 @@ public class ErasingEveryMarker
             }
 
             var files = await FilesOf(database);
-            IsEmpty(
+            AssertEmpty(
                 $"In files after {what}",
                 markers.FoundIn(files.Select(it => (it, File.ReadAllText(it, Encoding.Latin1))))
             );
@@ -128,7 +131,7 @@ public class ErasingEveryMarker
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task the_search_finds_every_marker_and_following_its_hits_erases_it(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         Markers markers = new();
         SetClock clock = new(TestClock.Now);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
@@ -149,15 +152,15 @@ public class ErasingEveryMarker
         }
 
         var missed = markers.All.Except(found.Select(it => (it.Place, it.Word))).Select(it => it.Place);
-        IsEmpty("Missed by the search", missed.Where(it => !IsUnsearched(it)));
-        IsEmpty("Found, but listed as an exception", found.Select(it => it.Place).Where(IsUnsearched));
+        AssertEmpty("Missed by the search", missed.Where(it => !IsUnsearched(it)));
+        AssertEmpty("Found, but listed as an exception", found.Select(it => it.Place).Where(IsUnsearched));
         foreach (var (_, word, leader) in found)
         {
             await leader.EraseAllHits(word);
         }
 
-        var left = markers.FoundIn(await EveryTable.Contents(silo.Get<IDatabase>()));
-        IsEmpty("In tables after following every hit", left.Where(it => !IsUnsearched(it)));
+        var left = markers.FoundIn(await EveryTable.ReadContents(silo.Get<IDatabase>()));
+        AssertEmpty("In tables after following every hit", left.Where(it => !IsUnsearched(it)));
 
         static bool IsUnsearched(string place) =>
             unsearched.Keys.Any(it => place.StartsWith(it, StringComparison.Ordinal));
@@ -178,7 +181,7 @@ public class ErasingEveryMarker
         return ErasingFromPostgresFiles.CanRead(folder) ? own.Concat(Directory.GetFiles(folder)) : own;
     }
 
-    private static void IsEmpty(string what, IEnumerable<string> places)
+    private static void AssertEmpty(string what, IEnumerable<string> places)
     {
         var all = string.Join('\n', places);
         Assert.True(all.Length == 0, $"{what}:\n{all}");

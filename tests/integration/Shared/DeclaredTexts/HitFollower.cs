@@ -21,7 +21,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private const string Why = "Et navn";
 
     /// <summary>A correction can leave an earlier version or a copy, which the next search finds.</summary>
-    private const int MostSearches = 4;
+    private const int MaxSearches = 4;
 
     private readonly Caller _leader = TestCaller.Leader(organisation);
 
@@ -34,11 +34,11 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     }
 
     private async Task<ImmutableArray<TextHit>> Search(string word) =>
-        (await Done(grains.Requests(organisation).Find(By, word, default))).Texts!.Hits;
+        (await AssertSucceeded(grains.Requests(organisation).Find(By, word, default))).Texts!.Hits;
 
     public async Task EraseAllHits(string word)
     {
-        for (var searches = 0; searches < MostSearches && await Search(word) is [var hit, ..]; searches++)
+        for (var searches = 0; searches < MaxSearches && await Search(word) is [var hit, ..]; searches++)
         {
             await Follow(hit, word);
         }
@@ -84,7 +84,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task CorrectUpdate(UpdateId id)
     {
-        var update = await Done(grains.Update(id).Get(_leader, default));
+        var update = await AssertSucceeded(grains.Update(id).Get(_leader, default));
         UpdateChange change = new(
             Corrected(update.Content.Texts),
             Topics: null,
@@ -111,7 +111,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task EraseAnswers(UpdateId id)
     {
-        var update = await Done(grains.Update(id).Get(_leader, default));
+        var update = await AssertSucceeded(grains.Update(id).Get(_leader, default));
         foreach (var answer in update.Centres.Where(it => it.Comment is not null))
         {
             await grains.Update(id).RedactComments(By, answer.Id, default).Succeeds();
@@ -121,7 +121,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     private async Task CorrectRecommendations(UpdateId id)
     {
         var grain = grains.Recommendations(id);
-        var item = (await Done(grain.Get(_leader, default))).Items.Single();
+        var item = (await AssertSucceeded(grain.Get(_leader, default))).Items.Single();
         WrittenRecommendation written = new(
             item.Number,
             Corrected(item.Written.Text)!,
@@ -138,14 +138,14 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task CorrectPage(NetworkBackend.Pages.PageId id)
     {
-        var page = await Done(grains.Page(id).Get(default));
+        var page = await AssertSucceeded(grains.Page(id).Get(default));
         await grains.Page(id).Revise(By, new(Corrected(page.Texts), ErasesEarlier: true), default).Succeeds();
     }
 
     private async Task CorrectActivity(ActivityId id)
     {
         var grain = grains.Activity(id);
-        var activity = await Done(grain.Get(_leader, default));
+        var activity = await AssertSucceeded(grain.Get(_leader, default));
         if (activity.Reason != Corrected(activity.Reason))
         {
             var sameShape = Activities.Example.To(ActivityShape.Physical);
@@ -178,14 +178,17 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task CorrectProceedings(ActivityId id, PartId part)
     {
-        var stored = await Done(grains.Proceedings(id).Get(_leader, part, version: null, default));
-        var text = Corrected(PartTextFields.All, new PartText(stored.Part.Title, stored.Text) { ErasesEarlier = true });
-        await grains.Proceedings(id).Write(By, part, stored.Part.Version, text, default).Succeeds();
+        var storedPart = await AssertSucceeded(grains.Proceedings(id).Get(_leader, part, version: null, default));
+        var text = Corrected(
+            PartTextFields.All,
+            new PartText(storedPart.Part.Title, storedPart.Text) { ErasesEarlier = true }
+        );
+        await grains.Proceedings(id).Write(By, part, storedPart.Part.Version, text, default).Succeeds();
     }
 
     private async Task RemoveWordFromAnswer(ActivityId id, string word)
     {
-        var results = await Done(grains.Evaluation(id).Results(_leader, default));
+        var results = await AssertSucceeded(grains.Evaluation(id).Results(_leader, default));
         var answer = results
             .Questions.SelectMany(it => it.Texts)
             .First(it => it.Contains(word, StringComparison.Ordinal));
@@ -194,7 +197,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task CorrectOffering(OfferingId id)
     {
-        var offering = await Done(grains.Offering(id).Get(_leader, default));
+        var offering = await AssertSucceeded(grains.Offering(id).Get(_leader, default));
         await grains.Offering(id).Correct(By, Corrected(OfferingFactsFields.All, offering.Facts), default).Succeeds();
     }
 
@@ -224,20 +227,20 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task CorrectCentre()
     {
-        var centre = await Done(grains.Centre(organisation).Get(default));
+        var centre = await AssertSucceeded(grains.Centre(organisation).Get(default));
         var profile = Corrected(CentreProfileFields.All, centre.Profile);
         await grains.Centre(organisation).Edit(By, profile, pictureAlt: null, erasesEarlier: true, default).Succeeds();
     }
 
     private async Task CorrectHours()
     {
-        var stored = await Done(grains.Hours(organisation).Get(default));
+        var stored = await AssertSucceeded(grains.Hours(organisation).Get(default));
         await grains.Hours(organisation).Put(By, Corrected(CentreHoursFields.All, stored.Hours), default).Succeeds();
     }
 
     private async Task CorrectMember()
     {
-        var member = await Done(grains.Member(organisation).Get(default));
+        var member = await AssertSucceeded(grains.Member(organisation).Get(default));
         await grains
             .Member(organisation)
             .Put(By, Corrected(MemberProfileFields.All, member.Profile), default)
@@ -246,13 +249,13 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private async Task CorrectNetwork(NetworkId id)
     {
-        var network = await Done(grains.Network(id).Get(default));
+        var network = await AssertSucceeded(grains.Network(id).Get(default));
         await grains.Network(id).Put(By, Corrected(NetworkProfileFields.All, network.Profile), default).Succeeds();
     }
 
     private async Task CorrectHelpWords()
     {
-        var list = await Done(grains.HelpWords.Get(default));
+        var list = await AssertSucceeded(grains.HelpWords.Get(default));
         await grains
             .HelpWords.Write(By, [.. list.Entries.Select(it => Corrected(HelpEntryFields.All, it))], default)
             .Succeeds();

@@ -12,7 +12,7 @@ internal sealed partial class MarkedStory
     public const string HiddenAnswer = "answer to a question that too few have answered";
 
     /// <summary>It is corrected only after it was held.</summary>
-    private async Task<Func<Task>> Course()
+    private async Task<Func<Task>> WriteCourse()
     {
         ActivityId id = new("act-mmmmmmmmmmmm");
         var (activity, evaluation, plan) = (Grains.Activity(id), Grains.Evaluation(id), Tomorrow());
@@ -26,10 +26,10 @@ internal sealed partial class MarkedStory
                 new(plan.Time.Starts!, plan.Time.Ends!, session.Title, session.Track, session.Room, [speaker]),
             ],
         };
-        await Done(activity.Propose(By(), plan, default));
+        await AssertSucceeded(activity.Propose(By(), plan, default));
         await Change(id, ActivityChange.None with { IsUnlisted = true });
         await Change(id, ActivityChange.None with { IsUnlisted = false });
-        await Done(
+        await AssertSucceeded(
             activity.Reshape(
                 By(),
                 null,
@@ -38,7 +38,7 @@ internal sealed partial class MarkedStory
                 default
             )
         );
-        await Done(
+        await AssertSucceeded(
             activity.Reshape(
                 By(),
                 null,
@@ -51,17 +51,17 @@ internal sealed partial class MarkedStory
         await Type($"/desk/sagatun/aktiviteter/{id}", plan.Profile.Summary);
 
         clock.Now += TimeSpan.FromDays(2);
-        await Done(activity.Hold(By(), null, default));
-        await Done(
+        await AssertSucceeded(activity.Hold(By(), null, default));
+        await AssertSucceeded(
             Grains
                 .Proceedings(id)
                 .Write(By(), PartId.Minutes, 0, markers.Fill(PartTextFields.All, new PartText("", "")), default)
         );
         EvaluationAnswer Answer(string key) =>
             markers.Fill(EvaluationAnswerFields.All, new EvaluationAnswer(key, null, null));
-        foreach (var (index, code) in (await Done(evaluation.HandOutCodes(By(), 3, default))).Index())
+        foreach (var (index, code) in (await AssertSucceeded(evaluation.HandOutCodes(By(), 3, default))).Index())
         {
-            await Done(
+            await AssertSucceeded(
                 evaluation.Answer(
                     By(Caller.Public),
                     code,
@@ -71,12 +71,14 @@ internal sealed partial class MarkedStory
             );
         }
 
-        await Done(evaluation.Close(By(), default));
+        await AssertSucceeded(evaluation.Close(By(), default));
         await Waiting.Until(() => activity.Tell(default));
         return async () =>
         {
-            await Done(Grains.Activity(id).EraseEntry(By(), participant, default));
-            await Done(Grains.Activity(id).Reshape(By(), null, To(ActivityShape.Physical), isDryRun: false, default));
+            await AssertSucceeded(Grains.Activity(id).EraseEntry(By(), participant, default));
+            await AssertSucceeded(
+                Grains.Activity(id).Reshape(By(), null, To(ActivityShape.Physical), isDryRun: false, default)
+            );
             await Change(
                 id,
                 ActivityChange.None with
@@ -97,24 +99,24 @@ internal sealed partial class MarkedStory
                     ],
                 }
             );
-            await Done(
+            await AssertSucceeded(
                 Grains
                     .Proceedings(id)
                     .Write(By(), PartId.Minutes, 1, new("Referat", "Uten navn.") { ErasesEarlier = true }, default)
             );
-            var named = (await Done(Grains.Evaluation(id).Results(leader, default)))
+            var named = (await AssertSucceeded(Grains.Evaluation(id).Results(leader, default)))
                 .Questions.SelectMany(it => it.Texts)
                 .First();
-            await Done(Grains.Evaluation(id).RedactWords(By(), named, [named], Why, default));
-            await Done(Grains.Evaluation(id).Redact(By(), text: null, Why, default));
+            await AssertSucceeded(Grains.Evaluation(id).RedactWords(By(), named, [named], Why, default));
+            await AssertSucceeded(Grains.Evaluation(id).Redact(By(), text: null, Why, default));
         };
     }
 
     /// <summary>Nobody does anything: its participants and its message go when their time is over.</summary>
-    private async Task<Func<Task>> Evening()
+    private async Task<Func<Task>> WriteEvening()
     {
         ActivityId id = new("act-kkkkkkkkkkkk");
-        await Done(
+        await AssertSucceeded(
             Grains
                 .Activity(id)
                 .Propose(By(), Tomorrow() with { Rules = SeatRules.Usual with { RetentionDays = 0 } }, default)
@@ -137,7 +139,7 @@ internal sealed partial class MarkedStory
 
     private async Task Change(ActivityId id, ActivityChange change)
     {
-        await Done(Grains.Activity(id).Change(By(), null, change, default));
+        await AssertSucceeded(Grains.Activity(id).Change(By(), null, change, default));
         await Waiting.Until(() => Grains.Activity(id).Tell(default));
     }
 
@@ -151,10 +153,10 @@ internal sealed partial class MarkedStory
             SignUpAnswersFields.All,
             new SignUpAnswers(Food: null, Overnight: null, Transport: null)
         );
-        var entered = await Done(
-            activity.Enter(By(), Come() with { Details = details with { Answers = answers } }, default)
+        var entered = await AssertSucceeded(
+            activity.Enter(By(), RegisterEach() with { Details = details with { Answers = answers } }, default)
         );
-        await Done(activity.SendMessage(By(), markers.For(CommandTextFields.Message), default));
+        await AssertSucceeded(activity.SendMessage(By(), markers.For(CommandTextFields.Message), default));
         return entered.Id;
     }
 }

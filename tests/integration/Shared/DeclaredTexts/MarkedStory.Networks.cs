@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.DeclaredTexts;
 
 internal sealed partial class MarkedStory
 {
-    private async Task<Func<Task>> Network()
+    private async Task<Func<Task>> WriteNetwork()
     {
         NetworkId id = new("merket-nettverk");
         OrganisationId member = new("merket-kommune");
@@ -20,20 +20,20 @@ internal sealed partial class MarkedStory
             MemberProfileFields.All,
             new MemberProfile("ngo", "Laget", OrganisationNumber: null, Municipality: null)
         );
-        await Done(Grains.Network(id).Put(By(), network, default));
-        await Done(Grains.Member(member).Put(By(Caller.System), profile, default));
-        await Done(
+        await AssertSucceeded(Grains.Network(id).Put(By(), network, default));
+        await AssertSucceeded(Grains.Member(member).Put(By(Caller.System), profile, default));
+        await AssertSucceeded(
             Grains.Update(update).Draft(By(), new(Sagatun, new([clean], [], [], [id]), [], Publish: true), default)
         );
-        await Done(
+        await AssertSucceeded(
             Grains.Update(update).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default)
         );
         ActivityId activity = new("act-nnnnnnnnnnnn");
         var plan = Tomorrow();
-        await Done(
+        await AssertSucceeded(
             Grains.Activity(activity).Propose(By(), plan with { Profile = plan.Profile with { Network = id } }, default)
         );
-        await Done(
+        await AssertSucceeded(
             Grains.Activity(activity).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default)
         );
         await Type($"/desk/sagatun/nettverk/{id}/rett", network.Contact);
@@ -41,12 +41,12 @@ internal sealed partial class MarkedStory
 
         return async () =>
         {
-            await Done(Grains.Network(id).Put(By(), Cleared(NetworkProfileFields.All, network), default));
-            await Done(
+            await AssertSucceeded(Grains.Network(id).Put(By(), Cleared(NetworkProfileFields.All, network), default));
+            await AssertSucceeded(
                 Grains.Member(member).Put(By(Caller.System), Cleared(MemberProfileFields.All, profile), default)
             );
-            await Done(Grains.Update(update).RedactComments(By(), Sagatun, default));
-            await Done(Grains.Activity(activity).Redact(By(), Why, default));
+            await AssertSucceeded(Grains.Update(update).RedactComments(By(), Sagatun, default));
+            await AssertSucceeded(Grains.Activity(activity).Redact(By(), Why, default));
         };
     }
 }

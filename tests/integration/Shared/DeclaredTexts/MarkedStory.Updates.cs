@@ -15,14 +15,14 @@ internal sealed partial class MarkedStory
     private static UpdateChange Saying(UpdateText text) =>
         new([text], Topics: null, Tags: null, Networks: null, Invite: null);
 
-    private async Task<Func<Task>> Report()
+    private async Task<Func<Task>> WriteReport()
     {
         var (id, picture, file) = (
             new UpdateId("upd-mmmmmmmmmmmm"),
             new PictureId("pic-mmmmmmmmmmmm"),
             new FileId("fil-mmmmmmmmmmmm")
         );
-        await Done(
+        await AssertSucceeded(
             Grains
                 .Picture(picture)
                 .Store(
@@ -49,22 +49,24 @@ internal sealed partial class MarkedStory
         };
         content = content.WithPictures([markers.Fill(UpdatePictureFields.All, new UpdatePicture(picture))]);
         var (update, recommendations, last) = (Grains.Update(id), Grains.Recommendations(id), Text());
-        await Done(update.Draft(By(), new(Sagatun, content, [Kbt]) { Files = [file] }, default));
-        await Done(update.Revise(By(), Saying(Text()) with { Then = Publication.Now }, default));
-        await Done(
+        await AssertSucceeded(update.Draft(By(), new(Sagatun, content, [Kbt]) { Files = [file] }, default));
+        await AssertSucceeded(update.Revise(By(), Saying(Text()) with { Then = Publication.Now }, default));
+        await AssertSucceeded(
             update.Answer(
                 By(Editor(Kbt)),
                 markers.Fill(InvitationAnswerFields.All, new InvitationAnswer(Kbt, ConsentAnswer.Accept)),
                 default
             )
         );
-        await Done(update.Revise(By(), Saying(last), default));
+        await AssertSucceeded(update.Revise(By(), Saying(last), default));
         await Type($"/desk/sagatun/saker/{id}", last.Body);
 
         WrittenRecommendation advice = new(Number: null, "Spør oss.", Service: null, "Klinikken");
         RecommendationAnswer answer = new(ServiceAnswer.WillDo, "Ja.", NextMonth);
-        await Done(recommendations.Write(By(), [markers.Fill(WrittenRecommendationFields.All, advice)], default));
-        await Done(
+        await AssertSucceeded(
+            recommendations.Write(By(), [markers.Fill(WrittenRecommendationFields.All, advice)], default)
+        );
+        await AssertSucceeded(
             recommendations.Answer(
                 By(),
                 1,
@@ -73,7 +75,7 @@ internal sealed partial class MarkedStory
                 default
             )
         );
-        await Done(
+        await AssertSucceeded(
             recommendations.See(
                 By(),
                 1,
@@ -86,8 +88,8 @@ internal sealed partial class MarkedStory
         return async () =>
         {
             (update, recommendations) = (Grains.Update(id), Grains.Recommendations(id));
-            await Done(update.Revise(By(), Saying(clean) with { OriginalUrl = "" }, default));
-            await Done(
+            await AssertSucceeded(update.Revise(By(), Saying(clean) with { OriginalUrl = "" }, default));
+            await AssertSucceeded(
                 update.Revise(
                     By(),
                     Saying(clean) with
@@ -101,24 +103,32 @@ internal sealed partial class MarkedStory
                     default
                 )
             );
-            await Done(update.RedactComments(By(), Kbt, default));
-            await Done(recommendations.Write(By(), [advice with { Number = 1, ErasesEarlier = true }], default));
-            await Done(recommendations.Answer(By(), 1, answer, erasesEarlier: true, default));
-            await Done(recommendations.See(By(), 1, "Gjort.", again: null, erasesEarlier: true, default));
+            await AssertSucceeded(update.RedactComments(By(), Kbt, default));
+            await AssertSucceeded(
+                recommendations.Write(By(), [advice with { Number = 1, ErasesEarlier = true }], default)
+            );
+            await AssertSucceeded(recommendations.Answer(By(), 1, answer, erasesEarlier: true, default));
+            await AssertSucceeded(recommendations.See(By(), 1, "Gjort.", again: null, erasesEarlier: true, default));
         };
     }
 
-    private async Task<Func<Task>> Drafts()
+    private async Task<Func<Task>> WriteDrafts()
     {
         UpdateId corrected = new("upd-cccccccccccc"),
             withdrawn = new("upd-wwwwwwwwwwww"),
             imported = new("upd-iiiiiiiiiiii");
-        await Done(Grains.Update(corrected).Draft(By(), new(Sagatun, new([Text()], [], [], []), []), default));
-        await Done(Grains.Update(corrected).Revise(By(), Saying(clean) with { Then = Publication.Now }, default));
-        await Done(
+        await AssertSucceeded(
+            Grains.Update(corrected).Draft(By(), new(Sagatun, new([Text()], [], [], []), []), default)
+        );
+        await AssertSucceeded(
+            Grains.Update(corrected).Revise(By(), Saying(clean) with { Then = Publication.Now }, default)
+        );
+        await AssertSucceeded(
             Grains.Update(withdrawn).Draft(By(), new(Sagatun, new([Text()], [], [], []), [], Publish: true), default)
         );
-        await Done(Grains.Update(withdrawn).Withdraw(By(), markers.For(CommandTextFields.WithdrawalReason), default));
+        await AssertSucceeded(
+            Grains.Update(withdrawn).Withdraw(By(), markers.For(CommandTextFields.WithdrawalReason), default)
+        );
         await Type($"/desk/sagatun/saker/{withdrawn}", markers.For("addition to an erased update"), staysOpen: false);
         ImportedNews news = new(
             Sagatun,
@@ -128,24 +138,24 @@ internal sealed partial class MarkedStory
             null,
             IsHeld: false
         );
-        await Done(Grains.Update(imported).Import(By(Caller.System), news, default));
+        await AssertSucceeded(Grains.Update(imported).Import(By(Caller.System), news, default));
         return async () =>
         {
-            var published = await Done(Grains.Update(corrected).EraseEarlier(By(), revision: null, default));
+            var published = await AssertSucceeded(Grains.Update(corrected).EraseEarlier(By(), revision: null, default));
             Assert.Equal((clean, 0), (published.Content.Texts.Single(), published.Redactions.Length));
-            await Done(Grains.Update(withdrawn).Withdraw(By(), "Feil", default));
-            await Done(Grains.Update(withdrawn).Erase(By(), Why, default));
-            await Done(Grains.Update(imported).Erase(By(), Why, default));
+            await AssertSucceeded(Grains.Update(withdrawn).Withdraw(By(), "Feil", default));
+            await AssertSucceeded(Grains.Update(withdrawn).Erase(By(), Why, default));
+            await AssertSucceeded(Grains.Update(imported).Erase(By(), Why, default));
         };
     }
 
-    private async Task<Func<Task>> Response()
+    private async Task<Func<Task>> WriteResponse()
     {
         ConsultationId id = new("con-mmmmmmmmmmmm");
-        var hearing = Grains.Consultation(id);
+        var consultation = Grains.Consultation(id);
         SectionText Section() => markers.Fill(SectionTextFields.All, new SectionText("", null, null));
-        await Done(
-            hearing.Discover(
+        await AssertSucceeded(
+            consultation.Discover(
                 By(),
                 new(
                     Sagatun,
@@ -160,43 +170,45 @@ internal sealed partial class MarkedStory
         {
             OpensConsultation = true,
         };
-        await Done(hearing.BeginResponse(By(), response, default));
-        await Done(hearing.Comment(By(), 1, null, markers.For(CommandTextFields.Comment), default));
-        await Done(hearing.ConcludeThread(By(), 1, 1, markers.For(CommandTextFields.Comment), default));
-        await Done(
-            hearing.Propose(
+        await AssertSucceeded(consultation.BeginResponse(By(), response, default));
+        await AssertSucceeded(consultation.Comment(By(), 1, null, markers.For(CommandTextFields.Comment), default));
+        await AssertSucceeded(consultation.ConcludeThread(By(), 1, 1, markers.For(CommandTextFields.Comment), default));
+        await AssertSucceeded(
+            consultation.Propose(
                 By(),
                 1,
                 markers.Fill(ProposedAmendmentFields.All, new ProposedAmendment(1, 0, 0, "")),
                 default
             )
         );
-        await Done(hearing.RejectAmendment(By(), 1, markers.For(CommandTextFields.ResponseReason), default));
-        await Done(
-            hearing.ProposeEdit(By(), markers.Fill(ProposedEditFields.All, new ProposedEdit(1, 1, "")), default)
+        await AssertSucceeded(
+            consultation.RejectAmendment(By(), 1, markers.For(CommandTextFields.ResponseReason), default)
+        );
+        await AssertSucceeded(
+            consultation.ProposeEdit(By(), markers.Fill(ProposedEditFields.All, new ProposedEdit(1, 1, "")), default)
         );
         var explanation = markers.Fill(AmendmentExplanationFields.All, new AmendmentExplanation(2, ""));
-        await Done(hearing.ExplainAmendment(By(), explanation, default));
-        await Done(hearing.WithdrawAmendment(By(), new AmendmentWithdrawal(2), default));
-        await Done(hearing.Propose(By(), 1, new ProposedAmendment(1, 0, 0, "Hei. "), default));
+        await AssertSucceeded(consultation.ExplainAmendment(By(), explanation, default));
+        await AssertSucceeded(consultation.WithdrawAmendment(By(), new AmendmentWithdrawal(2), default));
+        await AssertSucceeded(consultation.Propose(By(), 1, new ProposedAmendment(1, 0, 0, "Hei. "), default));
         var wording = markers.Fill(
             AmendmentAcceptanceFields.All,
             new AmendmentAcceptance(3, BasedOn: 1, Text: "", Confirmed: [])
         );
-        await Done(hearing.SettleAmendment(By(), wording, default));
-        await Done(hearing.Freeze(By(), default));
-        await Done(hearing.Reopen(By(), markers.For(CommandTextFields.ResponseReason), default));
-        var section = await Done(hearing.WriteSection(By(), 1, 2, Section(), default));
+        await AssertSucceeded(consultation.SettleAmendment(By(), wording, default));
+        await AssertSucceeded(consultation.Freeze(By(), default));
+        await AssertSucceeded(consultation.Reopen(By(), markers.For(CommandTextFields.ResponseReason), default));
+        var section = await AssertSucceeded(consultation.WriteSection(By(), 1, 2, Section(), default));
         await Type($"/desk/sagatun/svar/{id}/del/1", section.Text);
-        await Done(hearing.Freeze(By(), default));
-        await Done(hearing.BeginSigning(By(), default));
+        await AssertSucceeded(consultation.Freeze(By(), default));
+        await AssertSucceeded(consultation.BeginSigning(By(), default));
         GivenVerdict signed = new(Verdict.Sign, [], null, [new(1, section.Section.Hash)]);
         var dissent = markers.Fill(GivenVerdictFields.All, signed with { Verdict = Verdict.Dissent });
-        await Done(hearing.Judge(By(leader with { Organisation = Kbt }), Kbt, dissent, default));
-        await Done(hearing.Judge(By(), Sagatun, signed, default));
+        await AssertSucceeded(consultation.Judge(By(leader with { Organisation = Kbt }), Kbt, dissent, default));
+        await AssertSucceeded(consultation.Judge(By(), Sagatun, signed, default));
         var contact = markers.Fill(ResponseContactFields.All, new ResponseContact(null, null, null));
-        await Done(
-            hearing.Submit(
+        await AssertSucceeded(
+            consultation.Submit(
                 By(),
                 new(
                     ResponseFormat.Markdown,
@@ -212,8 +224,8 @@ internal sealed partial class MarkedStory
         );
         SubmissionChange sent = new("Skjema", "Mottatt", "26/1", PublishedUrl: null);
         var outcome = markers.Fill(OutcomePointFields.All, new OutcomePoint("", OutcomeOfPoint.Adopted, null));
-        await Done(
-            hearing.ChangeSubmission(
+        await AssertSucceeded(
+            consultation.ChangeSubmission(
                 By(),
                 null,
                 markers.Fill(SubmissionChangeFields.All, sent) with
@@ -225,7 +237,7 @@ internal sealed partial class MarkedStory
         );
         return async () =>
         {
-            await Done(
+            await AssertSucceeded(
                 Grains
                     .Consultation(id)
                     .ChangeSubmission(By(), null, sent with { Outcome = [], ErasesEarlier = true }, default)
@@ -242,6 +254,6 @@ internal sealed partial class MarkedStory
         };
 
         Task Redact(ResponsePart part, int? number = null, int? version = null, OrganisationId? centre = null) =>
-            Done(Grains.Consultation(id).Redact(By(), new(part, number, version, centre, Why), default));
+            AssertSucceeded(Grains.Consultation(id).Redact(By(), new(part, number, version, centre, Why), default));
     }
 }

@@ -40,7 +40,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     public async Task Write(SiloHost silo)
     {
         _silo = silo;
-        await Done(
+        await AssertSucceeded(
             Grains
                 .Person(typist)
                 .RegisterAs(By(Caller.System), new("Eva Prøve", null), new(Sagatun, Role.Leader), default)
@@ -48,16 +48,16 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         foreach (
             var chapter in new[]
             {
-                Centre,
-                Network,
-                Offerings,
-                Site,
-                Colleague,
-                Report,
-                Drafts,
-                Response,
-                Course,
-                Evening,
+                WriteCentre,
+                WriteNetwork,
+                WriteOfferings,
+                WriteSite,
+                WriteColleague,
+                WriteReport,
+                WriteDrafts,
+                WriteResponse,
+                WriteCourse,
+                WriteEvening,
             }
         )
         {
@@ -88,7 +88,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     }
 
     /// <summary>What lost its only title in the restore has another one.</summary>
-    public static async Task HasPlaceholders(SiloHost silo)
+    public static async Task AssertPlaceholders(SiloHost silo)
     {
         // What the clock had erased is erased by the clock again.
         var now = silo.Get<TimeProvider>().GetUtcNow();
@@ -100,17 +100,18 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         );
         Assert.Equal(
             "Uten tittel",
-            (await Done(silo.Grains.Offering(group).Get(Caller.Public, default))).Facts.Texts.Single().Title
+            (await AssertSucceeded(silo.Grains.Offering(group).Get(Caller.Public, default))).Facts.Texts.Single().Title
         );
-        Assert.Equal("Uten tittel", (await Done(silo.Grains.Page(page).Get(default))).Texts.Single().Title);
-        Assert.Contains(await Done(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)), it =>
-            it.Type == "restore.texts"
+        Assert.Equal("Uten tittel", (await AssertSucceeded(silo.Grains.Page(page).Get(default))).Texts.Single().Title);
+        Assert.Contains(
+            await AssertSucceeded(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)),
+            it => it.Type == "restore.texts"
         );
         Assert.Contains(await silo.Grains.HelpWordQueries.Find("krise", "nb", default), it => it.Target == "116 123");
         Assert.NotEmpty(await silo.Grains.HelpWordQueries.Find("rus", "nb", default));
     }
 
-    private async Task<Func<Task>> Centre()
+    private async Task<Func<Task>> WriteCentre()
     {
         // Not one that takes part in the rest: a submitted response keeps the names of its signatories.
         OrganisationId id = new("merket");
@@ -132,13 +133,13 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         };
         CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn);
         var markedHours = markers.Fill(CentreHoursFields.All, hours) with { Week = Week() };
-        await Done(Grains.Centre(id).Put(By(Caller.System), marked, default));
-        await Done(Grains.Hours(id).Put(By(Editor(id)), markedHours, default));
+        await AssertSucceeded(Grains.Centre(id).Put(By(Caller.System), marked, default));
+        await AssertSucceeded(Grains.Hours(id).Put(By(Editor(id)), markedHours, default));
         await Type($"/desk/{id}/senteret", marked.Summary);
         await Type($"/desk/{id}/apningstider#uke", markedHours.FirstVisit);
         return async () =>
         {
-            await Done(
+            await AssertSucceeded(
                 Grains
                     .Centre(id)
                     .Edit(
@@ -152,11 +153,13 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
                         default
                     )
             );
-            await Done(Grains.Hours(id).Put(By(Editor(id)), Cleared(CentreHoursFields.All, markedHours), default));
+            await AssertSucceeded(
+                Grains.Hours(id).Put(By(Editor(id)), Cleared(CentreHoursFields.All, markedHours), default)
+            );
         };
     }
 
-    private async Task<Func<Task>> Offerings()
+    private async Task<Func<Task>> WriteOfferings()
     {
         OfferingId ended = new("off-eeeeeeeeeeee"),
             corrected = new("off-cccccccccccc");
@@ -177,52 +180,54 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
                 )
             );
         var facts = Marked();
-        await Done(Grains.Offering(group).Create(By(), Sagatun, facts, publish: true, default));
-        await Done(Grains.Offering(ended).Create(By(), Sagatun, Marked(), publish: true, default));
-        await Done(Grains.Offering(ended).Move(By(), OfferingState.Ended, default));
-        await Done(Grains.Offering(corrected).Create(By(), Sagatun, Marked(), publish: true, default));
-        await Done(Grains.Offering(corrected).Move(By(), OfferingState.Ended, default));
+        await AssertSucceeded(Grains.Offering(group).Create(By(), Sagatun, facts, publish: true, default));
+        await AssertSucceeded(Grains.Offering(ended).Create(By(), Sagatun, Marked(), publish: true, default));
+        await AssertSucceeded(Grains.Offering(ended).Move(By(), OfferingState.Ended, default));
+        await AssertSucceeded(Grains.Offering(corrected).Create(By(), Sagatun, Marked(), publish: true, default));
+        await AssertSucceeded(Grains.Offering(corrected).Move(By(), OfferingState.Ended, default));
         await Type($"/desk/sagatun/tilbud/{group}", facts.FirstTime);
         return async () =>
         {
-            await Done(
+            await AssertSucceeded(
                 Grains
                     .Offering(group)
                     .Change(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
             );
-            await Done(
+            await AssertSucceeded(
                 Grains
                     .Offering(corrected)
                     .Correct(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
             );
-            await Done(Grains.Offering(ended).Redact(By(), Why, default));
+            await AssertSucceeded(Grains.Offering(ended).Redact(By(), Why, default));
         };
     }
 
-    private async Task<Func<Task>> Site()
+    private async Task<Func<Task>> WriteSite()
     {
-        var (text, words) = (Text(), await Done(Grains.HelpWords.Get(default)));
+        var (text, words) = (Text(), await AssertSucceeded(Grains.HelpWords.Get(default)));
         var target = markers.Fill(HelpTargetFields.All, new HelpTarget(HelpKind.Page, "", ""));
         var entry = markers.Fill(
             HelpEntryFields.All,
             new HelpEntry([], [target with { Target = $"/{target.Target}" }])
         );
-        await Done(Grains.Page(page).Revise(By(Caller.System), new([Text()]), default));
-        await Done(Grains.Page(page).Revise(By(Caller.System), new([text]), default));
-        await Done(Grains.HelpWords.Write(By(), [entry], default));
+        await AssertSucceeded(Grains.Page(page).Revise(By(Caller.System), new([Text()]), default));
+        await AssertSucceeded(Grains.Page(page).Revise(By(Caller.System), new([text]), default));
+        await AssertSucceeded(Grains.HelpWords.Write(By(), [entry], default));
         await Type($"/desk/sagatun/sider/{page}", text.Body);
         await Type("/desk/sagatun/hjelpeord", target.Title);
         return async () =>
         {
-            await Done(Grains.Page(page).Revise(By(Caller.System), new([clean], ErasesEarlier: true), default));
-            await Done(Grains.HelpWords.Write(By(), words.Entries, default));
+            await AssertSucceeded(
+                Grains.Page(page).Revise(By(Caller.System), new([clean], ErasesEarlier: true), default)
+            );
+            await AssertSucceeded(Grains.HelpWords.Write(By(), words.Entries, default));
         };
     }
 
-    private async Task<Func<Task>> Colleague()
+    private async Task<Func<Task>> WriteColleague()
     {
         var details = markers.Fill(PersonDetailsFields.All, new PersonDetails("", null));
-        await Done(
+        await AssertSucceeded(
             Grains.Colleagues.Add(
                 By(Caller.System),
                 new(
@@ -236,7 +241,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             )
         );
         var self = Editor(Sagatun) with { Person = colleague };
-        await Done(
+        await AssertSucceeded(
             Grains.Attention.ChooseMail(
                 self,
                 Sagatun,
@@ -245,7 +250,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             )
         );
         await Type("/desk/sagatun/saker/ny", markers.For("unsaved text"), self);
-        return () => Done(Grains.Person(colleague).Erase(By(Caller.System), default));
+        return () => AssertSucceeded(Grains.Person(colleague).Erase(By(Caller.System), default));
     }
 
     /// <summary>
@@ -286,7 +291,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
 
     private static Command By(Caller? by = null) => new(by ?? leader, Guid.NewGuid().ToString(), "");
 
-    public static async Task<T> Done<T>(Task<Outcome<T>> command)
+    public static async Task<T> AssertSucceeded<T>(Task<Outcome<T>> command)
     {
         var outcome = await command;
         return outcome.Succeeded

@@ -18,7 +18,7 @@ public class FindingInADatabase
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task search_results_and_their_order_match_an_in_memory_model(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         SearchIndex index = new(storage.Database);
         Random random = new(Trials.Seed);
@@ -41,15 +41,15 @@ public class FindingInADatabase
 
             foreach (var question in questions)
             {
-                var wanted = SearchCriterion.ParseQuery(question);
+                var criteria = SearchCriterion.ParseQuery(question);
                 var expected = model
-                    .Values.Select(it => (it.Number, Tier: InMemory.Tier(wanted, TermsOf(it.Sheet))))
+                    .Values.Select(it => (it.Number, Tier: InMemory.Tier(criteria, TermsOf(it.Sheet))))
                     .Where(it => it.Tier is not null)
                     .OrderBy(it => it.Tier)
                     .ThenByDescending(it => it.Number)
                     .Select(it => (it.Tier!.Value, it.Number))
                     .ToArray();
-                Assert.Equal(expected, await Found(index, wanted, random.Next(1, 30)));
+                Assert.Equal(expected, await Found(index, criteria, random.Next(1, 30)));
             }
         }
     }
@@ -60,16 +60,16 @@ public class FindingInADatabase
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_search_document_with_a_colliding_number_gets_the_next_free_number(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
-        SearchDocument sheet = new()
+        SearchDocument document = new()
         {
             Kind = ThingKind.Activity,
             Dated = noon,
             Texts = [new("nb", null, "Tur", "")],
         };
         var number = SearchDocument.SortNumberOf(noon, ThingKind.Activity, "act-0");
-        await Write(storage, SearchDocument.IndexStatementsForChange("activity/a:act-0", "act-0", null, sheet));
+        await Write(storage, SearchDocument.IndexStatementsForChange("activity/a:act-0", "act-0", null, document));
         foreach (var taken in new[] { number + 1, number + 2, number + 4 })
         {
             await Write(
@@ -83,7 +83,7 @@ public class FindingInADatabase
         }
 
         await Write(storage, [Statement.Of($"UPDATE search_document SET id = 'act-other' WHERE id = 'act-0'")]);
-        await Write(storage, SearchDocument.IndexStatementsForChange("activity/a:act-0", "act-0", null, sheet));
+        await Write(storage, SearchDocument.IndexStatementsForChange("activity/a:act-0", "act-0", null, document));
         Assert.Equal(
             number + 3,
             Assert.Single(
@@ -99,11 +99,11 @@ public class FindingInADatabase
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_time_range_limits_results_to_documents_dated_within_the_range(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         for (var i = 0; i < 5; i++)
         {
-            SearchDocument sheet = new()
+            SearchDocument document = new()
             {
                 Kind = ThingKind.Activity,
                 Dated = i == 4 ? null : noon.AddMilliseconds(i),
@@ -111,7 +111,7 @@ public class FindingInADatabase
             };
             await Write(
                 storage,
-                SearchDocument.IndexStatementsForChange($"activity/a:act-{i}", $"act-{i}", null, sheet)
+                SearchDocument.IndexStatementsForChange($"activity/a:act-{i}", $"act-{i}", null, document)
             );
         }
 
@@ -139,7 +139,7 @@ public class FindingInADatabase
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_phrase_near_the_end_of_a_long_text_is_found(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         string[] texts =
         [
@@ -182,12 +182,12 @@ public class FindingInADatabase
 
     private static async Task<List<(int Tier, long Number)>> Found(
         SearchIndex index,
-        ImmutableArray<SearchCriterion> wanted,
+        ImmutableArray<SearchCriterion> criteria,
         int page
     )
     {
         List<(int Tier, long Number)> all = [];
-        var tiers = SearchTiers.ClausePerTier(wanted);
+        var tiers = SearchTiers.ClausePerTier(criteria);
         for (var tier = 0; tier < tiers.Length; tier++)
         {
             for (var below = long.MaxValue; tiers[tier] is { } clause; )
@@ -244,8 +244,8 @@ public class FindingInADatabase
         }
     }
 
-    private static string TermsOf(SearchDocument sheet) =>
-        SearchTerms.TermsOfTitleAndText(sheet.Texts[0].Title!, sheet.Texts[0].Text!);
+    private static string TermsOf(SearchDocument document) =>
+        SearchTerms.TermsOfTitleAndText(document.Texts[0].Title!, document.Texts[0].Text!);
 
     private static Task<bool> Write(OpenStorage storage, IEnumerable<Statement> rows) =>
         storage.Database.RunInTransaction(async session =>

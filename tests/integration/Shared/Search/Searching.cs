@@ -173,7 +173,7 @@ public class Searching(RunningGateway gateway)
     [Fact]
     public async Task only_current_members_and_the_operator_find_members_only_updates()
     {
-        var network = await gateway.Network();
+        var network = await gateway.CreateNetwork();
         var (owner, editor) = await Centre();
         var (member, reader) = await Centre();
         foreach (var organisation in new[] { owner, member })
@@ -200,7 +200,7 @@ public class Searching(RunningGateway gateway)
         );
         var (_, stranger) = await Centre();
         foreach (
-            var (who, finds) in new[]
+            var (client, finds) in new[]
             {
                 (gateway.Public, false),
                 (stranger, false),
@@ -212,7 +212,7 @@ public class Searching(RunningGateway gateway)
         {
             Assert.Equal(
                 finds ? [draft.Text("id")] : [],
-                Ids(await who.Get($"/v1/search?q=internbudsjett&network={network}"))
+                Ids(await client.Get($"/v1/search?q=internbudsjett&network={network}"))
             );
         }
 
@@ -223,8 +223,8 @@ public class Searching(RunningGateway gateway)
     [Fact]
     public async Task search_also_finds_centres_networks_activities_and_consultations()
     {
-        var name = gateway.Name("Nordlysstua").Replace("-", "", StringComparison.Ordinal);
-        var id = gateway.Name("nordlys");
+        var name = gateway.UniqueName("Nordlysstua").Replace("-", "", StringComparison.Ordinal);
+        var id = gateway.UniqueName("nordlys");
         Assert.Equal(
             201,
             (
@@ -250,7 +250,7 @@ public class Searching(RunningGateway gateway)
                 )
             ).Status
         );
-        var leader = await gateway.KeyFor(id, "leader");
+        var leader = await gateway.IssueKeyFor(id, "leader");
         var activity = await leader.Post(
             "/v1/activities",
             ExampleItems.Activity(
@@ -417,8 +417,8 @@ public class Searching(RunningGateway gateway)
 
     private async Task<(string Id, Client Editor)> Centre()
     {
-        var id = await gateway.Centre();
-        return (id, await gateway.KeyFor(id, "editor"));
+        var id = await gateway.CreateCentre();
+        return (id, await gateway.IssueKeyFor(id, "editor"));
     }
 
     private static async Task<string> Published(Client editor, string owner, string title, string body)

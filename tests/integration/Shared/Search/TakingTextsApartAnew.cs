@@ -17,7 +17,7 @@ public class TakingTextsApartAnew
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task outdated_search_terms_are_rebuilt_once_at_the_next_start(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         string[] newest;
         await using (var silo = await SiloHost.Start(database))
         {
@@ -39,7 +39,7 @@ public class TakingTextsApartAnew
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_stored_summary_without_its_struck_out_words_is_corrected_at_the_next_start(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using (var silo = await SiloHost.Start(database))
         {
             UpdateContent content = new([new("nb", "Overstrøket", "Kafé.\n\n~~Bowling~~ AVLYST")], [], [], []);

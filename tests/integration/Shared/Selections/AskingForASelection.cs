@@ -65,8 +65,8 @@ public sealed class AskingForASelection(RunningGateway gateway)
     [Fact]
     public async Task the_agenda_calendar_shows_group_titles_and_is_linked_only_from_the_sharing_page()
     {
-        var centre = await gateway.Centre();
-        await FollowingASelection.Offer(gateway.Operator, centre, "angst");
+        var centre = await gateway.CreateCentre();
+        await FollowingASelection.CreateOffering(gateway.Operator, centre, "angst");
 
         var calendar = (await Text($"/calendars/agenda.ics?centre={centre}&tag=Angst")).Replace(
             "\r\n ",
@@ -101,27 +101,27 @@ public sealed class AskingForASelection(RunningGateway gateway)
     [Fact]
     public async Task deleted_entries_in_a_tag_feed_do_not_reveal_a_removed_tag()
     {
-        var (staff, centre) = (gateway.Operator, await gateway.Centre());
+        var (staff, centre) = (gateway.Operator, await gateway.CreateCentre());
         var corrected = await FollowingASelection.Publish(staff, centre, "Kari");
         var withdrawn = await FollowingASelection.Publish(staff, centre, "Kari");
         await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, IfMatch.Any).IsStatus(200);
         await FollowingASelection.Withdraw(staff, withdrawn);
 
-        var feed = $"/feeds/all.atom?centre={centre}";
+        var feedPath = $"/feeds/all.atom?centre={centre}";
         foreach (var id in new[] { corrected, withdrawn })
         {
-            Assert.Matches($"deleted-entry [^>]*{id}", await Text($"{feed}&tag=Kari"));
-            Assert.Matches($"deleted-entry [^>]*{id}", await Text($"{feed}&tag=Ola"));
+            Assert.Matches($"deleted-entry [^>]*{id}", await Text($"{feedPath}&tag=Kari"));
+            Assert.Matches($"deleted-entry [^>]*{id}", await Text($"{feedPath}&tag=Ola"));
         }
 
-        Assert.DoesNotContain("deleted-entry", await Text($"{feed}&tag=rus"), StringComparison.Ordinal);
+        Assert.DoesNotContain("deleted-entry", await Text($"{feedPath}&tag=rus"), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task the_agenda_feed_is_valid_atom()
     {
-        var centre = await gateway.Centre();
-        await FollowingASelection.Offer(gateway.Operator, centre, "tur");
+        var centre = await gateway.CreateCentre();
+        await FollowingASelection.CreateOffering(gateway.Operator, centre, "tur");
         var path = $"feeds/activities.atom?centre={centre}";
         var feed = await gateway.Public.Get($"/{path}");
         Assert.Empty(
@@ -132,18 +132,18 @@ public sealed class AskingForASelection(RunningGateway gateway)
     [Fact]
     public async Task a_feed_cursor_from_an_earlier_release_still_works()
     {
-        var centre = await gateway.Centre();
-        await RunningGateway.Published(gateway.Operator, centre, "Først");
-        await RunningGateway.Published(gateway.Operator, centre, "Sist");
-        var list = $"/feeds/all.json?centre={centre}";
-        var page = await gateway.Public.Get($"{list}&cursor={Cursor.Encode(list, "2")}");
+        var centre = await gateway.CreateCentre();
+        await RunningGateway.PublishUpdate(gateway.Operator, centre, "Først");
+        await RunningGateway.PublishUpdate(gateway.Operator, centre, "Sist");
+        var listPath = $"/feeds/all.json?centre={centre}";
+        var page = await gateway.Public.Get($"{listPath}&cursor={Cursor.Encode(listPath, "2")}");
         Assert.Equal("Først", Assert.Single(page.Items).GetProperty("title").GetString());
     }
 
     [Fact]
     public async Task the_doors_endpoint_is_paginated_and_lists_every_selected_centre_once()
     {
-        string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
+        string[] centres = [await gateway.CreateCentre(), await gateway.CreateCentre(), await gateway.CreateCentre()];
         var first = await gateway.Public.Get($"/v1/doors?centre={string.Join(',', centres)}&limit=2");
         var second = await gateway.Public.Get(first.Text("next"));
         Assert.Equal(

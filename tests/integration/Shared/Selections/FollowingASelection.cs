@@ -25,9 +25,9 @@ public sealed class FollowingASelection(RunningGateway shared)
         await using var receiver = await Receiver.Start();
         var (staff, owner, other, tag) = (
             gateway.Operator,
-            await gateway.Centre(),
-            await gateway.Centre(),
-            gateway.Name("rus")
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            gateway.UniqueName("rus")
         );
         var (earlier, late, unrelated) = (
             await Publish(staff, owner, tag, other),
@@ -69,17 +69,17 @@ public sealed class FollowingASelection(RunningGateway shared)
     private static async Task AgendaByWebhook(RunningGateway gateway)
     {
         await using var receiver = await Receiver.Start();
-        var (owner, tag) = (await gateway.Centre(), gateway.Name("unge"));
-        var staff = await gateway.KeyFor(owner, "editor");
-        var earlier = await Offer(staff, owner, tag);
+        var (owner, tag) = (await gateway.CreateCentre(), gateway.UniqueName("unge"));
+        var staff = await gateway.IssueKeyFor(owner, "editor");
+        var earlier = await CreateOffering(staff, owner, tag);
         var webhook = await Register(staff, receiver, $"/v1/agenda?tag={tag}");
 
-        await Offer(staff, owner, "mat");
+        await CreateOffering(staff, owner, "mat");
         await staff.Post($"/v1/offerings/{earlier}/pause", null).IsStatus(200);
         await Expect(
             receiver,
             $"offering.changed {earlier} True",
-            $"offering.published {await Offer(staff, owner, tag)} False"
+            $"offering.published {await CreateOffering(staff, owner, tag)} False"
         );
 
         var course =
@@ -114,7 +114,7 @@ public sealed class FollowingASelection(RunningGateway shared)
     private static async Task NewsByWebSub(RunningGateway gateway)
     {
         await using var subscriber = await Subscriber.Start();
-        var (staff, owner, tag) = (gateway.Operator, await gateway.Centre(), gateway.Name("bolig"));
+        var (staff, owner, tag) = (gateway.Operator, await gateway.CreateCentre(), gateway.UniqueName("bolig"));
         var (older, newer) = (await Publish(staff, owner, tag), await Publish(staff, owner, tag));
         await Subscribe(gateway, subscriber, $"feeds/all.atom?tag={tag}&limit=1&centre={owner}", newer);
 
@@ -132,9 +132,9 @@ public sealed class FollowingASelection(RunningGateway shared)
     private static async Task AgendaByWebSub(RunningGateway gateway)
     {
         await using var subscriber = await Subscriber.Start();
-        var tag = gateway.Name("arbeid");
+        var tag = gateway.UniqueName("arbeid");
         await Subscribe(gateway, subscriber, $"feeds/activities.json?place=Løten&tag={tag}", "\"items\":[]");
-        await Receives(subscriber, await Offer(gateway.Operator, await gateway.Centre(), tag));
+        await Receives(subscriber, await CreateOffering(gateway.Operator, await gateway.CreateCentre(), tag));
     }
 
     private static async Task OpenConsultations(RunningGateway gateway)
@@ -143,7 +143,7 @@ public sealed class FollowingASelection(RunningGateway shared)
         await using var receiver = await Receiver.Start();
         await using var subscriber = await Subscriber.Start();
         var staff = gateway.Operator;
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         object Text(string kind) =>
             ExampleItems.Consultation(owner, "Bolig", kind, issuer: "Avsenderen", deadline: "2097-05-06T12:00");
         var webhook = await Register(staff, receiver, $"/{Feed}");
@@ -207,7 +207,7 @@ public sealed class FollowingASelection(RunningGateway shared)
             .IsStatus(201)
             .Text("id");
 
-    internal static async Task<string> Offer(Client staff, string owner, string tag) => (
+    internal static async Task<string> CreateOffering(Client staff, string owner, string tag) => (
             await staff.Post(
                 "/v1/offerings",
                 new

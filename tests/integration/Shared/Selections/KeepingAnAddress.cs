@@ -9,10 +9,10 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     [Fact]
     public async Task an_old_region_name_still_selects_the_renamed_region_until_a_centre_reuses_the_name()
     {
-        var centre = await gateway.Centre();
-        var region = gateway.Name("Ødemark");
-        await RunningGateway.Published(gateway.Operator, centre);
-        await FollowingASelection.Offer(gateway.Operator, centre, "tur");
+        var centre = await gateway.CreateCentre();
+        var region = gateway.UniqueName("Ødemark");
+        await RunningGateway.PublishUpdate(gateway.Operator, centre);
+        await FollowingASelection.CreateOffering(gateway.Operator, centre, "tur");
         await Move(centre, region);
         await Move(centre, $"Nye {region}");
         await Move(centre, $"Store {region}");
@@ -31,16 +31,16 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
             Assert.Contains(centre, await Text($"{list}?region={region.ToLowerInvariant()}"), StringComparison.Ordinal);
         }
 
-        await Move(await gateway.Centre(), region);
+        await Move(await gateway.CreateCentre(), region);
         Assert.Empty((await gateway.Public.Get($"/v1/updates?region={region}")).Items);
     }
 
     [Fact]
     public async Task the_feeds_of_a_closed_centre_name_its_open_successor_until_the_centre_reopens()
     {
-        string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
+        string[] centres = [await gateway.CreateCentre(), await gateway.CreateCentre(), await gateway.CreateCentre()];
         var old = centres[0];
-        await RunningGateway.Published(gateway.Operator, old);
+        await RunningGateway.PublishUpdate(gateway.Operator, old);
         foreach (var (centre, successor) in centres.Zip(centres[1..]))
         {
             await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, IfMatch.Any).IsStatus(200);
@@ -84,7 +84,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     [Fact]
     public async Task feed_and_calendar_urls_still_work_after_a_network_is_renamed_and_closed()
     {
-        var network = await gateway.Network();
+        var network = await gateway.CreateNetwork();
         var ended = new
         {
             name = $"Tidligere {network}",

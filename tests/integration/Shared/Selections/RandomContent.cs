@@ -78,7 +78,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         ["vagen"] = ("Bergen", "Bergen", "Vestland"),
     };
 
-    private int step;
+    private int _step;
 
     public List<WrittenItem> Items { get; } = [];
 
@@ -118,7 +118,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     /// <summary>
     /// Writes an update, and returns something that happens to it later. The first ones are never public.
     /// </summary>
-    public async Task<Func<Task>> Update(int number)
+    public async Task<Func<Task>> CreateUpdate(int number)
     {
         var (owner, word, topics, tags) = (One(Choices["centre"]), One(Choices["q"]), Some("topic"), Some("tag"));
         var (other, kind) = (One([.. Choices["centre"].Except([owner])]), One("report", "film", ""));
@@ -165,7 +165,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         };
     }
 
-    public async Task Offering(DateOnly day, bool isPublic)
+    public async Task CreateOffering(DateOnly day, bool isPublic)
     {
         var (owner, word, topics, tags, kind) = (
             One(Choices["centre"]),
@@ -213,7 +213,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         Items.AddRange(isPublic ? [item] : []);
     }
 
-    public async Task Activity(DateOnly day, bool listed, bool isConfirmed)
+    public async Task CreateActivity(DateOnly day, bool listed, bool isConfirmed)
     {
         var (owner, title, topics, tags, kind) = (
             One(Choices["centre"]),
@@ -264,10 +264,10 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         Items.AddRange(listed && isConfirmed ? [item] : []);
     }
 
-    public async Task Response(bool isSubmitted)
+    public async Task CreateResponse(bool isSubmitted)
     {
         var (owner, title) = (One(Choices["centre"]), One(Choices["q"]));
-        var leader = await gateway.PersonFor(owner, "leader");
+        var leader = await gateway.CreatePersonFor(owner, "leader");
         var (kind, network, topics) = (One(["response", "oral-hearing"]), One(Choices["network"]), Some("topic"));
         var id = await Post(
             "/v1/consultations",
@@ -282,11 +282,11 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
                 deadline = "2099-06-01T23:59",
             }
         );
-        var response = $"/v1/consultations/{id}/response";
+        var responsePath = $"/v1/consultations/{id}/response";
         await leader.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
         await leader
             .Post(
-                response,
+                responsePath,
                 new
                 {
                     lead = owner,
@@ -296,16 +296,19 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
                 }
             )
             .IsStatus(201);
-        await leader.Post($"{response}/freeze", null).IsStatus(200);
-        await leader.Post($"{response}/signing", null).IsStatus(200);
-        var hash = (await leader.Get($"{response}/sections/1")).Text("hash");
+        await leader.Post($"{responsePath}/freeze", null).IsStatus(200);
+        await leader.Post($"{responsePath}/signing", null).IsStatus(200);
+        var hash = (await leader.Get($"{responsePath}/sections/1")).Text("hash");
         await leader
-            .Put($"{response}/verdicts/{owner}", new { verdict = "sign", read = new[] { new { section = 1, hash } } })
+            .Put(
+                $"{responsePath}/verdicts/{owner}",
+                new { verdict = "sign", read = new[] { new { section = 1, hash } } }
+            )
             .IsStatus(200);
         if (isSubmitted)
         {
             Assert.InRange(
-                (await leader.Post($"{response}/submit", new { format = "html", channel = "post" })).Status,
+                (await leader.Post($"{responsePath}/submit", new { format = "html", channel = "post" })).Status,
                 200,
                 201
             );
@@ -366,7 +369,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
             var (parameter, values) in parts.Append(("centre", [centre])).Append(("region", [centres[centre].Region]))
         )
         {
-            Array.ForEach(values, it => item.Values.TryAdd((parameter, it.ToLowerInvariant()), step));
+            Array.ForEach(values, it => item.Values.TryAdd((parameter, it.ToLowerInvariant()), _step));
         }
     }
 
@@ -389,7 +392,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         return (await gateway.Operator.Post(path, body)).IsStatus(201).Text("id");
     }
 
-    private void Tick() => (step, clock.Now) = (step + 1, clock.Now.AddSeconds(2));
+    private void Tick() => (_step, clock.Now) = (_step + 1, clock.Now.AddSeconds(2));
 
     private string[] Some(string parameter) => [.. Choices[parameter].Where(_ => random.Next(5) < 2)];
 

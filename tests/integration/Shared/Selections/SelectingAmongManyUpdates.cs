@@ -16,12 +16,12 @@ public sealed class SelectingAmongManyUpdates
 {
     private const int Updates = 1500;
     private static readonly DateTimeOffset start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
-    private readonly Random random = new(Trials.Seed);
+    private readonly Random _random = new(Trials.Seed);
 
     [Theory, OnDatabases]
     public async Task paged_results_of_the_news_index_equal_a_plain_filter(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using var storage = await OpenStorage.Open(database);
         var items = Enumerable.Range(0, Updates).Select(Item).ToArray();
         var index = items.Chunk(400).Aggregate(NewsIndex.Empty, (before, some) => before.With([.. some], version: 1));
@@ -43,8 +43,8 @@ public sealed class SelectingAmongManyUpdates
         {
             Selection period = new()
             {
-                From = start.AddMinutes(random.Next(50)),
-                To = start.AddMinutes(random.Next(600, 800)),
+                From = start.AddMinutes(_random.Next(50)),
+                To = start.AddMinutes(_random.Next(600, 800)),
             };
             WordFilter? filter = words is null ? null : new(new SearchIndex(storage.Database), ThingKind.Update, words);
             var expected =
@@ -80,14 +80,14 @@ public sealed class SelectingAmongManyUpdates
         var published = start.AddMinutes(number / 2);
         return new(new($"upd-{number:d8}"), number, published, published.UtcTicks)
         {
-            HasLeftFeed = random.Next(20) == 0,
+            HasLeftFeed = _random.Next(20) == 0,
             Labels =
             [
                 .. from tag in "abc"
-                where random.Next(2) == 0
+                where _random.Next(2) == 0
                 select new LabelWithStartTime(
                     new(LabelCriterion.Tag, $"{tag}"),
-                    published.AddMinutes(random.Next(2) * random.Next(600)).UtcTicks
+                    published.AddMinutes(_random.Next(2) * _random.Next(600)).UtcTicks
                 ),
             ],
         };

@@ -13,16 +13,16 @@ public sealed class SelectingByWhatWasSent(RunningGateway gateway)
         await using var receiver = await Receiver.Start();
         var samples = await SampleResources.Create(gateway.Operator, $"{receiver.Address()}");
         Assert.Equal(1, await Count("/v1/responses?member=$member"));
-        Assert.Equal(0, await Count($"/v1/responses?member={await gateway.Member()}"));
+        Assert.Equal(0, await Count($"/v1/responses?member={await gateway.CreateMember()}"));
 
         await Send("""PATCH /v1/updates/$update {"tags":["Pårørande"]}""");
         await Send("POST /v1/updates/$update/publish");
         await Send("""PATCH /v1/offerings/$offering {"tags":["pårørende"]}""");
         await Send("""PATCH /v1/activities/$activity {"tags":["pårørende","unge"]}""");
-        const string week = "/v1/agenda?centre=$centre&from=2099-05-04&to=2099-05-10";
-        Assert.Equal(2, await Count($"{week}&forWhom=relatives"));
-        Assert.Equal(1, await Count($"{week}&forWhom=young-people"));
-        Assert.Equal(0, await Count($"{week}&forWhom=staff"));
+        const string weekPath = "/v1/agenda?centre=$centre&from=2099-05-04&to=2099-05-10";
+        Assert.Equal(2, await Count($"{weekPath}&forWhom=relatives"));
+        Assert.Equal(1, await Count($"{weekPath}&forWhom=young-people"));
+        Assert.Equal(0, await Count($"{weekPath}&forWhom=staff"));
 
         // The report names nobody, so it is for all.
         Assert.Equal(2, await Count("/v1/feeds/all?centre=$centre&forWhom=relatives"));

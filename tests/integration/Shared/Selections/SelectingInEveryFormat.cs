@@ -20,28 +20,28 @@ public sealed partial class SelectingInEveryFormat
     private static readonly string[] formats = ["rss", "atom", "json", "html"];
     private static readonly string[] separated = ["county", "forWhom", "join", "centre", "network", "topic", "kind"];
 
-    private readonly Random random = new(Trials.Seed);
-    private readonly SetClock clock = new(new(firstDay, new(9, 0), TimeSpan.Zero));
-    private Client partner = null!;
-    private RandomContent content = null!;
+    private readonly Random _random = new(Trials.Seed);
+    private readonly SetClock _clock = new(new(firstDay, new(9, 0), TimeSpan.Zero));
+    private Client _partner = null!;
+    private RandomContent _content = null!;
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task every_format_returns_the_same_public_items_in_the_same_order(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        GatewayWithClock gateway = new(database, clock);
+        await using var database = await Databases.CreateWithSchema(kind);
+        GatewayWithClock gateway = new(database, _clock);
         await gateway.InitializeAsync();
         try
         {
-            (partner, content) = (gateway.Public, new(gateway, clock, random));
-            await content.Begin();
+            (_partner, _content) = (gateway.Public, new(gateway, _clock, _random));
+            await _content.Begin();
 
             // News comes first, because activities and responses announce themselves there.
             await WriteAndCompareNews();
             await WriteAgendaAndResponses();
             await CompareNewsWithoutActivities();
-            await Compare(PublicList.Agenda, ["drop-in", "course", "seminar"], content.Today.AddDays(1));
-            await Compare(PublicList.Responses, ["response", "oral-hearing"], content.Today.AddDays(-3));
+            await Compare(PublicList.Agenda, ["drop-in", "course", "seminar"], _content.Today.AddDays(1));
+            await Compare(PublicList.Responses, ["response", "oral-hearing"], _content.Today.AddDays(-3));
         }
         finally
         {
@@ -56,14 +56,14 @@ public sealed partial class SelectingInEveryFormat
         {
             foreach (var number in day)
             {
-                later.Insert(random.Next(later.Count + 1), await content.Update(number));
+                later.Insert(_random.Next(later.Count + 1), await _content.CreateUpdate(number));
             }
 
-            clock.Now = clock.Now.AddDays(1);
+            _clock.Now = _clock.Now.AddDays(1);
         }
 
         // From here on the index exists, and has to follow the changes.
-        await partner.Get("/v1/tags").IsStatus(200);
+        await _partner.Get("/v1/tags").IsStatus(200);
         foreach (var change in later)
         {
             await change();
@@ -72,13 +72,13 @@ public sealed partial class SelectingInEveryFormat
         await CompareDates();
         await Compare(PublicList.Of(FeedId.All), ["report", "film"], firstDay);
         await Compare(PublicList.Of(FeedId.Joint), ["report", "film"], firstDay);
-        var tags = content
+        var tags = _content
             .Items.SelectMany(it => it.Values.Keys)
             .Where(it => it.Parameter == "tag")
             .CountBy(it => it.Value);
         Assert.Equal(
             tags.ToDictionary(),
-            (await partner.Get("/v1/tags")).Items.ToDictionary(
+            (await _partner.Get("/v1/tags")).Items.ToDictionary(
                 it => it.GetProperty("tag").GetString()!,
                 it => it.GetProperty("updates").GetInt32()
             )
@@ -92,13 +92,16 @@ public sealed partial class SelectingInEveryFormat
     {
         foreach (var query in new[] { "", $"?from={firstDay:O}" })
         {
-            var rss = FeedRules.Parse((await partner.Get($"/feeds/joint.rss{query}")).Body).Descendants("item").First();
+            var rss = FeedRules
+                .Parse((await _partner.Get($"/feeds/joint.rss{query}")).Body)
+                .Descendants("item")
+                .First();
             var atom = FeedRules
-                .Parse((await partner.Get($"/feeds/joint.atom{query}")).Body)
+                .Parse((await _partner.Get($"/feeds/joint.atom{query}")).Body)
                 .Descendants(FeedRules.Atom + "entry")
                 .First();
-            var json = (await partner.Get($"/feeds/joint.json{query}")).Items.First();
-            var published = content.Items.Single(it => it.Id == Id().Match(json.GetRawText()).Value).Day;
+            var json = (await _partner.Get($"/feeds/joint.json{query}")).Items.First();
+            var published = _content.Items.Single(it => it.Id == Id().Match(json.GetRawText()).Value).Day;
             string[] times =
             [
                 rss.Element("pubDate")!.Value,
@@ -108,7 +111,7 @@ public sealed partial class SelectingInEveryFormat
                 $"{json.GetProperty("date_published")}",
             ];
             Assert.Equal(
-                [content.Today, content.Today, content.Today, published, published],
+                [_content.Today, _content.Today, _content.Today, published, published],
                 times.Select(it =>
                     DateOnly.FromDateTime(DateTimeOffset.Parse(it, CultureInfo.InvariantCulture).UtcDateTime)
                 )
@@ -120,15 +123,19 @@ public sealed partial class SelectingInEveryFormat
     {
         for (var i = 0; i < Trials.Size(3, 8, 8); i++)
         {
-            await content.Response(isSubmitted: i > 0);
-            clock.Now = clock.Now.AddDays(i % 2);
+            await _content.CreateResponse(isSubmitted: i > 0);
+            _clock.Now = _clock.Now.AddDays(i % 2);
         }
 
         for (var i = 0; i < Trials.Size(6, 25, 60); i++)
         {
-            await content.Offering(content.Today.AddDays(random.Next(1, 5)), isPublic: i > 0);
-            await content.Offering(DateOnly.MaxValue, isPublic: i % 2 == 0);
-            await content.Activity(content.Today.AddDays(random.Next(1, 5)), listed: i != 0, isConfirmed: i != 1);
+            await _content.CreateOffering(_content.Today.AddDays(_random.Next(1, 5)), isPublic: i > 0);
+            await _content.CreateOffering(DateOnly.MaxValue, isPublic: i % 2 == 0);
+            await _content.CreateActivity(
+                _content.Today.AddDays(_random.Next(1, 5)),
+                listed: i != 0,
+                isConfirmed: i != 1
+            );
         }
     }
 
@@ -138,7 +145,7 @@ public sealed partial class SelectingInEveryFormat
     private async Task CompareNewsWithoutActivities()
     {
         var all = await Read($"/v1/feeds/all?from={firstDay:O}");
-        var newest = (await partner.Get("/v1/feeds/all?limit=100")).Items;
+        var newest = (await _partner.Get("/v1/feeds/all?limit=100")).Items;
         var announcements = newest
             .Where(it => it.TryGetProperty("activity", out _))
             .Select(it => $"{it.GetProperty("update")}")
@@ -156,7 +163,7 @@ public sealed partial class SelectingInEveryFormat
         var names = list.Rules.Parameters;
         var mixed = Enumerable
             .Range(0, Trials.Size(4, 60, 300))
-            .Select(_ => names.Where(_ => random.Next(6) == 0).ToArray());
+            .Select(_ => names.Where(_ => _random.Next(6) == 0).ToArray());
         foreach (var parameters in names.Select(it => new[] { it }).Prepend([]).Concat(mixed))
         {
             (string Name, string Value)[] chosen =
@@ -171,7 +178,7 @@ public sealed partial class SelectingInEveryFormat
             var selection = (
                 list.Feed == FeedId.Joint ? chosen.Append((Name: "joint", Value: "yes")) : chosen
             ).ToLookup(it => it.Name, it => it.Value);
-            var found = content.Items.Where(it =>
+            var found = _content.Items.Where(it =>
                 it.List == (list.Feed is null ? list.Name : "news") && it.Entered(selection) is not null
             );
             var sorted =
@@ -227,7 +234,7 @@ public sealed partial class SelectingInEveryFormat
             ];
             Same(
                 expected,
-                both.Except(content.Items.Where(it => it.IsAnyTime).Select(it => it.Id)).Order(),
+                both.Except(_content.Items.Where(it => it.IsAnyTime).Select(it => it.Id)).Order(),
                 $"activities and offerings, {query}"
             );
         }
@@ -237,14 +244,14 @@ public sealed partial class SelectingInEveryFormat
     {
         if (name is "from" or "to")
         {
-            return [$"{since.AddDays(random.Next(2) + (name == "to" ? 1 : 0)):O}"];
+            return [$"{since.AddDays(_random.Next(2) + (name == "to" ? 1 : 0)):O}"];
         }
 
         var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" or "withActivities"
             ? 1
-            : random.Next(1, 3);
-        var values = random.GetItems(name == "kind" ? kinds : RandomContent.Choices[name], count);
-        return values.Select(it => content.One(it, it.ToUpperInvariant()));
+            : _random.Next(1, 3);
+        var values = _random.GetItems(name == "kind" ? kinds : RandomContent.Choices[name], count);
+        return values.Select(it => _content.One(it, it.ToUpperInvariant()));
     }
 
     /// <summary>The ids on all pages of a list.</summary>
@@ -253,7 +260,7 @@ public sealed partial class SelectingInEveryFormat
         List<string> ids = [];
         while (address is not null)
         {
-            (var items, address) = ItemsOf(await partner.Get(address).IsStatus(200));
+            (var items, address) = ItemsOf(await _partner.Get(address).IsStatus(200));
             ids.AddRange(items.Select(it => Id().Match(it).Value).Where(it => it.Length > 0));
         }
 

@@ -13,7 +13,7 @@ public sealed class UpgradingWithHashtags
     [Theory, OnDatabases]
     public async Task only_a_stored_hashtag_causes_a_rebuild_and_both_spellings_then_find_its_update(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         UpdateId id = new("upd-withhashtag1");
         UpdateContent content = new([new("nb", "Tur", "")], Topics: [], Tags: ["#fjelltur"], Networks: []);
@@ -35,8 +35,8 @@ public sealed class UpgradingWithHashtags
                 From: null,
                 To: null
             );
-            var found = await silo.Grains.UpdateQueries.List(Caller.System, filter, null, 5, default);
-            Assert.Equal(id, Assert.Single(found).Update.Id);
+            var summaries = await silo.Grains.UpdateQueries.List(Caller.System, filter, null, 5, default);
+            Assert.Equal(id, Assert.Single(summaries).Update.Id);
         }
 
         Assert.True(

@@ -13,7 +13,7 @@ internal sealed class Ending(
     private const int Whole = 100;
     private static readonly CancellationToken none = CancellationToken.None;
 
-    public async Task<List<string>> OfUpdates()
+    public async Task<List<string>> CheckUpdates()
     {
         List<string> wrong = [];
         foreach (var (id, history) in timelines)
@@ -35,7 +35,7 @@ internal sealed class Ending(
         return wrong;
     }
 
-    public async Task<List<string>> OfFeeds()
+    public async Task<List<string>> CheckFeeds()
     {
         List<string> wrong = [];
         foreach (var feed in Watcher.PublicFeeds.AddRange(Watcher.MembersFeeds))
@@ -59,7 +59,7 @@ internal sealed class Ending(
         return wrong;
     }
 
-    public async Task<List<string>> OfLists()
+    public async Task<List<string>> CheckLists()
     {
         List<string> wrong = [];
         foreach (var by in new OrganisationId?[] { null }.Concat(Scene.Organisations.Select(it => (OrganisationId?)it)))

@@ -47,7 +47,7 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
 
     private static async Task<Trial> Try(DatabaseKind kind, int seed)
     {
-        await using var database = await DemoDatabase.Fresh(kind);
+        await using var database = await DemoDatabase.Create(kind);
         await using var silo = await SiloHost.Start(database);
         Book book = new(seed);
         await Act(silo, book);
@@ -83,28 +83,28 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
             .. await OfCommands(store, book.Acts, timelines),
             .. OfTime(timelines.Values.SelectMany(it => it.Recorded).Concat(belongings.SelectMany(it => it.Recorded))),
             .. new Verdict(timelines, belongings).On(book.Seen),
-            .. await ending.OfUpdates(),
-            .. await ending.OfFeeds(),
-            .. await ending.OfLists(),
+            .. await ending.CheckUpdates(),
+            .. await ending.CheckFeeds(),
+            .. await ending.CheckLists(),
         ];
         return new(book, [.. timelines.Values.SelectMany(it => it.Recorded).Select(it => it.Asked.GetType())], wrong);
     }
 
     private static async Task Act(SiloHost silo, Book book)
     {
-        using CancellationTokenSource over = new();
+        using CancellationTokenSource stopping = new();
         Known known = new();
         var watching = Task.WhenAll(
             Enumerable
                 .Range(0, Watchers)
-                .Select(it => Task.Run(() => new Watcher(silo.Grains, book, it, known).Go(over.Token)))
+                .Select(it => Task.Run(() => new Watcher(silo.Grains, book, it, known).Go(stopping.Token)))
         );
         await Task.WhenAll(
             Enumerable
                 .Range(0, Visitors)
                 .Select(it => Task.Run(() => new Visitor(silo.Grains, book, it, known).Go(Steps, Visitors)))
         );
-        await over.CancelAsync();
+        await stopping.CancelAsync();
         await watching;
     }
 

@@ -24,16 +24,16 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
     public static ImmutableArray<FeedId> MembersFeeds { get; } = [.. Scene.Networks.Select(FeedId.OfMembers)];
 
     /// <summary>Looks until it is told that it is over; each of them looks at other things.</summary>
-    public async Task Go(CancellationToken over)
+    public async Task Go(CancellationToken stopping)
     {
-        for (var i = 1; !over.IsCancellationRequested; i++)
+        for (var i = 1; !stopping.IsCancellationRequested; i++)
         {
             await (
                 number switch
                 {
-                    0 => Standing(FeedId.All, over),
-                    1 => Standing(FeedId.Joint, over),
-                    2 => Standing(FeedId.OfCentre(Any(Scene.Centres)), over),
+                    0 => Standing(FeedId.All, stopping),
+                    1 => Standing(FeedId.Joint, stopping),
+                    2 => Standing(FeedId.OfCentre(Any(Scene.Centres)), stopping),
                     3 or 4 => Window(Any(PublicFeeds), null),
                     5 => Page(Any(PublicFeeds)),
                     6 or 7 => Members(Any(MembersFeeds), Any(Scene.Organisations)),
@@ -65,15 +65,15 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
     }
 
     /// <summary>A standing call, as gateways have one.</summary>
-    private async Task Standing(FeedId feed, CancellationToken over)
+    private async Task Standing(FeedId feed, CancellationToken stopping)
     {
         var version = -1L;
-        for (var i = 0; i < 20 && !over.IsCancellationRequested; i++)
+        for (var i = 0; i < 20 && !stopping.IsCancellationRequested; i++)
         {
             var began = book.Now();
             try
             {
-                if (await grains.Feed(feed).Watch(version, over) is { } window)
+                if (await grains.Feed(feed).Watch(version, stopping) is { } window)
                 {
                     version = window.Version;
                     Note(feed, null, began, window);
@@ -170,7 +170,7 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
             new(number, by, source, feed, began, book.Now(), version, [.. entries.Where(it => Book.IsOurs(it.Update))])
         );
 
-    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
+    public static Caller Reader(OrganisationId organisation) => TestCaller.Reader(organisation);
 
     private static Shown Of(FeedEntry entry) =>
         new(

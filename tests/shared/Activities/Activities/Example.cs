@@ -54,12 +54,18 @@ internal static class Example
         .After(it => it.Confirm(Editor(Sagatun), null, Noon));
     public static readonly Activity Opened = Confirmed.After(it => it.OpenRegistration(Editor(Sagatun), null, Noon));
 
-    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
+    public static Caller Reader(OrganisationId organisation) => TestCaller.Reader(organisation);
 
-    public static Caller Editor(OrganisationId of) => TestCaller.Editor(of);
+    public static Caller Editor(OrganisationId organisation) => TestCaller.Editor(organisation);
 
-    public static Caller Person(int number, OrganisationId? of = null) =>
-        new(new PersonId($"per-{number:00000000}"), of, of is null ? Role.None : Role.Reader, [], null);
+    public static Caller Person(int number, OrganisationId? organisation = null) =>
+        new(
+            new PersonId($"per-{number:00000000}"),
+            organisation,
+            organisation is null ? Role.None : Role.Reader,
+            [],
+            null
+        );
 
     public static RegistrationId Id(int number) => new($"reg-{number:00000000}");
 
@@ -77,13 +83,13 @@ internal static class Example
             .After(it => it.Confirm(Editor(Sagatun), null, Noon))
             .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon));
 
-    public static NewRegistration Come(
+    public static NewRegistration RegisterEach(
         AttendanceMode mode = AttendanceMode.Physical,
         int party = 1,
         OrganisationId? shareOf = null
     ) => new(mode, party, shareOf, null, null);
 
-    public static Activity Come(
+    public static Activity RegisterEach(
         this Activity current,
         int number,
         AttendanceMode mode = AttendanceMode.Physical,
@@ -91,7 +97,7 @@ internal static class Example
         OrganisationId? shareOf = null
     ) =>
         current.After(activity =>
-            activity.Register(Person(number, shareOf), Id(number), Come(mode, party, shareOf), [], Noon)
+            activity.Register(Person(number, shareOf), Id(number), RegisterEach(mode, party, shareOf), [], Noon)
         );
 
     public static Registration Of(this Activity activity, int number) => activity.Seats.FindRegistration(Id(number))!;
@@ -106,11 +112,11 @@ internal static class Example
             : decision.Events.Aggregate(activity, (state, change) => state.With(change));
 
     /// <summary>Several of one person each, one after the other.</summary>
-    public static Activity Come(
+    public static Activity RegisterEach(
         this Activity activity,
         IEnumerable<int> numbers,
         AttendanceMode mode = AttendanceMode.Physical
-    ) => numbers.Aggregate(activity, (state, number) => state.Come(number, mode));
+    ) => numbers.Aggregate(activity, (state, number) => state.RegisterEach(number, mode));
 
     public static ShapeChange To(ActivityShape shape, int? physical = null, int? digital = null) =>
         new(
@@ -134,7 +140,7 @@ internal static class Example
         this Activity activity,
         ShapeChange change,
         DateTimeOffset? now = null
-    ) => activity.ChangeFormatOrSchedule(Editor(Sagatun), null, change, "hash", now ?? Noon);
+    ) => activity.Reshape(Editor(Sagatun), null, change, "hash", now ?? Noon);
 
     public static Activity Reshaped(this Activity activity, ShapeChange change, DateTimeOffset? now = null) =>
         activity.After(activity.Reshape(change, now));
@@ -149,23 +155,23 @@ internal static class Example
         activity.ChangeFactsSeatsAndRules(Editor(Sagatun), null, change, ActivityContext.Empty, Noon);
 
     /// <summary>What became of registrations, in the order in which it happened.</summary>
-    public static IReadOnlyList<SeatChange> Seated(this Decision<ActivityEvent> decision) =>
+    public static IReadOnlyList<SeatChange> SeatChanges(this Decision<ActivityEvent> decision) =>
         [.. decision.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes)];
 
     /// <summary>Who waits for seats of a mode, first things first.</summary>
-    public static IEnumerable<RegistrationId> Line(
+    public static IEnumerable<RegistrationId> WaitingList(
         this Activity activity,
         AttendanceMode mode = AttendanceMode.Physical
     ) =>
         activity
-            .Seats.All.Values.Where(who => who.IsWaiting && who.Mode == mode)
+            .Seats.All.Values.Where(registration => registration.IsWaiting && registration.Mode == mode)
             .OrderBy(activity.Seats.WaitlistPosition)
-            .Select(who => who.Id);
+            .Select(registration => registration.Id);
 
-    public static IEnumerable<RegistrationId> Those(params int[] numbers) => numbers.Select(Id);
+    public static IEnumerable<RegistrationId> RegistrationIds(params int[] numbers) => numbers.Select(Id);
 
     /// <summary>What came of a decision: the refusal's code, <c>so</c> for nothing to do, or <c>yes</c>.</summary>
-    public static string Word(Decision<ActivityEvent> decision) =>
+    public static string OutcomeCode(Decision<ActivityEvent> decision) =>
         decision.Refusal is { } refusal ? refusal.Code
         : decision.Events.IsEmpty ? "so"
         : "yes";

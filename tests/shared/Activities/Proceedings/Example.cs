@@ -50,7 +50,7 @@ internal static class Example
             ? throw new InvalidOperationException(refusal.Code)
             : decide(proceedings).Events.Aggregate(proceedings, (state, change) => state.With(change));
 
-    public static string Word(Decision<ProceedingsEvent> decision) =>
+    public static string OutcomeCode(Decision<ProceedingsEvent> decision) =>
         decision.Refusal is { } refusal ? refusal.Code
         : decision.Events.IsEmpty ? "so"
         : "yes";

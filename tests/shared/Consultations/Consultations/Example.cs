@@ -44,18 +44,19 @@ internal static class Example
     public static readonly Consultation Begun = Begin(TwoOfThree);
     public static readonly Consultation Signing = Begun
         .Frozen()
-        .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits)));
+        .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits)));
 
-    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
+    public static Caller Reader(OrganisationId organisation) => TestCaller.Reader(organisation);
 
-    public static Caller Editor(OrganisationId of) => TestCaller.Editor(of);
+    public static Caller Editor(OrganisationId organisation) => TestCaller.Editor(organisation);
 
-    public static Caller Leader(OrganisationId of) => TestCaller.Leader(of);
+    public static Caller Leader(OrganisationId organisation) => TestCaller.Leader(organisation);
 
-    public static Caller Person(OrganisationId of) => TestCaller.Editor(of, new("per-k3v9x2m7q4w8"));
+    public static Caller Person(OrganisationId organisation) =>
+        TestCaller.Editor(organisation, new("per-k3v9x2m7q4w8"));
 
     /// <summary>By default at noon, without time limits, on a consultation that accepts work.</summary>
-    public static ResponseWorkContext Work(
+    public static ResponseWorkContext WorkContext(
         Caller by,
         ConsultationPlan? plan = null,
         DateTimeOffset? now = null,
@@ -64,16 +65,21 @@ internal static class Example
 
     public static Section Section(int number, string text, params ImmutableArray<OrganisationId> contributors)
     {
-        var (section, stored, refusal) = ResponseTexts.PrepareSection(number, new($"Del {number}", text, contributors));
+        var (section, storedText, refusal) = ResponseTexts.PrepareSection(
+            number,
+            new($"Del {number}", text, contributors)
+        );
         return section is null
             ? throw new InvalidOperationException(refusal?.Code)
             : section with
             {
-                Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), number, section.Title, stored!.Body)),
+                Findings = KnownFindings(
+                    Findings.Scan(new("con-aaaaaaaaaaaa"), number, section.Title, storedText!.Body)
+                ),
             };
     }
 
-    public static ImmutableArray<KnownFinding> Known(IEnumerable<Finding> findings) =>
+    public static ImmutableArray<KnownFinding> KnownFindings(IEnumerable<Finding> findings) =>
         [.. findings.Select(it => new KnownFinding(ResponseFindings.IdOf(it), it.Kind))];
 
     /// <summary>A response of three centres with two sections.</summary>
@@ -93,10 +99,10 @@ internal static class Example
     }
 
     public static Consultation Frozen(this Consultation consultation) =>
-        consultation.After(response => response.FreezeDraft(Work(Editor(consultation.Response.Lead))));
+        consultation.After(response => response.FreezeDraft(WorkContext(Editor(consultation.Response.Lead))));
 
     /// <summary>A verdict on the text as it is.</summary>
-    public static CentreVerdict Says(
+    public static CentreVerdict VerdictOf(
         this Consultation consultation,
         OrganisationId centre,
         Verdict verdict = Verdict.Sign,
@@ -124,16 +130,16 @@ internal static class Example
         DateTimeOffset? now = null
     ) =>
         consultation.Response.GiveVerdict(
-            Work(Leader(verdict.Centre), consultation.EnforcedTimeLimits, now ?? Noon),
+            WorkContext(Leader(verdict.Centre), consultation.EnforcedTimeLimits, now ?? Noon),
             verdict,
             text
         );
 
     public static Consultation Signed(this Consultation consultation, params OrganisationId[] centres) =>
-        centres.Aggregate(consultation, (state, centre) => state.After(state.Judge(state.Says(centre))));
+        centres.Aggregate(consultation, (state, centre) => state.After(state.Judge(state.VerdictOf(centre))));
 
     /// <summary>What would be recorded of a file that was made of it.</summary>
-    public static Submission Made(this Consultation consultation) =>
+    public static Submission BuildSubmission(this Consultation consultation) =>
         new(
             ResponseFormat.Docx,
             new(new string('a', 64)),
@@ -145,14 +151,20 @@ internal static class Example
         );
 
     public static Decision<ConsultationEvent> Submit(this Consultation consultation, DateTimeOffset? now = null) =>
-        consultation.Submit(Editor(consultation.Response.Lead), Sent, consultation, consultation.Made(), now ?? Noon);
+        consultation.Submit(
+            Editor(consultation.Response.Lead),
+            Sent,
+            consultation,
+            consultation.BuildSubmission(),
+            now ?? Noon
+        );
 
     public static Decision<ConsultationEvent> FixFile(this Consultation consultation, DateTimeOffset? now = null) =>
         consultation.Submit(
             Editor(consultation.Response.Lead),
             Finished,
             consultation,
-            consultation.Made(),
+            consultation.BuildSubmission(),
             now ?? Noon
         );
 
@@ -163,7 +175,7 @@ internal static class Example
         string text
     ) =>
         consultation.Response.WriteSection(
-            Work(Editor(by)),
+            WorkContext(Editor(by)),
             consultation.Response.Sections[number - 1].Version,
             Section(number, text)
         );
@@ -179,7 +191,7 @@ internal static class Example
     ) => consultation.After(decide(consultation.Response));
 
     /// <summary>What came of a decision: the refusal's code, <c>so</c> for nothing to do, or <c>yes</c>.</summary>
-    public static string Word(Decision<ConsultationEvent> decision) =>
+    public static string OutcomeCode(Decision<ConsultationEvent> decision) =>
         decision.Refusal is { } refusal ? refusal.Code
         : decision.Events.IsEmpty ? "so"
         : "yes";

@@ -46,7 +46,7 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
     }
 
     /// <summary>Ends when so many more requests were answered.</summary>
-    public async Task Answers(int more)
+    public async Task WaitForAnswers(int more)
     {
         for (var i = 0; i < more; i++)
         {
@@ -55,9 +55,9 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
     }
 
     /// <summary>The same, unless those who write end before: then nothing comes any more.</summary>
-    public async Task Answers(int more, Task writing)
+    public async Task WaitForAnswers(int more, Task writing)
     {
-        if (await Task.WhenAny(Answers(more), writing) == writing)
+        if (await Task.WhenAny(WaitForAnswers(more), writing) == writing)
         {
             await writing;
             throw new InvalidOperationException("nobody writes any more");
@@ -65,7 +65,7 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
     }
 
     /// <summary>Does something while nobody writes: what was begun is finished, and the next waits.</summary>
-    public async Task WhileQuiet(Func<Task> act)
+    public async Task RunWhileQuiet(Func<Task> act)
     {
         for (var i = 0; i < AtOnce; i++)
         {
@@ -79,12 +79,12 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
     /// <summary>
     /// Writes and publishes updates until the server answers no more, or it is told that it is enough.
     /// </summary>
-    public async Task Write(Func<string, HttpClient> with, int most, CancellationToken enough = default)
+    public async Task Write(Func<string, HttpClient> with, int maxRounds, CancellationToken enough = default)
     {
         var clients = keys.ToDictionary(it => it.Key, it => with(it.Value));
         try
         {
-            for (var i = 0; i < most && !enough.IsCancellationRequested; i++)
+            for (var i = 0; i < maxRounds && !enough.IsCancellationRequested; i++)
             {
                 await _room.WaitAsync(CancellationToken.None);
                 try
@@ -101,7 +101,7 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
                     _room.Release();
                 }
 
-                await Trials.Breath();
+                await Trials.Pause();
             }
         }
         finally

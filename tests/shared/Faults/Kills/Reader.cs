@@ -6,18 +6,18 @@ namespace NetworkBackend.Tests.Faults.Kills;
 internal static class Reader
 {
     /// <summary>The updates in a feed, page by page.</summary>
-    public static async Task<List<string>> Feed(HttpClient client, string feed)
+    public static async Task<List<string>> ReadFeed(HttpClient client, string feed)
     {
         List<string> updates = [];
-        for (var page = $"/v1/feeds/{feed}?limit=100"; page is not null; )
+        for (var pagePath = $"/v1/feeds/{feed}?limit=100"; pagePath is not null; )
         {
-            using var json = JsonDocument.Parse(await client.GetStringAsync(page));
+            using var json = JsonDocument.Parse(await client.GetStringAsync(pagePath));
             updates.AddRange(
                 json.RootElement.GetProperty("items")
                     .EnumerateArray()
                     .Select(it => it.GetProperty("update").GetString()!)
             );
-            page = json.RootElement.GetProperty("next").GetString();
+            pagePath = json.RootElement.GetProperty("next").GetString();
         }
 
         return updates;

@@ -41,8 +41,8 @@ internal sealed class Rounds : IDisposable
     }
 
     /// <summary>Writes until the server is gone, so many updates each, or until it is enough.</summary>
-    public Task Write(IServed server, int most, CancellationToken enough = default) =>
-        Task.WhenAll(Enumerable.Range(0, Writers).Select(_ => Ledger.Write(server.With, most, enough)));
+    public Task Write(IServed server, int maxRounds, CancellationToken enough = default) =>
+        Task.WhenAll(Enumerable.Range(0, Writers).Select(_ => Ledger.Write(server.CreateClient, maxRounds, enough)));
 
     /// <summary>
     /// What is wrong on a server that was started after a fault; nothing when every promise was kept.
@@ -65,13 +65,13 @@ internal sealed class Rounds : IDisposable
     public Task<IReadOnlyList<string>> CheckSurvivor(IServed server) => Check(server, told: true, Known());
 
     /// <summary>Ends when every published update is in its feeds, without anything being sent again.</summary>
-    public async Task Told(IServed server)
+    public async Task WaitForFeeds(IServed server)
     {
         var acknowledged = Ledger.Postings.Where(it => it.IsAcknowledged).ToList();
-        using CancellationTokenSource patience = new(TimeSpan.FromMinutes(3));
+        using CancellationTokenSource timeout = new(TimeSpan.FromMinutes(3));
         while ((await Compare(server, acknowledged, false, Known())).Any())
         {
-            await Task.Delay(500, patience.Token);
+            await Task.Delay(500, timeout.Token);
         }
     }
 
@@ -98,7 +98,7 @@ internal sealed class Rounds : IDisposable
                 known
             ),
         ];
-        wrong.AddRange(await Ledger.Resend(server.With));
+        wrong.AddRange(await Ledger.Resend(server.CreateClient));
         if (wrong.Count == 0)
         {
             wrong.AddRange(await Compare(server, [.. Ledger.Postings], false, null));
@@ -115,13 +115,13 @@ internal sealed class Rounds : IDisposable
     )
     {
         var wrong = Reader
-            .Differences("all", [.. expected.Select(it => it.Id)], await Reader.Feed(server.Client, "all"), known)
+            .Differences("all", [.. expected.Select(it => it.Id)], await Reader.ReadFeed(server.Client, "all"), known)
             .ToList();
         foreach (var centre in centres)
         {
             var own = expected.Where(it => it.IsOf(centre, told)).Select(it => it.Id).ToList();
             wrong.AddRange(
-                Reader.Differences(centre, own, await Reader.Feed(server.Client, $"centres/{centre}"), known)
+                Reader.Differences(centre, own, await Reader.ReadFeed(server.Client, $"centres/{centre}"), known)
             );
         }
 

@@ -23,13 +23,13 @@ internal sealed record Sent(string Method, string Address, byte[]? Body, string?
 internal sealed class Description
 {
     private static readonly ConcurrentDictionary<string, Regex> templates = [];
-    private readonly Schema schema;
-    private readonly ConcurrentDictionary<string, Sent> succeeded = new(StringComparer.Ordinal);
+    private readonly Schema _schema;
+    private readonly ConcurrentDictionary<string, Sent> _succeeded = new(StringComparer.Ordinal);
 
     public Description(JsonElement document)
     {
         Document = document;
-        schema = new(document);
+        _schema = new(document);
         Operations =
         [
             .. from path in document.GetProperty("paths").EnumerateObject()
@@ -43,24 +43,24 @@ internal sealed class Description
     public IReadOnlyList<DescribedOperation> Operations { get; }
 
     /// <summary>The names of the operations that were carried out.</summary>
-    public IEnumerable<string> Succeeded => succeeded.Keys;
+    public IEnumerable<string> Succeeded => _succeeded.Keys;
 
     /// <summary>The last request for each of them.</summary>
-    public IReadOnlyDictionary<string, Sent> Done => succeeded;
+    public IReadOnlyDictionary<string, Sent> Done => _succeeded;
 
     /// <summary>What the answers of an operation are, by status.</summary>
     public IEnumerable<(string Status, JsonElement Response)> Responses(DescribedOperation of) =>
-        of.Operation.GetProperty("responses").EnumerateObject().Select(it => (it.Name, schema.Resolve(it.Value)));
+        of.Operation.GetProperty("responses").EnumerateObject().Select(it => (it.Name, _schema.Resolve(it.Value)));
 
     /// <summary>What is wrong with a value, as the schema of a name describes it.</summary>
-    public IEnumerable<string> Errors(JsonElement value, JsonElement of) => schema.Errors(value, of);
+    public IEnumerable<string> Errors(JsonElement value, JsonElement of) => _schema.Errors(value, of);
 
     /// <summary>What a reference within it refers to.</summary>
-    public JsonElement Resolve(JsonElement json) => schema.Resolve(json);
+    public JsonElement Resolve(JsonElement json) => _schema.Resolve(json);
 
     /// <summary>True for a file, which has no members.</summary>
     public bool IsFile(JsonElement media) =>
-        schema.Resolve(media.GetProperty("schema")).TryGetProperty("format", out var format)
+        _schema.Resolve(media.GetProperty("schema")).TryGetProperty("format", out var format)
         && format.GetString() == "binary";
 
     /// <summary>Where an exchange is not as it is described.</summary>
@@ -82,7 +82,7 @@ internal sealed class Description
             : ["the status is not described"];
         if (reply.Status < 300 && errors.Length == 0)
         {
-            succeeded[operation.Name] = sent;
+            _succeeded[operation.Name] = sent;
         }
 
         return errors.Select(error => $"{sent.Method} {sent.Address}, {reply.Status}: {error}");
@@ -91,7 +91,7 @@ internal sealed class Description
     private IEnumerable<string> OfAnswer(JsonElement described, Reply reply, string method)
     {
         var fields = described.TryGetProperty("headers", out var headers)
-            ? headers.EnumerateObject().ToDictionary(it => it.Name, it => schema.Resolve(it.Value))
+            ? headers.EnumerateObject().ToDictionary(it => it.Name, it => _schema.Resolve(it.Value))
             : [];
         foreach (var (name, value) in reply.Headers.Where(it => IsOurs(it.Key)))
         {
@@ -127,7 +127,7 @@ internal sealed class Description
         var body =
             !content.TryGetProperty(reply.Header("Content-Type")!, out var media) ? ["the type is not described"]
             : IsFile(media) ? []
-            : schema.Errors(Body(reply), media.GetProperty("schema"));
+            : _schema.Errors(Body(reply), media.GetProperty("schema"));
         foreach (var error in body)
         {
             yield return error;
@@ -163,7 +163,7 @@ internal sealed class Description
 
         return described.GetProperty("content").TryGetProperty(sent.ContentType!.Split(';')[0], out var media)
             ? errors.Concat(
-                schema
+                _schema
                     .Errors(JsonSerializer.Deserialize<JsonElement>(body), media.GetProperty("schema"))
                     .Select(error => $"sent {error}")
             )

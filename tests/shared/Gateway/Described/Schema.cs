@@ -14,7 +14,7 @@ internal sealed class Schema(JsonElement document)
 {
     // Every request of every test is checked, and the framework keeps only 15 regular expressions.
     private static readonly ConcurrentDictionary<string, Regex> patterns = [];
-    private readonly ConcurrentDictionary<string, JsonElement> references = [];
+    private readonly ConcurrentDictionary<string, JsonElement> _references = [];
 
     /// <summary>Everything that is wrong with the value, by path.</summary>
     public IEnumerable<string> Errors(JsonElement value, JsonElement schema, string path = "$") =>
@@ -23,7 +23,7 @@ internal sealed class Schema(JsonElement document)
     /// <summary>What a reference within the document refers to.</summary>
     public JsonElement Resolve(JsonElement json) =>
         json.TryGetProperty("$ref", out var reference)
-            ? references.GetOrAdd(reference.GetString()!, path =>
+            ? _references.GetOrAdd(reference.GetString()!, path =>
                 path[2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
             )
             : json;

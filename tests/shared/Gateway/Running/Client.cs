@@ -33,7 +33,7 @@ internal sealed class Client(HttpClient http, string? key, Description? descript
         Send("DELETE", path, null, headers);
 
     /// <summary>Where a list that always has a next page goes on once all of it was read.</summary>
-    public async Task<string> ToTheEnd(string next)
+    public async Task<string> ReadToEnd(string next)
     {
         while (true)
         {

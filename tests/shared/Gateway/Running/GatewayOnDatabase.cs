@@ -15,7 +15,7 @@ internal sealed class GatewayOnDatabase(FreshDatabase database) : RunningGateway
             return;
         }
 
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         GatewayOnDatabase own = new(database);
         await own.InitializeAsync();
         try

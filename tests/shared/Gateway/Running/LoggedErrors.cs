@@ -6,11 +6,11 @@ namespace NetworkBackend.Tests.Gateway.Running;
 /// <summary>Keeps what an application logs as an error.</summary>
 internal sealed class LoggedErrors : ILoggerProvider, ILogger
 {
-    private readonly ConcurrentQueue<string> lines = [];
+    private readonly ConcurrentQueue<string> _lines = [];
 
-    public IReadOnlyCollection<string> Lines => lines;
+    public IReadOnlyCollection<string> Lines => _lines;
 
-    public void Clear() => lines.Clear();
+    public void Clear() => _lines.Clear();
 
     public ILogger CreateLogger(string categoryName) => this;
 
@@ -29,7 +29,7 @@ internal sealed class LoggedErrors : ILoggerProvider, ILogger
     {
         if (IsEnabled(logLevel))
         {
-            lines.Enqueue($"{formatter(state, exception)} {exception}");
+            _lines.Enqueue($"{formatter(state, exception)} {exception}");
         }
     }
 

@@ -28,10 +28,10 @@ public partial class RunningGateway : IAsyncLifetime
 {
     private static readonly SemaphoreSlim describing = new(1);
     private static JsonElement? described;
-    private readonly string folder = Directory.CreateTempSubdirectory("gateway-").FullName;
-    private WebApplication? app;
-    private FreshDatabase? postgres;
-    private int made;
+    private readonly string _folder = Directory.CreateTempSubdirectory("gateway-").FullName;
+    private WebApplication? _app;
+    private FreshDatabase? _postgres;
+    private int _made;
 
     internal Client Public { get; private set; } = null!;
 
@@ -39,10 +39,10 @@ public partial class RunningGateway : IAsyncLifetime
 
     internal Description Description { get; private set; } = null!;
 
-    internal IServiceProvider Services => app!.Services;
+    internal IServiceProvider Services => _app!.Services;
 
     internal IEnumerable<RouteEndpoint> Endpoints =>
-        ((IEndpointRouteBuilder)app!).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>();
+        ((IEndpointRouteBuilder)_app!).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>();
 
     /// <summary>The pages and forms of the desk.</summary>
     internal ImmutableArray<DeskPage> DeskPages => Services.GetRequiredService<DeskPages>().All;
@@ -75,7 +75,7 @@ public partial class RunningGateway : IAsyncLifetime
     internal TestIssuer Machines { get; } = new("oauth-authorization-server", "one");
 
     /// <summary>What was sent by e-mail.</summary>
-    internal RecordingPost Post { get; } = new();
+    internal RecordingPost MailRecorder { get; } = new();
 
     /// <summary>What the silo is started with, where that is not the usual.</summary>
     protected virtual SiloSettings Settings(SiloSettings usual) => usual;
@@ -90,14 +90,14 @@ public partial class RunningGateway : IAsyncLifetime
         builder.WebHost.UseUrls(address.AbsoluteUri);
         SiloSettings usual = new()
         {
-            DataFolder = folder,
+            DataFolder = _folder,
             SourcesAllowLoopback = true,
             PublicAddress = address,
             DemoFile = DemoFile,
         };
         builder.AddTestSilo(await OnChosenDatabase(Settings(usual)));
         builder.Services.AddGateway((Options with { Issuers = await WriteIssuers() }).WithIssuers());
-        builder.Services.AddSingleton<IMailSender>(Post);
+        builder.Services.AddSingleton<IMailSender>(MailRecorder);
 
         // It would make calls at times that no test chooses. Without its copy, every page is the real one, however slow
         // the machine is.
@@ -110,40 +110,40 @@ public partial class RunningGateway : IAsyncLifetime
         var built = builder.Build();
         built.MapGateway();
         await built.StartOrDispose(() => Begin(built));
-        app = built;
+        _app = built;
     }
 
     public async Task DisposeAsync()
     {
         await Staff.DisposeAsync();
         await Machines.DisposeAsync();
-        if (app is not null)
+        if (_app is not null)
         {
             Public.Http.Dispose();
-            await app.StopAndDispose();
+            await _app.StopAndDispose();
         }
 
-        if (postgres is not null)
+        if (_postgres is not null)
         {
-            await postgres.DisposeAsync();
+            await _postgres.DisposeAsync();
         }
 
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(_folder, recursive: true);
     }
 
     private async Task<SiloSettings> OnChosenDatabase(SiloSettings settings)
     {
-        var bringsItsOwn = settings.PostgresConnectionString is not null || settings.DataFolder != folder;
+        var bringsItsOwn = settings.PostgresConnectionString is not null || settings.DataFolder != _folder;
         if (bringsItsOwn || Databases.Kinds.Contains(DatabaseKind.Sqlite))
         {
             return settings;
         }
 
-        postgres = await Databases.Fresh(DatabaseKind.Postgres);
+        _postgres = await Databases.CreateWithSchema(DatabaseKind.Postgres);
         return settings with
         {
-            PostgresConnectionString = postgres.Options.PostgresConnectionString,
-            JournalKey = postgres.Options.JournalKey,
+            PostgresConnectionString = _postgres.Options.PostgresConnectionString,
+            JournalKey = _postgres.Options.JournalKey,
         };
     }
 
@@ -178,7 +178,7 @@ public partial class RunningGateway : IAsyncLifetime
 
     private async Task<string> WriteIssuers()
     {
-        var file = Path.Combine(folder, "issuers.json");
+        var file = Path.Combine(_folder, "issuers.json");
         await File.WriteAllTextAsync(
             file,
             $$"""
@@ -192,21 +192,21 @@ public partial class RunningGateway : IAsyncLifetime
     }
 
     /// <summary>A name that no other test uses.</summary>
-    internal string Name(string stem) => $"{stem}-{Interlocked.Increment(ref made)}";
+    internal string UniqueName(string stem) => $"{stem}-{Interlocked.Increment(ref _made)}";
 
     /// <summary>A new centre.</summary>
-    internal async Task<string> Centre(string kind = "local")
+    internal async Task<string> CreateCentre(string kind = "local")
     {
-        var id = Name("centre");
+        var id = UniqueName("centre");
         var reply = await Operator.Put($"/v1/centres/{id}", new { kind, name = id }, ("If-None-Match", "*"));
         Assert.Equal(201, reply.Status);
         return id;
     }
 
     /// <summary>A new network.</summary>
-    internal async Task<string> Network()
+    internal async Task<string> CreateNetwork()
     {
-        var id = Name("network");
+        var id = UniqueName("network");
         var reply = await Operator.Put(
             $"/v1/networks/{id}",
             new { kind = "regional", name = id },
@@ -217,9 +217,9 @@ public partial class RunningGateway : IAsyncLifetime
     }
 
     /// <summary>A new member organisation.</summary>
-    internal async Task<string> Member()
+    internal async Task<string> CreateMember()
     {
-        var id = Name("member");
+        var id = UniqueName("member");
         var reply = await Operator.Put($"/v1/members/{id}", new { kind = "ngo", name = id }, ("If-None-Match", "*"));
         Assert.Equal(201, reply.Status);
         return id;
@@ -228,7 +228,7 @@ public partial class RunningGateway : IAsyncLifetime
     /// <summary>
     /// Somebody with a key for an organisation: with all permissions of the role, if no scopes are given.
     /// </summary>
-    internal async Task<Client> KeyFor(string organisation, string role, params string[] scopes)
+    internal async Task<Client> IssueKeyFor(string organisation, string role, params string[] scopes)
     {
         var reply = await Operator.Post(
             "/v1/keys",
@@ -252,9 +252,9 @@ public partial class RunningGateway : IAsyncLifetime
     }
 
     /// <summary>A new person with a key for an organisation.</summary>
-    internal async Task<Client> PersonFor(string organisation, string role)
+    internal async Task<Client> CreatePersonFor(string organisation, string role)
     {
-        var person = (await Operator.Post("/v1/persons", new { name = Name("Person") })).Text("id");
+        var person = (await Operator.Post("/v1/persons", new { name = UniqueName("Person") })).Text("id");
         Assert.Equal(200, (await Operator.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).Status);
         var reply = await Operator.Post(
             "/v1/keys",
@@ -279,12 +279,12 @@ public partial class RunningGateway : IAsyncLifetime
         string[]? topics = null
     )
     {
-        var reply = await editor.Post("/v1/updates", Drafted(owner, title, invite, topics));
+        var reply = await editor.Post("/v1/updates", DraftBody(owner, title, invite, topics));
         Assert.Equal(201, reply.Status);
         return reply;
     }
 
-    internal static object Drafted(
+    internal static object DraftBody(
         string owner,
         string title = "Nytt",
         string[]? invite = null,
@@ -292,7 +292,7 @@ public partial class RunningGateway : IAsyncLifetime
     ) => ExampleItems.Update(owner, title, inviteCentres: invite ?? [], topics: topics ?? []);
 
     /// <summary>A published update of a centre.</summary>
-    internal static async Task<Reply> Published(
+    internal static async Task<Reply> PublishUpdate(
         Client editor,
         string owner,
         string title = "Nytt",

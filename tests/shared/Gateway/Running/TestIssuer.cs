@@ -15,48 +15,48 @@ internal sealed class TestIssuer : IAsyncDisposable
 {
     // Making or importing an RSA key is slow, and every gateway has three. So each name has one key for the whole run.
     private static readonly ConcurrentDictionary<string, Lazy<RSA>> made = [];
-    private readonly ScriptedServer server = ScriptedServer.Start();
-    private readonly Dictionary<string, RSA> keys = [];
+    private readonly ScriptedServer _server = ScriptedServer.Start();
+    private readonly Dictionary<string, RSA> _keys = [];
 
     public TestIssuer(string wellKnown, params string[] kids)
     {
         WellKnown = $"/.well-known/{wellKnown}";
         foreach (var kid in kids)
         {
-            keys[kid] = made.GetOrAdd($"{wellKnown} {kid}", _ => new(MakeKey)).Value;
+            _keys[kid] = made.GetOrAdd($"{wellKnown} {kid}", _ => new(MakeKey)).Value;
         }
 
-        Shows(kids);
+        PublishKeys(kids);
     }
 
-    public string Address => server.At("/").AbsoluteUri;
+    public string Address => _server.At("/").AbsoluteUri;
 
     public string WellKnown { get; }
 
     /// <summary>How often its keys were asked for.</summary>
-    public int Asked => server.Requests.Count(it => it.StartsWith("GET /keys ", StringComparison.Ordinal));
+    public int Asked => _server.Requests.Count(it => it.StartsWith("GET /keys ", StringComparison.Ordinal));
 
     /// <summary>The server itself, for what a proper issuer would not do.</summary>
-    public ScriptedServer Server => server;
+    public ScriptedServer Server => _server;
 
     /// <summary>From now on it shows these keys, and no others.</summary>
-    public void Shows(params string[] kids) =>
-        Shows(new JsonObject { ["keys"] = new JsonArray([.. kids.Select(kid => (JsonNode)Public(kid))]) });
+    public void PublishKeys(params string[] kids) =>
+        PublishKeys(new JsonObject { ["keys"] = new JsonArray([.. kids.Select(kid => (JsonNode)Public(kid))]) });
 
-    public void Shows(JsonObject set)
+    public void PublishKeys(JsonObject set)
     {
-        server.Answers(
+        _server.SetAnswer(
             WellKnown,
             "200 OK\nContent-Type: application/json",
-            Bytes(new JsonObject { ["issuer"] = Address, ["jwks_uri"] = server.At("/keys").AbsoluteUri })
+            Bytes(new JsonObject { ["issuer"] = Address, ["jwks_uri"] = _server.At("/keys").AbsoluteUri })
         );
-        server.Answers("/keys", "200 OK\nContent-Type: application/json", Bytes(set));
+        _server.SetAnswer("/keys", "200 OK\nContent-Type: application/json", Bytes(set));
     }
 
     /// <summary>A public key as JSON (RFC 7517).</summary>
     public JsonObject Public(string kid)
     {
-        var parameters = keys[kid].ExportParameters(false);
+        var parameters = _keys[kid].ExportParameters(false);
         return new()
         {
             ["kty"] = "RSA",
@@ -69,14 +69,14 @@ internal sealed class TestIssuer : IAsyncDisposable
     }
 
     /// <summary>The public key as text, as an attacker who takes it for a shared secret has it.</summary>
-    public byte[] PublicText(string kid) => Encoding.ASCII.GetBytes(keys[kid].ExportSubjectPublicKeyInfoPem());
+    public byte[] PublicText(string kid) => Encoding.ASCII.GetBytes(_keys[kid].ExportSubjectPublicKeyInfoPem());
 
     /// <summary>
     /// A token with these claims; <c>iss</c> and <c>exp</c> are this issuer's and five minutes, unless the claims have
     /// others. Its header has <c>kid</c> and <c>alg</c> alone, as Digdir documents it for access tokens, unless a type
     /// is given.
     /// </summary>
-    public string Token(object claims, string kid = "one", string? type = null, string? named = null)
+    public string IssueToken(object claims, string kid = "one", string? type = null, string? named = null)
     {
         var payload = JsonSerializer.SerializeToNode(claims)!.AsObject();
         payload.TryAdd("iss", Address);
@@ -86,14 +86,14 @@ internal sealed class TestIssuer : IAsyncDisposable
             payload.Remove(absent);
         }
 
-        return Signed(
+        return Sign(
             payload,
-            new(new RsaSecurityKey(keys[kid]) { KeyId = named ?? kid }, SecurityAlgorithms.RsaSha256),
+            new(new RsaSecurityKey(_keys[kid]) { KeyId = named ?? kid }, SecurityAlgorithms.RsaSha256),
             type
         );
     }
 
-    public static string Signed(JsonObject payload, SigningCredentials with, string? type = null)
+    public static string Sign(JsonObject payload, SigningCredentials with, string? type = null)
     {
         JsonObject header = new() { ["kid"] = with.Key.KeyId, ["alg"] = with.Algorithm };
         if (type is not null)
@@ -111,7 +111,7 @@ internal sealed class TestIssuer : IAsyncDisposable
         return $"{text}.{Base64UrlEncoder.Encode(signer.Sign(Encoding.ASCII.GetBytes(text)))}";
     }
 
-    public ValueTask DisposeAsync() => server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     private static RSA MakeKey() => RSA.Create(2048);
 

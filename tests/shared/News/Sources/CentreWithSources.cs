@@ -19,8 +19,8 @@ public abstract class CentreWithSources(RunningGateway gateway) : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        Centre = await Gateway.Centre();
-        Editor = await Gateway.KeyFor(Centre, "editor");
+        Centre = await Gateway.CreateCentre();
+        Editor = await Gateway.IssueKeyFor(Centre, "editor");
     }
 
     public async Task DisposeAsync() => await Elsewhere.DisposeAsync();

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Streams;
 /// </summary>
 internal sealed class EventReader : IAsyncDisposable
 {
-    private readonly CancellationTokenSource _over = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly HttpResponseMessage _response;
     private readonly Task _reading;
     private readonly SseParser<string> _parser;
@@ -65,12 +65,12 @@ internal sealed class EventReader : IAsyncDisposable
     }
 
     /// <summary>Waits until the server has ended it.</summary>
-    public Task Over() => Waiting.Until(() => IsOver);
+    public Task WaitForEnd() => Waiting.Until(() => IsOver);
 
     /// <summary>Waits until it has so many.</summary>
-    public Task Count(int count) => Waiting.Until(() => Has.Count >= count);
+    public Task WaitForCount(int count) => Waiting.Until(() => Has.Count >= count);
 
-    public Task Until(string type, Func<JsonElement, bool> holds) =>
+    public Task WaitFor(string type, Func<JsonElement, bool> holds) =>
         Waiting.Until(() => Has.Any(it => it.Type == type && holds(it.Data)));
 
     public async ValueTask DisposeAsync()
@@ -81,17 +81,17 @@ internal sealed class EventReader : IAsyncDisposable
         }
 
         _hasLeft = true;
-        await _over.CancelAsync();
+        await _stopping.CancelAsync();
         _response.Dispose();
         await _reading;
-        _over.Dispose();
+        _stopping.Dispose();
     }
 
     private async Task Read()
     {
         try
         {
-            await foreach (var item in _parser.EnumerateAsync(_over.Token))
+            await foreach (var item in _parser.EnumerateAsync(_stopping.Token))
             {
                 Has.Enqueue((item.EventType, item.EventId, JsonSerializer.Deserialize<JsonElement>(item.Data)));
             }

@@ -109,7 +109,7 @@ internal sealed class HeldStore : IEventStore
 
     public Task MarkDelivered(string stream, long version, CancellationToken cancellation)
     {
-        Database.Told(stream, version);
+        Database.MarkDelivered(stream, version);
         return Task.CompletedTask;
     }
 

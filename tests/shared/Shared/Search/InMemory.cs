@@ -7,13 +7,13 @@ namespace NetworkBackend.Tests.Search;
 internal static class InMemory
 {
     /// <summary>True when a text is found in some tier.</summary>
-    public static bool Fits(ImmutableArray<SearchCriterion> wanted, string title, string text) =>
-        Tier(wanted, SearchTerms.TermsOfTitleAndText(title, text)) is not null;
+    public static bool Fits(ImmutableArray<SearchCriterion> criteria, string title, string text) =>
+        Tier(criteria, SearchTerms.TermsOfTitleAndText(title, text)) is not null;
 
     /// <summary>The best tier that terms fit in; null for none.</summary>
-    public static int? Tier(ImmutableArray<SearchCriterion> wanted, string terms)
+    public static int? Tier(ImmutableArray<SearchCriterion> criteria, string terms)
     {
-        var tiers = SearchTiers.ClausePerTier(wanted);
+        var tiers = SearchTiers.ClausePerTier(criteria);
         var words = terms.Split(' ');
         var fits = Enumerable
             .Range(0, tiers.Length)
@@ -27,7 +27,7 @@ internal static class InMemory
         clause switch
         {
             Clause.Term term => words.Contains(term.Text),
-            Clause.TermPrefix beginning => words.Any(word => word.StartsWith(beginning.Text, StringComparison.Ordinal)),
+            Clause.TermPrefix prefix => words.Any(word => word.StartsWith(prefix.Text, StringComparison.Ordinal)),
             Clause.Phrase phrase => Enumerable
                 .Range(0, words.Length)
                 .Any(at => words.Skip(at).Take(phrase.Terms.Length).SequenceEqual(phrase.Terms)),

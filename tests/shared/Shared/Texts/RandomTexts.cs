@@ -40,10 +40,10 @@ internal sealed class RandomTexts(int seed)
     }
 
     /// <summary>A range between whole code points.</summary>
-    public (int From, int To) Range(string text, int longest)
+    public (int From, int To) Range(string text, int maxLength)
     {
         var from = Whole(text, _random.Next(text.Length + 1));
-        return (from, Whole(text, Math.Min(text.Length, from + _random.Next(longest))));
+        return (from, Whole(text, Math.Min(text.Length, from + _random.Next(maxLength))));
     }
 
     private string Moved(string text, int from, int to)

@@ -57,7 +57,7 @@ internal sealed class Database(Bug bug = Bug.None)
                 .Take(limit),
         ];
 
-    public void Told(string stream, long version) => _untold.Remove((stream, version));
+    public void MarkDelivered(string stream, long version) => _untold.Remove((stream, version));
 
     /// <summary>One transaction: all or nothing.</summary>
     public AppendResult Apply(AppendRequest request)
@@ -103,11 +103,11 @@ internal sealed class Database(Bug bug = Bug.None)
         (VersionOf(request.Stream) == request.ExpectedVersion || request.ExpectedVersion == AppendRequest.AnyVersion)
         && (
             bug == Bug.PipelineNotChecked
-            || request.PrecedingAppend is not { } follows
+            || request.PrecedingAppend is not { } predecessor
             || (
                 Events(request.Stream)[^1] is var head
-                && head.Command == follows.CommandId
-                && (bug == Bug.PipelineCheckedByCommand || head.Event.At == follows.At)
+                && head.Command == predecessor.CommandId
+                && (bug == Bug.PipelineCheckedByCommand || head.Event.At == predecessor.At)
             )
         );
 

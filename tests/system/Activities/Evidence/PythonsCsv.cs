@@ -9,14 +9,14 @@ internal static class PythonsCsv
 {
     private const string Python = "/usr/bin/python3";
 
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(1);
 
     public static bool IsHere => File.Exists(Python);
 
     /// <summary>Row after row, the header first.</summary>
     public static async Task<string[][]> Read(byte[] file)
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         try
         {
             var path = Path.Combine(folder, "file.csv");
@@ -29,7 +29,7 @@ internal static class PythonsCsv
                 RedirectStandardOutput = true,
             };
             using var process = Process.Start(start)!;
-            using CancellationTokenSource enough = new(patience);
+            using CancellationTokenSource enough = new(timeout);
             var said = await process.StandardOutput.ReadToEndAsync(enough.Token);
             await process.WaitForExitAsync(enough.Token);
             Assert.Equal(0, process.ExitCode);

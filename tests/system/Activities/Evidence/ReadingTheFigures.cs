@@ -11,7 +11,7 @@ public class ReadingTheFigures(RunningGateway gateway)
     [PythonFact]
     public async Task the_attendance_csv_parses_in_other_programs_and_escapes_formulas()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         var profile = await gateway.Operator.Get($"/v1/centres/{owner}");
         Assert.Equal(
             200,
@@ -73,7 +73,7 @@ public class ReadingTheFigures(RunningGateway gateway)
     [Fact]
     public async Task attendance_figures_are_the_same_for_every_caller_and_available_as_json()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         await Held(owner);
         var file = $"/v1/evidence/attendance.csv?centre={owner}&year=2022&kind=seminar";
         Assert.Equal((await gateway.Public.Get(file)).Body, (await gateway.Operator.Get(file)).Body);
@@ -93,7 +93,7 @@ public class ReadingTheFigures(RunningGateway gateway)
     [Fact]
     public async Task the_excel_variant_has_norwegian_headings_and_semicolons()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         await Held(owner);
         var answer = await gateway.Public.Get($"/v1/evidence/attendance.csv?centre={owner}&for=excel");
         var lines = new UTF8Encoding(true).GetString(answer.Body).TrimStart('\uFEFF').Split("\r\n");

@@ -8,7 +8,7 @@ public class CheckingTheTypeScriptClient
 
     [NodeFact]
     public Task the_typescript_client_compiles_and_passes_its_unit_tests() =>
-        TypeScriptDriver.Node([
+        TypeScriptDriver.RunNode([
             "--test",
             .. Directory
                 .GetFiles(Path.Combine(TypeScriptDriver.Folder, "test"), "*.test.ts")

@@ -55,7 +55,7 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
     public async Task the_typescript_client_types_match_the_openapi_schemas() =>
         await AssertMatch(
             JsonSerializer.Deserialize<Dictionary<string, TypeShape>>(
-                await TypeScriptDriver.Node("build/test/fields.js"),
+                await TypeScriptDriver.RunNode("build/test/fields.js"),
                 JsonSerializerOptions.Web
             )!
         );

@@ -64,7 +64,7 @@ public class ConnectingAWebsite(Sandbox sandbox)
         ];
         var key = await KeyFrom("Lag nøkkel", ("navn", "Nettsted"), ("formal", "nettsted"));
         await driver(key).Mirror(owner, posts);
-        var position = await sandbox.Public.ToTheEnd("/v1/changes?limit=100");
+        var position = await sandbox.Public.ReadToEnd("/v1/changes?limit=100");
         await driver(key).Mirror(owner, posts);
         Assert.DoesNotContain((await sandbox.Public.Get(position)).Items, it =>
             $"{it}".Contains("-ext", StringComparison.Ordinal)
@@ -129,8 +129,8 @@ public class ConnectingAWebsite(Sandbox sandbox)
 
     private async Task<Visitor> LeaderOfNew(string organisation)
     {
-        var centre = $"/v1/centres/{organisation}";
-        await sandbox.Operator.Put(centre, new { kind = "local", name = organisation }, ("If-None-Match", "*"));
+        var centrePath = $"/v1/centres/{organisation}";
+        await sandbox.Operator.Put(centrePath, new { kind = "local", name = organisation }, ("If-None-Match", "*"));
         return await Tour.DeskKeys.SignInLeader(sandbox.Operator, organisation);
     }
 }

@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Clients.Packages;
 public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
 {
     private const string LastLine = "Verified update.revised: ";
-    private readonly string _folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -32,7 +32,7 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
         DeskKeys desk = new(sandbox.Server, "docs/api/clients.md");
         foreach (var key in variables.Split('"').Where(it => it.StartsWith("rbs_", StringComparison.Ordinal)))
         {
-            variables = variables.Replace(key, await desk.Like(key), StringComparison.Ordinal);
+            variables = variables.Replace(key, await desk.IssueLike(key), StringComparison.Ordinal);
         }
 
         // NuGet would keep an earlier build of the same version. Everything else comes from the caches that the build

@@ -21,7 +21,7 @@ public sealed class Sandbox : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        Database = await Databases.Fresh(Kind);
+        Database = await Databases.CreateWithSchema(Kind);
         await Start();
     }
 
@@ -42,12 +42,12 @@ public sealed class Sandbox : IAsyncLifetime
     internal async Task RestoreFrom(string folder)
     {
         await DisposeAsync();
-        Database = await Databases.Empty(Kind);
+        Database = await Databases.CreateEmpty(Kind);
         await Maintain("--restore-from", folder);
         await Start();
     }
 
-    internal async Task<string> EditorKey() => (
+    internal async Task<string> IssueEditorKey() => (
             await Operator.Post(
                 "/v1/keys",
                 new
@@ -152,12 +152,13 @@ public sealed class Sandbox : IAsyncLifetime
         return paths;
     }
 
-    private async Task Start() => Server = await Server.On(Database, Server.OnRealClock, "--demo-network", "--sandbox");
+    private async Task Start() =>
+        Server = await Server.StartOn(Database, Server.OnRealClock, "--demo-network", "--sandbox");
 
     private async Task Maintain(params string[] options)
     {
         await using var command = Server.Begin([.. Server.Places(Database), .. options], Server.OnRealClock);
-        Assert.True(await command.Ended() == 0, command.Errors);
+        Assert.True(await command.WaitForExit() == 0, command.Errors);
     }
 }
 

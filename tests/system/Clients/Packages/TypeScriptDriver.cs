@@ -24,14 +24,14 @@ internal sealed class TypeScriptDriver(Uri server, string key) : IClientDriver
     public Task CallEverything(string openActivity) => Run("call-everything", openActivity);
 
     /// <summary>Runs Node in the client's folder, after the client and its tests were compiled.</summary>
-    public static async Task<string> Node(params string[] arguments)
+    public static async Task<string> RunNode(params string[] arguments)
     {
         await compiled.Value;
         return await OtherProgram.Run(Folder, "node", arguments);
     }
 
     private Task<string> Run(string command, params string[] arguments) =>
-        Node(["build/test/driver.js", command, server.AbsoluteUri, key, .. arguments]);
+        RunNode(["build/test/driver.js", command, server.AbsoluteUri, key, .. arguments]);
 }
 
 /// <summary>A test that needs the tools of the TypeScript client.</summary>

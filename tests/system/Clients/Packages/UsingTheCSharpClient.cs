@@ -13,7 +13,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     private const string Key = "rbs_abcdefghijkl_secretsecret";
     private readonly FakeServer _server = new();
     private readonly InstantClock _clock = new();
-    private readonly string _folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
 
     public void Dispose()
     {

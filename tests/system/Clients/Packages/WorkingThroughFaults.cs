@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Clients.Packages;
 [Collection("clients")]
 public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
 {
-    private readonly string _folder = Databases.Folder();
+    private readonly string _folder = Databases.CreateFolder();
 
     private string[] Copies => [Path.Combine(_folder, "csharp"), Path.Combine(_folder, "typescript")];
 
@@ -49,14 +49,14 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
     {
         await using UnreliableProxy proxy = new(() => shared.Server.Address, NetworkFault.LostResponse);
         await proxy.Start();
-        await driver(proxy.Address, await shared.EditorKey()).CallEverything(await shared.OpenActivity());
+        await driver(proxy.Address, await shared.IssueEditorKey()).CallEverything(await shared.OpenActivity());
     }
 
     private async Task PublishAndCopy(Sandbox sandbox, int kills)
     {
         await using UnreliableProxy proxy = new(() => sandbox.Server.Address, Enum.GetValues<NetworkFault>());
         await proxy.Start();
-        var drivers = Drivers(proxy.Address, await sandbox.EditorKey());
+        var drivers = Drivers(proxy.Address, await sandbox.IssueEditorKey());
         var takeBack = await PublishWhatIsTakenBack(sandbox);
         var removeFromNetwork = await PublishAsAMember(sandbox);
         var (random, each) = (new Random(Trials.Seed), kills == 0 ? 4 : 12);
@@ -95,8 +95,8 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
     /// </summary>
     private static async Task<Func<Task>> PublishWhatIsTakenBack(Sandbox sandbox)
     {
-        var withdrawn = (await RunningGateway.Published(sandbox.Operator, "kbt")).Text("id");
-        var redacted = (await RunningGateway.Published(sandbox.Operator, "kbt")).Text("id");
+        var withdrawn = (await RunningGateway.PublishUpdate(sandbox.Operator, "kbt")).Text("id");
+        var redacted = (await RunningGateway.PublishUpdate(sandbox.Operator, "kbt")).Text("id");
         var unlisted = await sandbox.OpenActivity();
         return async () =>
         {

@@ -63,9 +63,9 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
 
         """;
 
-    private readonly string folder = Databases.Folder();
-    private readonly int port = Ports.Take();
-    private Process? process;
+    private readonly string _folder = Databases.CreateFolder();
+    private readonly int _port = Ports.Take();
+    private Process? _process;
 
     /// <summary>Null if it can run here; otherwise the reason.</summary>
     public static string? Missing { get; } =
@@ -74,7 +74,7 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
         : "Postfix starts as root only";
 
     /// <summary>The value of <c>--smtp</c>.</summary>
-    public string Address => $"smtp://127.0.0.1:{port}?from=nettverk@example.org";
+    public string Address => $"smtp://127.0.0.1:{_port}?from=nettverk@example.org";
 
     /// <summary>
     /// Starts one that has these mailboxes, and answers for <c>gmial.example</c> as it does for domains that do not
@@ -84,7 +84,7 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
     {
         PostfixOfItsOwn postfix = new();
         await postfix.Configure(mailboxes);
-        postfix.process = Process.Start("/usr/sbin/postfix", ["-c", postfix.In("etc"), "start-fg"]);
+        postfix._process = Process.Start("/usr/sbin/postfix", ["-c", postfix.In("etc"), "start-fg"]);
         await Waiting.Until(postfix.Listens);
         return postfix;
     }
@@ -97,17 +97,17 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (process is not null)
+        if (_process is not null)
         {
             await Run("/usr/sbin/postfix", "-c", In("etc"), "stop");
-            await process.WaitForExitAsync();
-            process.Dispose();
+            await _process.WaitForExitAsync();
+            _process.Dispose();
         }
 
-        Directory.Delete(folder, recursive: true);
+        Directory.Delete(_folder, recursive: true);
     }
 
-    private string In(string name) => Path.Combine(folder, name);
+    private string In(string name) => Path.Combine(_folder, name);
 
     private async Task Configure(IEnumerable<string> mailboxes)
     {
@@ -133,8 +133,8 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
     private Task Write(string name, string text) =>
         File.WriteAllTextAsync(
             In($"etc/{name}"),
-            text.Replace("{folder}", folder, StringComparison.Ordinal)
-                .Replace("{port}", $"{port}", StringComparison.Ordinal)
+            text.Replace("{folder}", _folder, StringComparison.Ordinal)
+                .Replace("{port}", $"{_port}", StringComparison.Ordinal)
         );
 
     private async Task<bool> Listens()
@@ -142,7 +142,7 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
         try
         {
             using TcpClient client = new();
-            await client.ConnectAsync("127.0.0.1", port);
+            await client.ConnectAsync("127.0.0.1", _port);
             return true;
         }
         catch (SocketException)

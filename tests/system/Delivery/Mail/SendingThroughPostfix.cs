@@ -20,9 +20,9 @@ public class SendingThroughPostfix
     {
         var guests = Enumerable.Range(0, Guests).Select(i => $"guest{i}").ToArray();
         await using var postfix = await PostfixOfItsOwn.Start(guests);
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         string[] switches = ["--smtp", postfix.Address, "--public-address", "https://network.example.org"];
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             var there = await Open(first.Operator);
             foreach (
@@ -45,11 +45,11 @@ public class SendingThroughPostfix
             )
         )
         {
-            Assert.NotEqual(0, await dying.Ended());
+            Assert.NotEqual(0, await dying.WaitForExit());
         }
 
         await EndWaits(database);
-        await using var next = await Server.On(database, switches);
+        await using var next = await Server.StartOn(database, switches);
         await Waiting.Until(() => guests.All(it => postfix.MessagesTo(it).Length > 0));
         await Waiting.Until(() => next.Errors.Contains("(450 4.1.2)", StringComparison.Ordinal));
 
@@ -75,7 +75,7 @@ public class SendingThroughPostfix
     /// <summary>Five minutes pass for the messages that are tried again.</summary>
     private static async Task EndWaits(FreshDatabase database)
     {
-        await using var storage = OpenStorage.Reach(database.Options);
+        await using var storage = OpenStorage.Connect(database.Options);
         await storage.RunInTransaction(async session =>
         {
             await session.Execute([Statement.Of($"UPDATE mail SET next = at WHERE next IS NOT NULL")]);
@@ -92,11 +92,11 @@ public class SendingThroughPostfix
             "/v1/activities",
             ExampleItems.Activity("kbt", starts, starts.AddHours(3), seats: 50)
         );
-        var there =
+        var path =
             $"/v1/activities/{(await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()}";
         foreach (var step in new[] { "confirm", "open" })
         {
-            using HttpRequestMessage request = new(HttpMethod.Post, $"{there}/{step}")
+            using HttpRequestMessage request = new(HttpMethod.Post, $"{path}/{step}")
             {
                 Content = JsonContent.Create(new { }),
             };
@@ -105,13 +105,13 @@ public class SendingThroughPostfix
             Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         }
 
-        return there;
+        return path;
     }
 
-    private static async Task Enter(HttpClient by, string there, string email)
+    private static async Task Enter(HttpClient by, string path, string email)
     {
         using var answer = await by.PostAsJsonAsync(
-            $"{there}/registrations",
+            $"{path}/registrations",
             new
             {
                 mode = "physical",

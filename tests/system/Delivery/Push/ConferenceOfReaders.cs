@@ -43,7 +43,7 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
         );
         await PollAll(sources);
         await Told(subscriber, "Kafé på torsdag");
-        await follower.Until("entry", it => it.GetProperty("title").GetString() == "Kafé på torsdag");
+        await follower.WaitFor("entry", it => it.GetProperty("title").GetString() == "Kafé på torsdag");
         var id = Assert
             .Single(follower.Has, it =>
                 it.Data.TryGetProperty("title", out var title) && title.GetString() == "Kafé på torsdag"
@@ -65,7 +65,7 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
             )
             .IsStatus(200);
         await PollAll(sources);
-        await follower.Until("gone", it => it.GetProperty("update").GetString() == id);
+        await follower.WaitFor("gone", it => it.GetProperty("update").GetString() == id);
         await Waiting.Until(() =>
             subscriber.Has.Last().Text.Contains($"updates/{id}\"", StringComparison.Ordinal)
             && subscriber.Has.Last().Text.Contains("deleted-entry", StringComparison.Ordinal)
@@ -131,9 +131,9 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
         Answers("/garbage", "\u0000\u0001<<<>>>&&&");
         Answers("/page", "<html><body><h1>Velkommen</h1></body></html>");
         Answers("/broken", trap[..(trap.Length - 30)]);
-        Elsewhere.Answers("/inside", "302 Found\nLocation: http://10.0.0.1/latest/meta-data");
-        Elsewhere.Answers("/loop", $"301 Moved Permanently\nLocation: {Elsewhere.At("/loop")}");
-        Elsewhere.Answers("/endless", async (stream, _, cancellation) =>
+        Elsewhere.SetAnswer("/inside", "302 Found\nLocation: http://10.0.0.1/latest/meta-data");
+        Elsewhere.SetAnswer("/loop", $"301 Moved Permanently\nLocation: {Elsewhere.At("/loop")}");
+        Elsewhere.SetAnswer("/endless", async (stream, _, cancellation) =>
         {
             try
             {
@@ -154,7 +154,7 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
     }
 
     private void Answers(string path, string feed) =>
-        Elsewhere.Answers(path, "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(feed));
+        Elsewhere.SetAnswer(path, "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(feed));
 
     private async Task<string> Registered(string path) =>
         (

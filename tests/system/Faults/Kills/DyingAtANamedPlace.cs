@@ -38,18 +38,18 @@ public partial class DyingAtANamedPlace
     [Theory, MemberData(nameof(Places))]
     public async Task a_kill_at_each_failure_point_loses_and_duplicates_no_write(string name, DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var dying = await Server.On(
+        await using var database = await Databases.CreateWithSchema(kind);
+        await using var dying = await Server.StartOn(
             database,
             new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{name}:kill:25" },
             Rounds.Switches
         );
         using var rounds = await Rounds.Prepare(dying, name);
         await rounds.Write(dying, 200);
-        Assert.NotEqual(0, await dying.Ended());
+        Assert.NotEqual(0, await dying.WaitForExit());
         await dying.DisposeAsync();
 
-        await using var next = await Server.On(database, Rounds.Switches);
+        await using var next = await Server.StartOn(database, Rounds.Switches);
         Assert.Empty(await rounds.Check(next));
         Trials.Note($"kill at {name}, {kind}: {rounds.Summary(0, 1)}");
     }

@@ -27,9 +27,9 @@ public class DyingInTheMiddleOfAList
     [Theory, MemberData(nameof(Places))]
     public async Task a_member_sync_interrupted_by_a_kill_is_completed_by_a_retry(string place, DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         string leader;
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             leader = await Prepare(first);
             await database.WaitForEmptyOutbox();
@@ -40,15 +40,18 @@ public class DyingInTheMiddleOfAList
             members = Enumerable.Range(0, Entries).Select(it => new { member = $"m-{it}", role = "member" }),
         };
         await using (
-            var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place })
+            var dying = await Server.StartOn(
+                database,
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place }
+            )
         )
         {
             await Assert.ThrowsAsync<HttpRequestException>(() => Put(dying, leader, list));
-            Assert.NotEqual(0, await dying.Ended());
+            Assert.NotEqual(0, await dying.WaitForExit());
         }
 
         Assert.InRange(await Invited(database), 1, Entries - 1);
-        await using (var next = await Server.On(database))
+        await using (var next = await Server.StartOn(database))
         {
             var (answer, replayed) = await Put(next, leader, list);
             Assert.Equal(
@@ -103,7 +106,7 @@ public class DyingInTheMiddleOfAList
 
     private static async Task<(string Answer, bool Replayed)> Put(Server server, string leader, object list)
     {
-        using var client = server.With(leader);
+        using var client = server.CreateClient(leader);
         using var request = new HttpRequestMessage(HttpMethod.Put, "/v1/networks/net/members:sync")
         {
             Content = JsonContent.Create(list),
@@ -117,7 +120,7 @@ public class DyingInTheMiddleOfAList
     {
         await using var storage = await OpenStorage.Open(database);
         return (
-            await storage.Numbers(
+            await storage.ReadNumbers(
                 "SELECT COUNT(*) AS number FROM journal WHERE type = 'membership.invited' AND stream <> 'membership/m:net/kbt'"
             )
         ).Single();

@@ -46,27 +46,27 @@ public class DyingInTheMiddleOfASubmission
         DatabaseKind kind
     )
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         (string Key, string Address) there;
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             there = await Ready(first);
             await database.WaitForEmptyOutbox();
         }
 
         await using (
-            var dying = await Server.On(
+            var dying = await Server.StartOn(
                 database,
                 new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:1" }
             )
         )
         {
-            using var by = dying.With(there.Key);
-            await dying.DiesOf(() => Submit(by, there.Address));
+            using var by = dying.CreateClient(there.Key);
+            await dying.SendAndWaitForCrash(() => Submit(by, there.Address));
         }
 
-        await using var next = await Server.On(database);
-        using var again = next.With(there.Key);
+        await using var next = await Server.StartOn(database);
+        using var again = next.CreateClient(there.Key);
         var before = await again.GetAsync($"{there.Address}/submission");
         Assert.Equal(
             place is "after-commit" or "before-tell" or "after-tell" ? HttpStatusCode.OK : HttpStatusCode.NotFound,
@@ -87,25 +87,25 @@ public class DyingInTheMiddleOfASubmission
             HttpStatusCode.Conflict,
             (await again.PostAsJsonAsync($"{there.Address}/response/submit", sent)).StatusCode
         );
-        await IsInEachFeedOnce(next, answer.GetProperty("update").GetString()!);
+        await AssertInEachFeedOnce(next, answer.GetProperty("update").GetString()!);
     }
 
-    private static async Task IsInEachFeedOnce(Server server, string update)
+    private static async Task AssertInEachFeedOnce(Server server, string update)
     {
-        using CancellationTokenSource patience = new(TimeSpan.FromMinutes(3));
+        using CancellationTokenSource timeout = new(TimeSpan.FromMinutes(3));
         foreach (var feed in new[] { "joint", "all", "centres/kbt", "centres/varres" })
         {
             int times;
             while (
                 (
                     times =
-                        (await server.Client.GetStringAsync($"/v1/feeds/{feed}", patience.Token))
+                        (await server.Client.GetStringAsync($"/v1/feeds/{feed}", timeout.Token))
                             .Split($"\"{update}\"")
                             .Length - 1
                 ) == 0
             )
             {
-                await Task.Delay(100, patience.Token); // the courier tells what the process that died did not
+                await Task.Delay(100, timeout.Token); // the courier tells what the process that died did not
             }
 
             Assert.Equal(1, times);
@@ -135,15 +135,15 @@ public class DyingInTheMiddleOfASubmission
             ).GetProperty("key").GetString()!;
         }
 
-        using HttpClient kbt = server.With(keys["kbt"]),
-            varres = server.With(keys["varres"]);
+        using HttpClient kbt = server.CreateClient(keys["kbt"]),
+            varres = server.CreateClient(keys["varres"]);
         var found = await Posted(kbt, "/v1/consultations", ExampleItems.Consultation("kbt"));
-        var there = $"/v1/consultations/{found.GetProperty("id").GetString()}";
-        await Posted(kbt, $"{there}/open", null);
+        var path = $"/v1/consultations/{found.GetProperty("id").GetString()}";
+        await Posted(kbt, $"{path}/open", null);
         object[] sections = [new { title = "En", text = "Vi støtter det." }];
         await Posted(
             kbt,
-            $"{there}/response",
+            $"{path}/response",
             new
             {
                 lead = "kbt",
@@ -152,8 +152,8 @@ public class DyingInTheMiddleOfASubmission
                 sections,
             }
         );
-        await Posted(kbt, $"{there}/response/freeze", null);
-        var signing = await Posted(kbt, $"{there}/response/signing", null);
+        await Posted(kbt, $"{path}/response/freeze", null);
+        var signing = await Posted(kbt, $"{path}/response/signing", null);
         var read = signing
             .GetProperty("sections")
             .EnumerateArray()
@@ -162,16 +162,16 @@ public class DyingInTheMiddleOfASubmission
         foreach (var (by, centre) in new[] { (kbt, "kbt"), (varres, "varres") })
         {
             (
-                await by.PutAsJsonAsync($"{there}/response/verdicts/{centre}", new { verdict = "sign", read })
+                await by.PutAsJsonAsync($"{path}/response/verdicts/{centre}", new { verdict = "sign", read })
             ).EnsureSuccessStatusCode();
         }
 
-        return (keys["kbt"], there);
+        return (keys["kbt"], path);
     }
 
-    private static async Task<HttpResponseMessage> Submit(HttpClient by, string there)
+    private static async Task<HttpResponseMessage> Submit(HttpClient by, string path)
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, $"{there}/response/submit")
+        using HttpRequestMessage request = new(HttpMethod.Post, $"{path}/response/submit")
         {
             Content = JsonContent.Create(sent),
             Headers = { { "Idempotency-Key", "submit-1" } },

@@ -35,16 +35,16 @@ public class DyingWhileAnActivityIsTold
         DatabaseKind kind
     )
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         (string Key, string Address) there;
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             there = await Arranged(first);
             await database.WaitForEmptyOutbox();
         }
 
         await Dies(database, $"{place}:kill:1", there.Key, $"{there.Address}/confirm", null);
-        await using (var between = await Server.On(database))
+        await using (var between = await Server.StartOn(database))
         {
             await database.WaitForEmptyOutbox();
             Assert.Equal([1, 1, 1, 1], await Revisions(between));
@@ -57,7 +57,7 @@ public class DyingWhileAnActivityIsTold
             $"{there.Address}/shape",
             new { to = "cancelled", reason = "Ingen penger" }
         );
-        await using var last = await Server.On(database);
+        await using var last = await Server.StartOn(database);
         await database.WaitForEmptyOutbox();
         Assert.Equal([2, 2, 2, 2], await Revisions(last));
         Assert.Contains(
@@ -74,12 +74,12 @@ public class DyingWhileAnActivityIsTold
 
     private static async Task Dies(FreshDatabase database, string place, string key, string address, object? body)
     {
-        await using var dying = await Server.On(
+        await using var dying = await Server.StartOn(
             database,
             new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place }
         );
-        using var by = dying.With(key);
-        await dying.DiesOf(() => Post(by, address, body));
+        using var by = dying.CreateClient(key);
+        await dying.SendAndWaitForCrash(() => Post(by, address, body));
     }
 
     /// <summary>The revision in each feed; each has one item.</summary>
@@ -120,9 +120,9 @@ public class DyingWhileAnActivityIsTold
             ).GetProperty("key").GetString()!;
         }
 
-        using HttpClient kbt = server.With(keys["kbt"]),
-            varres = server.With(keys["varres"]),
-            bikuben = server.With(keys["bikuben"]);
+        using HttpClient kbt = server.CreateClient(keys["kbt"]),
+            varres = server.CreateClient(keys["varres"]),
+            bikuben = server.CreateClient(keys["bikuben"]);
         var day = await Post(
             kbt,
             "/v1/activities",
@@ -136,10 +136,10 @@ public class DyingWhileAnActivityIsTold
                 organisers: ["varres", "bikuben"]
             )
         );
-        var there = $"/v1/activities/{day.GetProperty("id").GetString()}";
-        await Post(varres, $"{there}/organisers/varres/accept", null);
-        await Post(bikuben, $"{there}/organisers/bikuben/leave", null);
-        return (keys["kbt"], there);
+        var path = $"/v1/activities/{day.GetProperty("id").GetString()}";
+        await Post(varres, $"{path}/organisers/varres/accept", null);
+        await Post(bikuben, $"{path}/organisers/bikuben/leave", null);
+        return (keys["kbt"], path);
     }
 
     private static async Task<JsonElement> Post(HttpClient by, string address, object? body)

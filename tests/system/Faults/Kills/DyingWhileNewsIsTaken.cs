@@ -42,30 +42,30 @@ public class DyingWhileNewsIsTaken
     )
     {
         await using var elsewhere = ScriptedServer.Start();
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         string key,
             source;
-        await using (var first = await Server.On(database, loopback))
+        await using (var first = await Server.StartOn(database, loopback))
         {
             (key, source) = await Registered(first, elsewhere);
         }
 
         Serve(elsewhere);
         await using (
-            var dying = await Server.On(
+            var dying = await Server.StartOn(
                 database,
                 new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:{visit}" },
                 loopback
             )
         )
         {
-            using var by = dying.With(key);
+            using var by = dying.CreateClient(key);
             await Assert.ThrowsAsync<HttpRequestException>(() => by.PostAsync($"/v1/sources/{source}/poll", null));
-            Assert.NotEqual(0, await dying.Ended());
+            Assert.NotEqual(0, await dying.WaitForExit());
         }
 
-        await using var last = await Server.On(database, loopback);
-        using var staff = last.With(key);
+        await using var last = await Server.StartOn(database, loopback);
+        using var staff = last.CreateClient(key);
         var health = await Poll(staff, source);
         Assert.Equal(("healthy", 3), (health.GetProperty("state").GetString(), (await Titles(last)).Length));
         await Poll(staff, source);
@@ -90,7 +90,7 @@ public class DyingWhileNewsIsTaken
         ];
 
     private static void Serve(ScriptedServer elsewhere) =>
-        elsewhere.Answers(
+        elsewhere.SetAnswer(
             "/feed",
             "200 OK\nETag: \"1\"",
             Encoding.UTF8.GetBytes(
@@ -124,7 +124,7 @@ public class DyingWhileNewsIsTaken
                 }
             )
         ).GetProperty("key").GetString()!;
-        using var by = server.With(key);
+        using var by = server.CreateClient(key);
         var source = await Posted(
             by,
             "/v1/centres/kbt/sources",

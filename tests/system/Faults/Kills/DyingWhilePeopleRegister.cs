@@ -34,42 +34,42 @@ public class DyingWhilePeopleRegister
         DatabaseKind kind
     )
     {
-        await using var database = await Databases.Fresh(kind);
-        Prepared there;
-        await using (var first = await Server.On(database))
+        await using var database = await Databases.CreateWithSchema(kind);
+        Prepared prepared;
+        await using (var first = await Server.StartOn(database))
         {
-            there = await Prepare(first, seats: 1, people: 2);
+            prepared = await Prepare(first, seats: 1, people: 2);
             await database.WaitForEmptyOutbox();
         }
 
-        await Kill(database, place, there.People[0], by =>
-            Post(by, $"{there.Address}/registrations", new { mode = "physical" }, "register-1")
+        await Kill(database, place, prepared.People[0], by =>
+            Post(by, $"{prepared.Address}/registrations", new { mode = "physical" }, "register-1")
         );
 
-        await using var next = await Server.On(database);
-        using HttpClient one = next.With(there.People[0]),
-            two = next.With(there.People[1]);
-        var before = await Own(one, there);
+        await using var next = await Server.StartOn(database);
+        using HttpClient one = next.CreateClient(prepared.People[0]),
+            two = next.CreateClient(prepared.People[1]);
+        var before = await Own(one, prepared);
         Assert.Equal(place == "after-commit" ? 1 : 0, before.Length);
-        var again = await Post(one, $"{there.Address}/registrations", new { mode = "physical" }, "register-1");
+        var again = await Post(one, $"{prepared.Address}/registrations", new { mode = "physical" }, "register-1");
         Assert.Equal((HttpStatusCode.Created, "registered"), (again.Status, Text(again.Json, "state")));
-        Assert.Equal(Text(again.Json, "id"), Text(Assert.Single(await Own(one, there)), "id"));
+        Assert.Equal(Text(again.Json, "id"), Text(Assert.Single(await Own(one, prepared)), "id"));
         Assert.All(before, it => Assert.Equal(Text(again.Json, "id"), Text(it, "id")));
         Assert.Equal(
             "registration.exists",
             Text(
-                (await Post(one, $"{there.Address}/registrations", new { mode = "physical" }, "register-2")).Json,
+                (await Post(one, $"{prepared.Address}/registrations", new { mode = "physical" }, "register-2")).Json,
                 "code"
             )
         );
         Assert.Equal(
             "waitlisted",
             Text(
-                (await Post(two, $"{there.Address}/registrations", new { mode = "physical" }, "register-1")).Json,
+                (await Post(two, $"{prepared.Address}/registrations", new { mode = "physical" }, "register-1")).Json,
                 "state"
             )
         );
-        Assert.Equal((1, 1), await Counts(next, there, "physical"));
+        Assert.Equal((1, 1), await Counts(next, prepared, "physical"));
     }
 
     [Theory, MemberData(nameof(Places))]
@@ -84,66 +84,68 @@ public class DyingWhilePeopleRegister
             digital = new { capacity = 9 },
             reason = "Ingen sal",
         };
-        await using var database = await Databases.Fresh(kind);
-        Prepared there;
+        await using var database = await Databases.CreateWithSchema(kind);
+        Prepared prepared;
         string[] registrations;
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
-            there = await Prepare(first, seats: 2, people: 3);
+            prepared = await Prepare(first, seats: 2, people: 3);
             registrations =
             [
-                .. await Task.WhenAll(there.People.Select((key, i) => Registered(first, there, key, $"register-{i}"))),
+                .. await Task.WhenAll(
+                    prepared.People.Select((key, i) => Registered(first, prepared, key, $"register-{i}"))
+                ),
             ];
             await database.WaitForEmptyOutbox();
         }
 
-        await Kill(database, place, there.Editor, by => Post(by, $"{there.Address}/shape", digital, "shape-1"));
+        await Kill(database, place, prepared.Editor, by => Post(by, $"{prepared.Address}/shape", digital, "shape-1"));
 
-        await using var next = await Server.On(database);
-        using var editor = next.With(there.Editor);
+        await using var next = await Server.StartOn(database);
+        using var editor = next.CreateClient(prepared.Editor);
         var isDone = place == "after-commit";
-        await Stands(next, there, registrations, isDone);
-        var again = await Post(editor, $"{there.Address}/shape", digital, "shape-1");
+        await AssertState(next, prepared, registrations, isDone);
+        var again = await Post(editor, $"{prepared.Address}/shape", digital, "shape-1");
         Assert.Equal(HttpStatusCode.OK, again.Status);
-        await Stands(next, there, registrations, isDone: true);
-        Assert.Equal(HttpStatusCode.OK, (await Post(editor, $"{there.Address}/shape", digital, "shape-2")).Status);
-        await Stands(next, there, registrations, isDone: true);
+        await AssertState(next, prepared, registrations, isDone: true);
+        Assert.Equal(HttpStatusCode.OK, (await Post(editor, $"{prepared.Address}/shape", digital, "shape-2")).Status);
+        await AssertState(next, prepared, registrations, isDone: true);
     }
 
     /// <summary>
     /// Before, two have the seats in the place and one waits; afterwards all three are digital, each told of it once.
     /// </summary>
-    private static async Task Stands(Server server, Prepared there, string[] registrations, bool isDone)
+    private static async Task AssertState(Server server, Prepared prepared, string[] registrations, bool isDone)
     {
-        var activity = await server.Client.GetFromJsonAsync<JsonElement>(there.Address);
+        var activity = await server.Client.GetFromJsonAsync<JsonElement>(prepared.Address);
         Assert.Equal(
             (isDone ? "digital" : "physical", isDone ? 1 : 0),
             (Text(activity, "format"), activity.GetProperty("sequence").GetInt32())
         );
-        Assert.Equal(isDone ? (3, 0) : (2, 1), await Counts(server, there, isDone ? "digital" : "physical"));
-        foreach (var (key, registration) in there.People.Zip(registrations))
+        Assert.Equal(isDone ? (3, 0) : (2, 1), await Counts(server, prepared, isDone ? "digital" : "physical"));
+        foreach (var (key, registration) in prepared.People.Zip(registrations))
         {
-            using var by = server.With(key);
+            using var by = server.CreateClient(key);
             var notices = await by.GetFromJsonAsync<JsonElement>(
-                $"{there.Address}/registrations/{registration}/notices"
+                $"{prepared.Address}/registrations/{registration}/notices"
             );
             Assert.Equal(
                 isDone ? 1 : 0,
                 notices.GetProperty("items").EnumerateArray().Count(it => Text(it, "type") == "activity.reshaped")
             );
-            Assert.Equal(isDone ? "digital" : "physical", Text((await Own(by, there))[0], "mode"));
+            Assert.Equal(isDone ? "digital" : "physical", Text((await Own(by, prepared))[0], "mode"));
         }
     }
 
     private static async Task Kill(FreshDatabase database, string place, string key, Func<HttpClient, Task> act)
     {
-        await using var dying = await Server.On(
+        await using var dying = await Server.StartOn(
             database,
             new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:1" }
         );
-        using var by = dying.With(key);
+        using var by = dying.CreateClient(key);
         await Assert.ThrowsAsync<HttpRequestException>(() => act(by));
-        Assert.NotEqual(0, await dying.Ended());
+        Assert.NotEqual(0, await dying.WaitForExit());
     }
 
     /// <summary>An activity that takes registrations, a key of its editor, and keys of people.</summary>
@@ -174,10 +176,10 @@ public class DyingWhilePeopleRegister
             ExampleItems.Activity("kbt", starts, starts.AddHours(3), seats: seats),
             "activity"
         );
-        var there = $"/v1/activities/{Text(activity.Json, "id")}";
+        var path = $"/v1/activities/{Text(activity.Json, "id")}";
         foreach (var step in new[] { "confirm", "open" })
         {
-            Assert.Equal(HttpStatusCode.OK, (await Post(by, $"{there}/{step}", new { }, step)).Status);
+            Assert.Equal(HttpStatusCode.OK, (await Post(by, $"{path}/{step}", new { }, step)).Status);
         }
 
         List<string> keys = [];
@@ -208,25 +210,28 @@ public class DyingWhilePeopleRegister
             );
         }
 
-        return new(there, editor, keys);
+        return new(path, editor, keys);
     }
 
-    private static async Task<string> Registered(Server server, Prepared there, string key, string command)
+    private static async Task<string> Registered(Server server, Prepared prepared, string key, string command)
     {
-        using var by = server.With(key);
-        return Text((await Post(by, $"{there.Address}/registrations", new { mode = "physical" }, command)).Json, "id");
+        using var by = server.CreateClient(key);
+        return Text(
+            (await Post(by, $"{prepared.Address}/registrations", new { mode = "physical" }, command)).Json,
+            "id"
+        );
     }
 
-    private static async Task<JsonElement[]> Own(HttpClient by, Prepared there) =>
+    private static async Task<JsonElement[]> Own(HttpClient by, Prepared prepared) =>
         [
-            .. (await by.GetFromJsonAsync<JsonElement>($"{there.Address}/registrations/own"))
+            .. (await by.GetFromJsonAsync<JsonElement>($"{prepared.Address}/registrations/own"))
                 .GetProperty("items")
                 .EnumerateArray(),
         ];
 
-    private static async Task<(int Taken, int Waiting)> Counts(Server server, Prepared there, string mode)
+    private static async Task<(int Taken, int Waiting)> Counts(Server server, Prepared prepared, string mode)
     {
-        var pool = (await server.Client.GetFromJsonAsync<JsonElement>(there.Address))
+        var pool = (await server.Client.GetFromJsonAsync<JsonElement>(prepared.Address))
             .GetProperty("pools")
             .GetProperty(mode);
         return (pool.GetProperty("taken").GetInt32(), pool.GetProperty("waiting").GetInt32());

@@ -36,9 +36,9 @@ public class DyingWhileSubscribersAreTold
     )
     {
         await using var subscriber = await Subscriber.Start();
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (
-            var dying = await Server.On(
+            var dying = await Server.StartOn(
                 database,
                 new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill" },
                 loopback
@@ -47,13 +47,13 @@ public class DyingWhileSubscribersAreTold
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(dying.Operator, "kbt")).StatusCode);
             await Asks(dying, subscriber);
-            Assert.NotEqual(0, await dying.Ended());
+            Assert.NotEqual(0, await dying.WaitForExit());
         }
 
         // Nobody asks again: what was acknowledged, or was on its way, is gone on with.
         var before = subscriber.Has.Count;
         Assert.Equal(place == "before-delivery-recorded" ? 1 : 0, before);
-        await using var next = await Server.On(database, loopback);
+        await using var next = await Server.StartOn(database, loopback);
         await Waiting.Until(() => subscriber.Has.Count > before);
         await Published(next.Operator, "Kafé på torsdag");
         await Waiting.Until(() => subscriber.Has.Last().Text.Contains("Kafé på torsdag", StringComparison.Ordinal));
@@ -64,8 +64,8 @@ public class DyingWhileSubscribersAreTold
     public async Task an_update_published_before_a_kill_reaches_websub_subscribers_after_the_restart(DatabaseKind kind)
     {
         await using var subscriber = await Subscriber.Start();
-        await using var database = await Databases.Fresh(kind);
-        await using (var first = await Server.On(database, loopback))
+        await using var database = await Databases.CreateWithSchema(kind);
+        await using (var first = await Server.StartOn(database, loopback))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(first.Operator, "kbt")).StatusCode);
             await Asks(first, subscriber);
@@ -76,7 +76,7 @@ public class DyingWhileSubscribersAreTold
         }
 
         subscriber.Takes = () => Task.FromResult(200);
-        await using var next = await Server.On(database, loopback);
+        await using var next = await Server.StartOn(database, loopback);
         await Waiting.Until(() => subscriber.Has.Last().Text.Contains("Kafé på torsdag", StringComparison.Ordinal));
     }
 

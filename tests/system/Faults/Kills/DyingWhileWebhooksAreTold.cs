@@ -19,9 +19,9 @@ public class DyingWhileWebhooksAreTold
     public async Task a_webhook_delivery_interrupted_by_a_kill_is_repeated_and_the_rest_follow(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         await using (
-            var dying = await Server.On(
+            var dying = await Server.StartOn(
                 database,
                 new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-webhook-recorded:kill:3" },
                 loopback
@@ -36,10 +36,10 @@ public class DyingWhileWebhooksAreTold
                     await Published(dying.Operator, $"Nr. {i}");
                 }
             });
-            Assert.NotEqual(0, await dying.Ended());
+            Assert.NotEqual(0, await dying.WaitForExit());
         }
 
-        await using var next = await Server.On(database, loopback);
+        await using var next = await Server.StartOn(database, loopback);
         await Complete(next, receiver);
         Assert.Contains(receiver.Told.GroupBy(it => it.Id), it => it.Count() > 1);
     }
@@ -49,8 +49,8 @@ public class DyingWhileWebhooksAreTold
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);
-        await using var database = await Databases.Fresh(kind);
-        await using (var first = await Server.On(database, loopback))
+        await using var database = await Databases.CreateWithSchema(kind);
+        await using (var first = await Server.StartOn(database, loopback))
         {
             await Begin(first, receiver);
             for (var i = 0; i < 20; i++)
@@ -62,7 +62,7 @@ public class DyingWhileWebhooksAreTold
         }
 
         receiver.Answers = _ => Task.FromResult(204);
-        await using var next = await Server.On(database, loopback);
+        await using var next = await Server.StartOn(database, loopback);
         await Complete(next, receiver);
     }
 
@@ -70,9 +70,9 @@ public class DyingWhileWebhooksAreTold
     private static async Task Complete(Server next, Receiver receiver)
     {
         List<long> wanted = [];
-        for (var place = "/v1/changes?types=update.published&limit=100"; ; )
+        for (var path = "/v1/changes?types=update.published&limit=100"; ; )
         {
-            var page = await next.Client.GetFromJsonAsync<JsonElement>(place);
+            var page = await next.Client.GetFromJsonAsync<JsonElement>(path);
             var items = page.GetProperty("items")
                 .EnumerateArray()
                 .Select(it => it.GetProperty("seq").GetInt64())
@@ -83,7 +83,7 @@ public class DyingWhileWebhooksAreTold
             }
 
             wanted.AddRange(items);
-            place = page.GetProperty("next").GetString()!;
+            path = page.GetProperty("next").GetString()!;
         }
 
         Assert.True(wanted.Count > 1);

@@ -22,10 +22,10 @@ public class KillingPostgres
             postgres.Connection,
             .. Rounds.Switches,
         ]);
-        await server.Started();
+        await server.WaitUntilStarted();
         using var rounds = await Rounds.Prepare(server, "postmaster");
         var writing = rounds.Write(server, int.MaxValue);
-        await rounds.Ledger.Answers(random.Next(20, 100), writing);
+        await rounds.Ledger.WaitForAnswers(random.Next(20, 100), writing);
 
         await postgres.Kill();
         await writing;
@@ -34,7 +34,7 @@ public class KillingPostgres
         Assert.False(server.HasExited);
         if (Trials.AreLong)
         {
-            await rounds.Told(server);
+            await rounds.WaitForFeeds(server);
         }
 
         Assert.Empty(await rounds.CheckSurvivor(server));

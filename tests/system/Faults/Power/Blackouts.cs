@@ -21,11 +21,11 @@ internal sealed class Blackouts(DatabaseKind kind, PowerDisk disk, Server server
 
     /// <summary>What is wrong after a cut, a sentence each.</summary>
     /// <param name="whole">True to start the whole program on what is there too, and send it everything again.</param>
-    public async Task<IReadOnlyList<string>> Next(bool whole)
+    public async Task<IReadOnlyList<string>> CutAndCheck(bool whole)
     {
         using CancellationTokenSource enough = new();
         var writing = rounds.Write(server, int.MaxValue, enough.Token);
-        await Task.WhenAny(writing, rounds.Ledger.Answers(1));
+        await Task.WhenAny(writing, rounds.Ledger.WaitForAnswers(1));
         await Task.Delay(random.Next(20, 150));
         var answered = rounds.Ledger.Acknowledged;
         await using var cut = await disk.Cut();
@@ -41,12 +41,12 @@ internal sealed class Blackouts(DatabaseKind kind, PowerDisk disk, Server server
     }
 
     /// <summary>Goes on until something is lost, at full size always for ten cuts.</summary>
-    public async Task Losing()
+    public async Task CutUntilLoss()
     {
-        const int most = 10;
-        while (Cuts < most && (Trials.AreLong || Lossy == 0))
+        const int maxCuts = 10;
+        while (Cuts < maxCuts && (Trials.AreLong || Lossy == 0))
         {
-            await Next(whole: false);
+            await CutAndCheck(whole: false);
         }
 
         Assert.NotEqual(0, Lossy);
@@ -64,7 +64,7 @@ internal sealed class Blackouts(DatabaseKind kind, PowerDisk disk, Server server
         try
         {
             await using var computer = await Computer.Boot(kind, cut.Place);
-            List<string> wrong = [.. await Recovered.Wrong(computer.Options, acknowledged)];
+            List<string> wrong = [.. await Recovered.FindProblems(computer.Options, acknowledged)];
             if (whole)
             {
                 wrong.AddRange(await rounds.CheckAsOf(await computer.Run(), answered));

@@ -43,7 +43,7 @@ internal sealed class Computer : IAsyncDisposable
     public async Task<Server> Run()
     {
         _server = Server.Begin([.. Places, "--port", "0", "--empty", .. Rounds.Switches]);
-        await _server.Started();
+        await _server.WaitUntilStarted();
         return _server;
     }
 
@@ -73,6 +73,6 @@ internal sealed class Computer : IAsyncDisposable
     private async Task<IReadOnlyList<string>> VerifyJournal()
     {
         await using var verifying = Server.Begin([.. Places, "--verify"]);
-        return await verifying.Ended() == 0 ? [] : [verifying.Output + verifying.Errors];
+        return await verifying.WaitForExit() == 0 ? [] : [verifying.Output + verifying.Errors];
     }
 }

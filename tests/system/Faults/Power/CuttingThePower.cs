@@ -54,7 +54,7 @@ public class CuttingThePower
             {
                 await computer.Set($"{setting} = off");
                 Blackouts blackouts = new(kind, disk, server, rounds, new(Trials.Seed));
-                await blackouts.Losing();
+                await blackouts.CutUntilLoss();
                 Trials.Note($"power cuts, control, {kind} with {setting} = off: {blackouts}");
                 await computer.Set($"{setting} = on");
             }
@@ -74,7 +74,7 @@ public class CuttingThePower
         var whole = random.Next((cuts / 2) + 1);
         for (var i = 0; i < cuts; i++)
         {
-            Assert.Empty(await blackouts.Next(whole: i == whole));
+            Assert.Empty(await blackouts.CutAndCheck(whole: i == whole));
         }
 
         return blackouts.Answered;

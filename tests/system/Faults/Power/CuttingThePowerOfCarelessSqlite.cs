@@ -43,10 +43,10 @@ public class CuttingThePowerOfCarelessSqlite
         Func<int, bool> enough
     )
     {
-        const int most = 10;
+        const int maxCuts = 10;
         ConcurrentQueue<Acknowledgement> acknowledged = [];
         var (cuts, losing, mostLost) = (0, 0, 0);
-        for (; cuts < most && !enough(losing); cuts++)
+        for (; cuts < maxCuts && !enough(losing); cuts++)
         {
             using CancellationTokenSource stop = new();
             var series = Guid.NewGuid().ToString("N");
@@ -62,7 +62,7 @@ public class CuttingThePowerOfCarelessSqlite
             await writing;
 
             var lost = Recovered.CountLost(
-                await Recovered.Wrong(options with { DataFolder = Path.Combine(cut.Place, "data") }, before)
+                await Recovered.FindProblems(options with { DataFolder = Path.Combine(cut.Place, "data") }, before)
             );
             (losing, mostLost) = (losing + Math.Sign(lost), Math.Max(mostLost, lost));
         }

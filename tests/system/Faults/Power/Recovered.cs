@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Faults.Power;
 internal static class Recovered
 {
     /// <summary>What is wrong, a sentence each; nothing when every promise was kept.</summary>
-    public static async Task<IReadOnlyList<string>> Wrong(
+    public static async Task<IReadOnlyList<string>> FindProblems(
         StorageOptions options,
         IReadOnlyCollection<Acknowledgement> acknowledged
     )
@@ -104,9 +104,11 @@ internal static class Recovered
     private static async Task<IEnumerable<string>> Broken(OpenStorage storage, StorageOptions options)
     {
         List<string> wrong = [];
-        if ((await storage.Verify()).Break is JournalBreak found)
+        if ((await storage.Verify()).Break is JournalBreak journalBreak)
         {
-            wrong.Add($"the journal breaks in {found.Stream} at {found.Position}: {found.Problem}");
+            wrong.Add(
+                $"the journal breaks in {journalBreak.Stream} at {journalBreak.Position}: {journalBreak.Problem}"
+            );
         }
 
         if (options.PostgresConnectionString is null)

@@ -47,7 +47,7 @@ public sealed class PromotingAStandby : IAsyncLifetime
     {
         await using TimedWriters writers = new(_cluster.Operator);
         await Postgres.StopReplication();
-        await writers.More(12);
+        await writers.WaitForMore(12);
         await Postgres.Primary.Crash();
         await writers.Stop();
         await PromoteAndSeeAllStop();
@@ -64,14 +64,14 @@ public sealed class PromotingAStandby : IAsyncLifetime
     {
         using var issued = await _cluster.Operator.PostAsJsonAsync("/v1/keys", new { label = "A", role = "operator" });
         var key = await issued.Content.ReadFromJsonAsync<JsonElement>();
-        using var revoked = _cluster.With(key.GetProperty("key").GetString());
+        using var revoked = _cluster.CreateClient(key.GetProperty("key").GetString());
         await Waiting.Until(() => _cluster.Gateway(0).Errors.Contains("copy of the doors", StringComparison.Ordinal));
         await using TimedWriters writers = new(_cluster.Operator);
-        await writers.More(12);
+        await writers.WaitForMore(12);
         var replicated = writers.Acknowledged;
         await Postgres.StopReplication();
         var writer = await Revoke(key.GetProperty("id").ToString());
-        await writers.More(12);
+        await writers.WaitForMore(12);
 
         await Postgres.Primary.Crash();
         var stopped = await PromoteAndSeeAllStop();
@@ -91,11 +91,11 @@ public sealed class PromotingAStandby : IAsyncLifetime
     {
         await Postgres.MakeSynchronous();
         await using TimedWriters writers = new(_cluster.Operator);
-        await writers.More(24);
+        await writers.WaitForMore(24);
 
         await fail();
         await Postgres.Promote();
-        var steady = await writers.UntilSteady(TimeSpan.FromSeconds(90));
+        var steady = await writers.WaitUntilSteady(TimeSpan.FromSeconds(90));
         await writers.Stop();
 
         Assert.Empty(writers.Acknowledged.Except(await ListedCentres()));
@@ -121,7 +121,7 @@ public sealed class PromotingAStandby : IAsyncLifetime
         var began = Stopwatch.GetTimestamp();
         foreach (var silo in silos.Select(_cluster.Silo))
         {
-            Assert.Equal(1, await silo.Ended());
+            Assert.Equal(1, await silo.WaitForExit());
             Assert.Contains("cluster.md#lost-commits", silo.Errors, StringComparison.Ordinal);
             await silo.DisposeAsync();
         }

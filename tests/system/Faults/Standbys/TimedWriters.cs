@@ -30,14 +30,14 @@ internal sealed class TimedWriters : IAsyncDisposable
 
     public TimeSpan LongestPause => _acknowledged.Max(it => it.Ended - it.Began);
 
-    public Task More(int count)
+    public Task WaitForMore(int count)
     {
         var wanted = _acknowledged.Count + count;
         return Waiting.Until(() => _acknowledged.Count >= wanted);
     }
 
     /// <summary>Waits until all writers have been fast for a while; returns when the last slow write ended.</summary>
-    public async Task<TimeSpan> UntilSteady(TimeSpan limit)
+    public async Task<TimeSpan> WaitUntilSteady(TimeSpan limit)
     {
         var began = _clock.Elapsed;
         while (true)

@@ -17,7 +17,7 @@ public class MirroringAfterAnUpgrade
     private static async Task Mirror(string variant)
     {
         Release release = new("0.7.0");
-        await using var data = await GoldenData.Of(release, variant);
+        await using var data = await GoldenData.Load(release, variant);
         await using var server = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant));
         Client program = new(server.Client, data.OperatorKey);
         var before = await FeedIds();

@@ -35,8 +35,8 @@ public class BreakingNobody
     public async Task the_openapi_description_has_no_unexplained_breaking_change_since_earlier_releases()
     {
         var releases = Release.All.Where(it => it.IsOut && it.Version != "0.1.0").ToArray();
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database);
+        await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
+        await using var server = await Server.StartOn(database);
         var now = JsonSerializer.Deserialize<JsonElement>(await server.Client.GetStringAsync("/openapi/v1.json"));
 
         var breaks = releases

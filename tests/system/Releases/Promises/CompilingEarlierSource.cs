@@ -16,7 +16,7 @@ public sealed class CompilingEarlierSource
     [Fact, Trait("Size", "long")]
     public async Task the_assemblies_pass_apicompat_against_the_previous_release()
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         await Build(Release.All.Last(it => it.IsOut), folder);
         var manifest = Path.Combine(Repository.Root, "tests/system/Releases/Promises/dotnet-tools.json");
         File.Copy(manifest, Path.Combine(folder, "dotnet-tools.json"));

@@ -13,12 +13,12 @@ namespace NetworkBackend.Tests.Releases.Promises;
 internal sealed partial class Contract(JsonElement before, JsonElement after)
 {
     private static readonly string[] methods = ["get", "put", "post", "patch", "delete"];
-    private readonly HashSet<(string, string, bool)> compared = [];
+    private readonly HashSet<(string, string, bool)> _compared = [];
 
     /// <summary>Everything that would break for somebody, one line each.</summary>
     public IReadOnlyList<string> Breaks()
     {
-        compared.Clear();
+        _compared.Clear();
         var now = Operations(after).ToDictionary(it => it.Address, it => it.Operation, StringComparer.Ordinal);
         return
         [
@@ -215,7 +215,7 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
 
     /// <summary>What has names on both sides is compared once, also where it is within itself.</summary>
     private bool IsKnown(JsonElement old, JsonElement now, bool isRequest) =>
-        NameOf(old).Length > 0 && NameOf(now).Length > 0 && !compared.Add((NameOf(old), NameOf(now), isRequest));
+        NameOf(old).Length > 0 && NameOf(now).Length > 0 && !_compared.Add((NameOf(old), NameOf(now), isRequest));
 
     private static IEnumerable<string> Within(
         Shape had,

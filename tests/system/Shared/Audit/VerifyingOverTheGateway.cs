@@ -16,23 +16,23 @@ public class VerifyingOverTheGateway
     [Theory, OnDatabases]
     public async Task the_verify_endpoint_reports_where_the_event_log_was_tampered_with(DatabaseKind kind)
     {
-        await using var database = await Databases.Empty(kind);
+        await using var database = await Databases.CreateEmpty(kind);
         string id;
-        await using (var first = await Server.On(database))
+        await using (var first = await Server.StartOn(database))
         {
             id = await Write(first);
             Assert.Equal(0, await first.Stop()); // and with it, the journal is anchored
         }
 
-        await using var server = await Server.On(database);
+        await using var server = await Server.StartOn(database);
         var (internally, thing) = ($"update/u:{id}", $"update/{id}");
         var whole = await Verify(server, "");
         Assert.Equal(JsonValueKind.Null, whole.GetProperty("broken").ValueKind);
         Assert.Equal(3, whole.GetProperty("checked").GetProperty("texts").GetInt64()); // with the profiles of two centres
         Assert.Equal((3, 1), Checked(await Verify(server, $"?stream={thing}")));
 
-        await using var reached = OpenStorage.Reach(database.Options);
-        await Run(reached, Keep);
+        await using var connected = OpenStorage.Connect(database.Options);
+        await Run(connected, Keep);
         (string Sql, string? Stream, long? Version, string Problem)[] tamperings =
         [
             (
@@ -68,25 +68,25 @@ public class VerifyingOverTheGateway
         ];
         foreach (var (sql, stream, version, problem) in tamperings)
         {
-            await Run(reached, sql);
-            IsBroken(await Verify(server, ""), stream, version, problem);
-            IsBroken(await Verify(server, $"?stream={stream}"), stream, version, problem);
+            await Run(connected, sql);
+            AssertBroken(await Verify(server, ""), stream, version, problem);
+            AssertBroken(await Verify(server, $"?stream={stream}"), stream, version, problem);
             Assert.Equal(
                 JsonValueKind.Null,
                 (await Verify(server, "?stream=centre/sagatun")).GetProperty("broken").ValueKind
             );
-            await Run(reached, PutBack);
+            await Run(connected, PutBack);
         }
 
-        await Run(reached, "DELETE FROM journal WHERE position = (SELECT position FROM journal_head)");
-        IsBroken(await Verify(server, ""), null, null, "An event is missing: positions have no gaps.");
-        await Run(reached, PutBack);
+        await Run(connected, "DELETE FROM journal WHERE position = (SELECT position FROM journal_head)");
+        AssertBroken(await Verify(server, ""), null, null, "An event is missing: positions have no gaps.");
+        await Run(connected, PutBack);
         await Run(
-            reached,
+            connected,
             "DELETE FROM journal WHERE position = (SELECT position FROM journal_head); UPDATE journal_head SET position = position - 1"
         );
-        IsBroken(await Verify(server, ""), null, null, "but there is an anchor at");
-        await Run(reached, PutBack);
+        AssertBroken(await Verify(server, ""), null, null, "but there is an anchor at");
+        await Run(connected, PutBack);
         Assert.Equal(JsonValueKind.Null, (await Verify(server, "")).GetProperty("broken").ValueKind);
     }
 
@@ -115,7 +115,7 @@ public class VerifyingOverTheGateway
             found.GetProperty("checked").GetProperty("streams").GetInt64()
         );
 
-    private static void IsBroken(JsonElement found, string? stream, long? version, string problem)
+    private static void AssertBroken(JsonElement found, string? stream, long? version, string problem)
     {
         var broken = found.GetProperty("broken");
         Assert.Contains(

@@ -14,17 +14,17 @@ public class ResumingAnExport
     [Theory, OnDatabases]
     public async Task an_export_resumes_with_the_same_parts_after_the_server_was_killed(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         List<Part> all;
         (List<Part> Parts, string? Next) begun;
-        await using (var server = await Server.On(database, "--demo-network"))
+        await using (var server = await Server.StartOn(database, "--demo-network"))
         {
             begun = await Page(server.Client, "/v1/export?limit=2");
             all = [.. begun.Parts, .. await Rest(server.Client, begun.Next)];
             await server.Kill();
         }
 
-        await using var next = await Server.On(database);
+        await using var next = await Server.StartOn(database);
         await Change(next.Operator);
         Assert.Equal(all.Skip(begun.Parts.Count), await Rest(next.Client, begun.Next));
         await AllAreWhole(next.Client, all);

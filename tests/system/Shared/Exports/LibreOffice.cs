@@ -7,14 +7,14 @@ namespace NetworkBackend.Tests.Exports;
 /// </summary>
 internal static class LibreOffice
 {
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(2);
 
     public static bool IsHere { get; } = Has("soffice") && Has("pdftotext");
 
     /// <summary>What it shows on paper, page after page, and what it takes for the document's text.</summary>
     public static async Task<(string[] Pages, string Page)> Read(byte[] document)
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         try
         {
             var file = Path.Combine(folder, "response.docx");
@@ -62,7 +62,7 @@ internal static class LibreOffice
         using var process = Process.Start(
             new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
         )!;
-        using CancellationTokenSource enough = new(patience);
+        using CancellationTokenSource enough = new(timeout);
         try
         {
             var (said, wrong) = (

@@ -10,32 +10,35 @@ public class AnsweringForACentre
     public void acknowledging_a_change_needs_the_current_revision_and_does_not_accept_an_invitation()
     {
         var postponed = Confirmed.After(it =>
-            it.ChangeFormatOrSchedule(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon)
+            it.Reshape(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon)
         );
-        Assert.Equal("so", Word(postponed.AcknowledgeReshape(Editor(Kbt), Kbt, Confirmed.Revision)));
-        Assert.Equal("yes", Word(postponed.AcknowledgeReshape(Editor(Kbt), Kbt, postponed.Revision)));
-        Assert.Equal("so", Word(postponed.AcknowledgeReshape(Editor(Varres), Varres, postponed.Revision)));
-        Assert.Equal("role.editor_required", Word(postponed.AcknowledgeReshape(Reader(Kbt), Kbt, postponed.Revision)));
+        Assert.Equal("so", OutcomeCode(postponed.AcknowledgeReshape(Editor(Kbt), Kbt, Confirmed.Revision)));
+        Assert.Equal("yes", OutcomeCode(postponed.AcknowledgeReshape(Editor(Kbt), Kbt, postponed.Revision)));
+        Assert.Equal("so", OutcomeCode(postponed.AcknowledgeReshape(Editor(Varres), Varres, postponed.Revision)));
+        Assert.Equal(
+            "role.editor_required",
+            OutcomeCode(postponed.AcknowledgeReshape(Reader(Kbt), Kbt, postponed.Revision))
+        );
     }
 
     [Fact]
     public void only_a_centres_own_editors_can_accept_or_decline_its_invitation()
     {
-        Assert.Equal("organiser.not_your_centre", Word(Proposed.AcceptCoOrganising(Editor(Sagatun), Kbt)));
-        Assert.Equal("organiser.not_your_centre", Word(Proposed.DeclineOrWithdraw(Editor(Sagatun), Kbt)));
-        Assert.Equal("role.editor_required", Word(Proposed.AcceptCoOrganising(Reader(Kbt), Kbt)));
-        Assert.Equal("role.editor_required", Word(Proposed.DeclineOrWithdraw(Reader(Kbt), Kbt)));
-        Assert.Equal("yes", Word(Proposed.AcceptCoOrganising(Editor(Kbt), Kbt)));
-        Assert.Equal("yes", Word(Proposed.DeclineOrWithdraw(Caller.System, Kbt)));
+        Assert.Equal("organiser.not_your_centre", OutcomeCode(Proposed.AcceptCoOrganising(Editor(Sagatun), Kbt)));
+        Assert.Equal("organiser.not_your_centre", OutcomeCode(Proposed.DeclineOrWithdraw(Editor(Sagatun), Kbt)));
+        Assert.Equal("role.editor_required", OutcomeCode(Proposed.AcceptCoOrganising(Reader(Kbt), Kbt)));
+        Assert.Equal("role.editor_required", OutcomeCode(Proposed.DeclineOrWithdraw(Reader(Kbt), Kbt)));
+        Assert.Equal("yes", OutcomeCode(Proposed.AcceptCoOrganising(Editor(Kbt), Kbt)));
+        Assert.Equal("yes", OutcomeCode(Proposed.DeclineOrWithdraw(Caller.System, Kbt)));
     }
 
     [Fact]
     public void an_uninvited_centre_cannot_accept_or_decline()
     {
-        Assert.Equal("activity.not_found", Word(Proposed.AcceptCoOrganising(Editor(Bikuben), Bikuben)));
-        Assert.Equal("organiser.not_invited", Word(Confirmed.AcceptCoOrganising(Editor(Bikuben), Bikuben)));
-        Assert.Equal("organiser.not_invited", Word(Confirmed.DeclineOrWithdraw(Editor(Bikuben), Bikuben)));
-        Assert.Equal("activity.not_found", Word(Activity.None.AcceptCoOrganising(Caller.System, Kbt)));
+        Assert.Equal("activity.not_found", OutcomeCode(Proposed.AcceptCoOrganising(Editor(Bikuben), Bikuben)));
+        Assert.Equal("organiser.not_invited", OutcomeCode(Confirmed.AcceptCoOrganising(Editor(Bikuben), Bikuben)));
+        Assert.Equal("organiser.not_invited", OutcomeCode(Confirmed.DeclineOrWithdraw(Editor(Bikuben), Bikuben)));
+        Assert.Equal("activity.not_found", OutcomeCode(Activity.None.AcceptCoOrganising(Caller.System, Kbt)));
     }
 
     [Fact]
@@ -43,10 +46,10 @@ public class AnsweringForACentre
     {
         var accepted = Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt));
         Assert.Equal([Sagatun, Kbt], accepted.OwnerAndAcceptedCentres);
-        Assert.Equal("so", Word(accepted.AcceptCoOrganising(Editor(Kbt), Kbt)));
+        Assert.Equal("so", OutcomeCode(accepted.AcceptCoOrganising(Editor(Kbt), Kbt)));
         Assert.Equal(
             "yes",
-            Word(
+            OutcomeCode(
                 accepted.ChangeFactsSeatsAndRules(
                     Editor(Kbt),
                     null,
@@ -64,8 +67,8 @@ public class AnsweringForACentre
         var declined = Proposed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal(ConsentState.Declined, declined.Others[0].Consent);
         Assert.Equal("activity.not_found", declined.CheckVisible(Editor(Kbt))?.Code);
-        Assert.Equal("so", Word(declined.DeclineOrWithdraw(Editor(Kbt), Kbt)));
-        Assert.Equal("so", Word(declined.DeclineOrWithdraw(Caller.System, Kbt)));
+        Assert.Equal("so", OutcomeCode(declined.DeclineOrWithdraw(Editor(Kbt), Kbt)));
+        Assert.Equal("so", OutcomeCode(declined.DeclineOrWithdraw(Caller.System, Kbt)));
     }
 
     [Theory, InlineData("proposed"), InlineData("confirmed"), InlineData("open"), InlineData("postponed")]
@@ -84,15 +87,15 @@ public class AnsweringForACentre
             [Sagatun, Varres],
             declined.After(it => it.AcceptCoOrganising(Editor(Varres), Varres)).OwnerAndAcceptedCentres
         );
-        Assert.Equal("role.editor_required", Word(declined.AcceptCoOrganising(Reader(Varres), Varres)));
+        Assert.Equal("role.editor_required", OutcomeCode(declined.AcceptCoOrganising(Reader(Varres), Varres)));
     }
 
     [Fact]
     public void a_centre_leaving_a_confirmed_activity_needs_a_new_invitation_to_rejoin()
     {
         var left = Confirmed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
-        Assert.Equal("organiser.has_left", Word(left.AcceptCoOrganising(Editor(Kbt), Kbt)));
-        Assert.Equal("organiser.has_left", Word(left.AcceptCoOrganising(Caller.System, Kbt)));
+        Assert.Equal("organiser.has_left", OutcomeCode(left.AcceptCoOrganising(Editor(Kbt), Kbt)));
+        Assert.Equal("organiser.has_left", OutcomeCode(left.AcceptCoOrganising(Caller.System, Kbt)));
         var asked = left.After(it =>
             it.ChangeFactsSeatsAndRules(
                 Editor(Sagatun),
@@ -117,7 +120,7 @@ public class AnsweringForACentre
         Assert.Equal([Sagatun, Kbt], left.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).OwnerAndAcceptedCentres);
         Assert.Equal(
             "organiser.has_left",
-            Word(left.After(it => it.Confirm(Editor(Sagatun), null, Noon)).AcceptCoOrganising(Editor(Kbt), Kbt))
+            OutcomeCode(left.After(it => it.Confirm(Editor(Sagatun), null, Noon)).AcceptCoOrganising(Editor(Kbt), Kbt))
         );
     }
 
@@ -127,22 +130,22 @@ public class AnsweringForACentre
         var left = Confirmed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal(ConsentState.Withdrawn, left.Others[0].Consent);
         Assert.Equal([Sagatun], left.OwnerAndAcceptedCentres);
-        Assert.Equal("so", Word(left.DeclineOrWithdraw(Editor(Kbt), Kbt)));
-        Assert.Equal("activity.not_organiser", Word(left.OpenRegistration(Editor(Kbt), null, Noon)));
+        Assert.Equal("so", OutcomeCode(left.DeclineOrWithdraw(Editor(Kbt), Kbt)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(left.OpenRegistration(Editor(Kbt), null, Noon)));
     }
 
     [Fact]
     public void the_owners_acceptance_changes_nothing_and_the_owner_cannot_leave()
     {
-        Assert.Equal("so", Word(Proposed.AcceptCoOrganising(Editor(Sagatun), Sagatun)));
-        Assert.Equal("activity.owner_invited", Word(Proposed.DeclineOrWithdraw(Editor(Sagatun), Sagatun)));
+        Assert.Equal("so", OutcomeCode(Proposed.AcceptCoOrganising(Editor(Sagatun), Sagatun)));
+        Assert.Equal("activity.owner_invited", OutcomeCode(Proposed.DeclineOrWithdraw(Editor(Sagatun), Sagatun)));
     }
 
     [Fact]
     public void after_an_activity_is_held_a_centre_can_leave_but_not_accept()
     {
-        Assert.Equal("activity.is_over", Word(Opened.Held().AcceptCoOrganising(Editor(Varres), Varres)));
-        Assert.Equal("yes", Word(Opened.Held().DeclineOrWithdraw(Editor(Kbt), Kbt)));
+        Assert.Equal("activity.is_over", OutcomeCode(Opened.Held().AcceptCoOrganising(Editor(Varres), Varres)));
+        Assert.Equal("yes", OutcomeCode(Opened.Held().DeclineOrWithdraw(Editor(Kbt), Kbt)));
     }
 
     [Fact]

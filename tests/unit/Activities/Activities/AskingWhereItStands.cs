@@ -6,14 +6,14 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>What an activity tells what hangs on it about who asks.</summary>
 public class AskingWhereItStands
 {
-    private static readonly Activity opened = Opened.Come([1, 2]);
+    private static readonly Activity opened = Opened.RegisterEach([1, 2]);
 
     [Fact]
     public void a_persons_seat_is_the_active_one_among_all_their_registrations()
     {
         var again = opened
             .After(it => it.CancelRegistration(Id(1), isOwn: true, Noon))
-            .After(it => it.Register(Person(1), Id(3), Come(), [Id(1)], Noon));
+            .After(it => it.Register(Person(1), Id(3), RegisterEach(), [Id(1)], Noon));
         Assert.Equal(Id(3), again.StatusForCaller(Person(1), [Id(1), Id(3)], Noon).Seat);
         Assert.Null(again.StatusForCaller(Person(1), [Id(1)], Noon).Seat);
         Assert.Null(again.StatusForCaller(Person(9), [], Noon).Seat);
@@ -22,7 +22,11 @@ public class AskingWhereItStands
     [Fact]
     public void a_person_on_the_waiting_list_has_no_seat() =>
         Assert.Null(
-            Opened.Reshaped(To(ActivityShape.Physical, 1)).Come([1, 2]).StatusForCaller(Person(2), [Id(2)], Noon).Seat
+            Opened
+                .Reshaped(To(ActivityShape.Physical, 1))
+                .RegisterEach([1, 2])
+                .StatusForCaller(Person(2), [Id(2)], Noon)
+                .Seat
         );
 
     [Fact]

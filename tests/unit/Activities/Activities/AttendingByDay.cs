@@ -64,13 +64,13 @@ public class AttendingByDay
     [Fact]
     public void a_check_in_without_a_day_counts_for_the_current_course_day()
     {
-        var there = course.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0, -3)));
-        Assert.Equal([days[0]], DaysOf(there));
-        Assert.Equal("so", Word(there.RecordAttendance(Editor(Sagatun), Id(1), Time(0, 6.5)))); // half past midnight
-        Assert.Equal(days[..2], DaysOf(there.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)))));
+        var current = course.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0, -3)));
+        Assert.Equal([days[0]], DaysOf(current));
+        Assert.Equal("so", OutcomeCode(current.RecordAttendance(Editor(Sagatun), Id(1), Time(0, 6.5)))); // half past midnight
+        Assert.Equal(days[..2], DaysOf(current.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)))));
         Assert.Equal(
             [days[0], days[3]],
-            DaysOf(there.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(9))))
+            DaysOf(current.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(9))))
         );
     }
 
@@ -93,7 +93,7 @@ public class AttendingByDay
         var two = course
             .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
             .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)));
-        Assert.Equal("so", Word(two.TakeBackAttendance(Editor(Sagatun), Id(1), days[3])));
+        Assert.Equal("so", OutcomeCode(two.TakeBackAttendance(Editor(Sagatun), Id(1), days[3])));
         var one = two.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(1)));
         Assert.Equal([days[0]], DaysOf(one));
         Assert.Equal((1, 1), (two.Seats.Physical!.Attended, one.Seats.Physical!.Attended));
@@ -107,9 +107,12 @@ public class AttendingByDay
     {
         Assert.Equal(
             "registration.not_a_day",
-            Word(course.RecordAttendance(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1)))
+            OutcomeCode(course.RecordAttendance(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1)))
         );
-        Assert.Equal("activity.not_begun", Word(course.RecordAttendance(Editor(Sagatun), Id(1), Time(0), days[1])));
+        Assert.Equal(
+            "activity.not_begun",
+            OutcomeCode(course.RecordAttendance(Editor(Sagatun), Id(1), Time(0), days[1]))
+        );
     }
 
     [Fact]
@@ -117,7 +120,7 @@ public class AttendingByDay
     {
         Assert.Equal(
             "certificate.after",
-            Word(course.Change(new(null, null, null, null, null, null) { CertificateAfter = 5 }))
+            OutcomeCode(course.Change(new(null, null, null, null, null, null) { CertificateAfter = 5 }))
         );
         Assert.Null(
             course
@@ -132,7 +135,7 @@ public class AttendingByDay
         Propose(activity)
             .After(it => it.Confirm(Editor(Sagatun), null, Noon))
             .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
-            .Come([1, 2]);
+            .RegisterEach([1, 2]);
 
     private static Moment At(int day) => new(null, first.AddDays(day));
 

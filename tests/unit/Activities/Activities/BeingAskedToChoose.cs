@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>Three seats in the place are two; who came last gave way, and has a week to choose.</summary>
 public class BeingAskedToChoose
 {
-    private static readonly Activity full = OpenWith(new(new(3, []), null, null)).Come([1, 2, 3]);
+    private static readonly Activity full = OpenWith(new(new(3, []), null, null)).RegisterEach([1, 2, 3]);
     private static readonly DateTimeOffset end = Noon.AddDays(7);
 
     [Fact]
@@ -14,18 +14,18 @@ public class BeingAskedToChoose
     {
         var chosen = Smaller().After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
         Assert.Null(chosen.Of(3).ChooseUntil);
-        Assert.Equal("so", Word(chosen.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon)));
-        Assert.Equal("so", Word(chosen.ApplyDueChanges(end)));
+        Assert.Equal("so", OutcomeCode(chosen.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon)));
+        Assert.Equal("so", OutcomeCode(chosen.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void by_default_a_participant_without_a_choice_stays_on_the_waiting_list_after_the_deadline()
     {
         Assert.Equal(end, Smaller().NextAutomaticChangeAt);
-        Assert.Equal("so", Word(Smaller().ApplyDueChanges(end.AddTicks(-1))));
+        Assert.Equal("so", OutcomeCode(Smaller().ApplyDueChanges(end.AddTicks(-1))));
         var kept = Smaller().After(it => it.ApplyDueChanges(end));
         Assert.Equal((RegistrationState.Waitlisted, null), (kept.Of(3).State, kept.Of(3).ChooseUntil));
-        Assert.Equal("so", Word(kept.ApplyDueChanges(end)));
+        Assert.Equal("so", OutcomeCode(kept.ApplyDueChanges(end)));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public class BeingAskedToChoose
                 (Id(2), RegistrationState.Cancelled, SeatCause.NotChosen),
                 (Id(3), RegistrationState.Offered, SeatCause.NotChosen),
             ],
-            digital.ApplyDueChanges(end).Seated().Select(it => (it.Registration, it.State, it.Cause))
+            digital.ApplyDueChanges(end).SeatChanges().Select(it => (it.Registration, it.State, it.Cause))
         );
     }
 
@@ -55,7 +55,7 @@ public class BeingAskedToChoose
     {
         var halted = Smaller().Halted();
         Assert.All(halted.Seats.All.Values, it => Assert.Null(it.ChooseUntil));
-        Assert.Equal("so", Word(halted.ApplyDueChanges(end)));
+        Assert.Equal("so", OutcomeCode(halted.ApplyDueChanges(end)));
     }
 
     /// <summary>Yes to a seat is a choice: whoever took it does not lose it for not having chosen.</summary>
@@ -65,15 +65,15 @@ public class BeingAskedToChoose
         var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
         var accepted = offered.After(it => it.AcceptSeatOffer(Id(3), Noon.AddDays(6)));
         Assert.Null(accepted.Of(3).ChooseUntil);
-        Assert.Equal("so", Word(accepted.ApplyDueChanges(end)));
+        Assert.Equal("so", OutcomeCode(accepted.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void a_seat_offer_can_still_be_accepted_at_the_choice_deadline()
     {
         var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
-        Assert.Equal("so", Word(offered.ApplyDueChanges(end)));
-        Assert.Equal("yes", Word(offered.AcceptSeatOffer(Id(3), end)));
+        Assert.Equal("so", OutcomeCode(offered.ApplyDueChanges(end)));
+        Assert.Equal("yes", OutcomeCode(offered.AcceptSeatOffer(Id(3), end)));
     }
 
     /// <summary>Who was told that not answering costs nothing, has as long as all others once it does.</summary>
@@ -86,8 +86,8 @@ public class BeingAskedToChoose
             .After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
             .Reshaped(change, late);
         Assert.Equal([null, late.AddDays(7), late.AddDays(7)], again.Seats.All.Values.Select(it => it.ChooseUntil));
-        Assert.Equal("so", Word(again.ApplyDueChanges(end)));
-        Assert.Equal("so", Word(again.Reshape(change, late)));
+        Assert.Equal("so", OutcomeCode(again.ApplyDueChanges(end)));
+        Assert.Equal("so", OutcomeCode(again.Reshape(change, late)));
     }
 
     private static Activity Smaller(Unanswered unanswered = Unanswered.Keep) =>

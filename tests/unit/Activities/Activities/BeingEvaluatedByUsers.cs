@@ -29,7 +29,7 @@ public class BeingEvaluatedByUsers
         var profile = Profile with { Partners = [new(new(service), PartnerRole.Commissioner)] };
         Assert.Equal(
             outcome,
-            Word(
+            OutcomeCode(
                 Activity.None.Propose(
                     Editor(Sagatun),
                     Conference with
@@ -41,16 +41,16 @@ public class BeingEvaluatedByUsers
                 )
             )
         );
-        Assert.Equal(outcome, Word(Opened.Change(To(profile))));
+        Assert.Equal(outcome, OutcomeCode(Opened.Change(To(profile))));
     }
 
     [Fact]
     public void a_commissioner_cannot_also_become_an_organiser_but_can_be_a_funder()
     {
-        Assert.Equal(Organises, Word(opened.Change(To(evaluation) with { Organisers = [Bikuben] })));
+        Assert.Equal(Organises, OutcomeCode(opened.Change(To(evaluation) with { Organisers = [Bikuben] })));
         Assert.Equal(
             Organises,
-            Word(
+            OutcomeCode(
                 opened.Change(
                     To(evaluation with { Partners = [.. evaluation.Partners, new(Bikuben, PartnerRole.CoOrganiser)] })
                 )
@@ -58,7 +58,7 @@ public class BeingEvaluatedByUsers
         );
         Assert.Equal(
             "yes",
-            Word(
+            OutcomeCode(
                 opened.Change(
                     To(evaluation with { Partners = [.. evaluation.Partners, new(Bikuben, PartnerRole.Funder)] })
                 )
@@ -78,24 +78,28 @@ public class BeingEvaluatedByUsers
     public void a_commissioner_cannot_accept_an_earlier_invitation_to_organise()
     {
         var declined = Proposed.After(it => it.DeclineOrWithdraw(Editor(Varres), Varres));
-        Assert.Equal("yes", Word(declined.AcceptCoOrganising(Editor(Varres), Varres)));
+        Assert.Equal("yes", OutcomeCode(declined.AcceptCoOrganising(Editor(Varres), Varres)));
         var asked = With(Profile with { Partners = [new(Varres, PartnerRole.Commissioner)] }, declined);
-        Assert.Equal(Organises, Word(asked.AcceptCoOrganising(Editor(Varres), Varres)));
+        Assert.Equal(Organises, OutcomeCode(asked.AcceptCoOrganising(Editor(Varres), Varres)));
     }
 
     [Fact]
     public void a_commissioner_cannot_be_removed_after_a_sign_up_or_added_after_the_start()
     {
-        Assert.Equal("yes", Word(opened.Change(To(Profile))));
-        Assert.Equal("activity.commissioner_stays", Word(opened.Come(1).Change(To(Profile))));
-        Assert.Equal("yes", Word(Opened.Come(1).Change(To(evaluation))));
+        Assert.Equal("yes", OutcomeCode(opened.Change(To(Profile))));
+        Assert.Equal("activity.commissioner_stays", OutcomeCode(opened.RegisterEach(1).Change(To(Profile))));
+        Assert.Equal("yes", OutcomeCode(Opened.RegisterEach(1).Change(To(evaluation))));
         Assert.Equal(
             "activity.has_begun",
-            Word(Opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts))
+            OutcomeCode(
+                Opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts)
+            )
         );
         Assert.Equal(
             "so",
-            Word(opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts))
+            OutcomeCode(
+                opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts)
+            )
         );
     }
 
@@ -103,7 +107,7 @@ public class BeingEvaluatedByUsers
     [Fact]
     public void a_commissioners_staff_do_not_get_participant_access_by_registering()
     {
-        var come = opened.Come(1);
+        var come = opened.RegisterEach(1);
         Assert.True(come.StatusForCaller(Person(1), [Id(1)], Starts).SeesAll);
         Assert.False(come.StatusForCaller(Person(1, Bikuben), [Id(1)], Starts).SeesAll);
     }

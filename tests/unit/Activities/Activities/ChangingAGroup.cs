@@ -7,9 +7,9 @@ namespace NetworkBackend.Tests.Activities;
 public class ChangingAGroup
 {
     private static readonly Activity full = OpenWith(new(new(4, []), null, null))
-        .Come(1, party: 2)
-        .Come(2)
-        .Come(3, party: 3);
+        .RegisterEach(1, party: 2)
+        .RegisterEach(2)
+        .RegisterEach(3, party: 3);
 
     [Fact]
     public void a_growing_party_keeps_its_seats_and_can_take_only_free_ones()
@@ -19,8 +19,8 @@ public class ChangingAGroup
             (2, RegistrationState.Registered, 4),
             (grown.Of(2).Party, grown.Of(2).State, grown.Seats.Physical!.Taken)
         );
-        Assert.Equal("registration.group_full", Word(grown.ResizeParty(Id(2), 3, Noon)));
-        Assert.Equal("registration.party_too_large", Word(grown.ResizeParty(Id(2), 5, Noon)));
+        Assert.Equal("registration.group_full", OutcomeCode(grown.ResizeParty(Id(2), 3, Noon)));
+        Assert.Equal("registration.party_too_large", OutcomeCode(grown.ResizeParty(Id(2), 5, Noon)));
     }
 
     [Theory]
@@ -28,8 +28,9 @@ public class ChangingAGroup
     [InlineData(4, "registration.party_too_large")]
     public void a_party_cannot_exceed_the_maximum_size_although_seats_are_free(int party, string outcome)
     {
-        var roomy = OpenWith(new(new(20, []), null, null), rules: SeatRules.Usual with { LargestParty = 3 }).Come(1);
-        Assert.Equal(outcome, Word(roomy.ResizeParty(Id(1), party, Noon)));
+        var roomy = OpenWith(new(new(20, []), null, null), rules: SeatRules.Usual with { LargestParty = 3 })
+            .RegisterEach(1);
+        Assert.Equal(outcome, OutcomeCode(roomy.ResizeParty(Id(1), party, Noon)));
     }
 
     [Fact]
@@ -38,7 +39,7 @@ public class ChangingAGroup
         var left = full.After(it => it.CancelRegistration(Id(2), true, Noon)).ResizeParty(Id(1), 1, Noon);
         Assert.Equal(
             [(Id(1), RegistrationState.Registered), (Id(3), RegistrationState.Offered)],
-            left.Seated().Select(it => (it.Registration, it.State))
+            left.SeatChanges().Select(it => (it.Registration, it.State))
         );
     }
 
@@ -50,17 +51,17 @@ public class ChangingAGroup
     public void resizing_a_party_is_refused_while_the_activity_is_postponed() =>
         Assert.Equal(
             "registration.not_open",
-            Word((full with { Halt = ActivityHaltState.Postponed }).ResizeParty(Id(1), 1, Noon))
+            OutcomeCode((full with { Halt = ActivityHaltState.Postponed }).ResizeParty(Id(1), 1, Noon))
         );
 
     [Fact]
     public void resizing_is_idempotent_and_refused_for_a_cancelled_or_unknown_registration()
     {
-        Assert.Equal("so", Word(full.ResizeParty(Id(1), 2, Noon)));
+        Assert.Equal("so", OutcomeCode(full.ResizeParty(Id(1), 2, Noon)));
         Assert.Equal(
             "registration.is_over",
-            Word(full.After(it => it.CancelRegistration(Id(1), true, Noon)).ResizeParty(Id(1), 1, Noon))
+            OutcomeCode(full.After(it => it.CancelRegistration(Id(1), true, Noon)).ResizeParty(Id(1), 1, Noon))
         );
-        Assert.Equal("registration.not_found", Word(full.ResizeParty(Id(9), 1, Noon)));
+        Assert.Equal("registration.not_found", OutcomeCode(full.ResizeParty(Id(9), 1, Noon)));
     }
 }

@@ -18,23 +18,23 @@ public class ChangingAnActivity
     {
         Assert.Equal(
             "yes",
-            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), null, title, ActivityContext.Empty, Noon))
+            OutcomeCode(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), null, title, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "role.editor_required",
-            Word(Confirmed.ChangeFactsSeatsAndRules(Reader(Kbt), null, title, ActivityContext.Empty, Noon))
+            OutcomeCode(Confirmed.ChangeFactsSeatsAndRules(Reader(Kbt), null, title, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_organiser",
-            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Varres), null, title, ActivityContext.Empty, Noon))
+            OutcomeCode(Confirmed.ChangeFactsSeatsAndRules(Editor(Varres), null, title, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_organiser",
-            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Bikuben), null, title, ActivityContext.Empty, Noon))
+            OutcomeCode(Confirmed.ChangeFactsSeatsAndRules(Editor(Bikuben), null, title, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_found",
-            Word(Proposed.ChangeFactsSeatsAndRules(Editor(Bikuben), null, title, ActivityContext.Empty, Noon))
+            OutcomeCode(Proposed.ChangeFactsSeatsAndRules(Editor(Bikuben), null, title, ActivityContext.Empty, Noon))
         );
     }
 
@@ -48,11 +48,11 @@ public class ChangingAnActivity
             ActivityContext.Empty,
             Noon
         );
-        Assert.Equal("precondition.failed", Word(stale));
+        Assert.Equal("precondition.failed", OutcomeCode(stale));
         Assert.Equal(Confirmed.Revision, stale.Refusal!.CurrentVersion);
         Assert.Equal(
             "yes",
-            Word(
+            OutcomeCode(
                 Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), Confirmed.Revision, title, ActivityContext.Empty, Noon)
             )
         );
@@ -61,17 +61,17 @@ public class ChangingAnActivity
     [Fact]
     public void a_change_to_the_same_values_records_nothing()
     {
-        Assert.Equal("so", Word(Opened.After(Opened.Change(title)).Change(title)));
+        Assert.Equal("so", OutcomeCode(Opened.After(Opened.Change(title)).Change(title)));
         Assert.Equal(
             "so",
-            Word(Opened.Change(new(Profile, Time, [], [Kbt, Varres], Conference.Pools, Conference.Rules)))
+            OutcomeCode(Opened.Change(new(Profile, Time, [], [Kbt, Varres], Conference.Pools, Conference.Rules)))
         );
     }
 
     [Fact]
     public void registrations_and_cancellations_do_not_raise_the_revision()
     {
-        var come = Opened.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var come = Opened.RegisterEach(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(Opened.Revision, come.Revision);
         Assert.Equal(Opened.Revision + 1, come.After(come.Change(title)).Revision);
     }
@@ -80,9 +80,9 @@ public class ChangingAnActivity
     public void an_edit_can_change_the_time_only_before_the_activity_is_confirmed()
     {
         var change = nothing with { Time = later };
-        Assert.Equal("yes", Word(Proposed.Change(change)));
-        Assert.Equal("activity.time_is_public", Word(Confirmed.Change(change)));
-        Assert.Equal("so", Word(Confirmed.Change(nothing with { Time = Time })));
+        Assert.Equal("yes", OutcomeCode(Proposed.Change(change)));
+        Assert.Equal("activity.time_is_public", OutcomeCode(Confirmed.Change(change)));
+        Assert.Equal("so", OutcomeCode(Confirmed.Change(nothing with { Time = Time })));
     }
 
     [Fact]
@@ -102,11 +102,13 @@ public class ChangingAnActivity
     {
         ProgrammeSession session = new(new(Starts, null), new(Ends, null), "Åpning", null, null, []);
         var planned = Proposed.After(Proposed.Change(nothing with { Programme = [session] }));
-        Assert.Equal("activity.session_outside", Word(planned.Change(nothing with { Time = later })));
-        Assert.Equal("so", Word(planned.Change(nothing with { Programme = [session] })));
+        Assert.Equal("activity.session_outside", OutcomeCode(planned.Change(nothing with { Time = later })));
+        Assert.Equal("so", OutcomeCode(planned.Change(nothing with { Programme = [session] })));
         Assert.Equal(
             "activity.session_outside",
-            Word(Opened.Change(nothing with { Programme = [session with { Ends = new(Ends.AddMinutes(1), null) }] }))
+            OutcomeCode(
+                Opened.Change(nothing with { Programme = [session with { Ends = new(Ends.AddMinutes(1), null) }] })
+            )
         );
     }
 
@@ -115,19 +117,19 @@ public class ChangingAnActivity
     {
         Assert.Equal(
             "activity.not_one_line",
-            Word(Opened.Change(nothing with { Profile = Profile with { Title = "" } }))
+            OutcomeCode(Opened.Change(nothing with { Profile = Profile with { Title = "" } }))
         );
-        Assert.Equal("activity.owner_invited", Word(Opened.Change(nothing with { Organisers = [Sagatun] })));
+        Assert.Equal("activity.owner_invited", OutcomeCode(Opened.Change(nothing with { Organisers = [Sagatun] })));
         Assert.Equal(
             "activity.not_a_centre",
-            Word(Opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, title, new([Bikuben], [], true), Noon))
+            OutcomeCode(Opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, title, new([Bikuben], [], true), Noon))
         );
-        Assert.Equal("seats.pools", Word(Opened.Change(nothing with { Pools = new(null, new(9, []), null) })));
+        Assert.Equal("seats.pools", OutcomeCode(Opened.Change(nothing with { Pools = new(null, new(9, []), null) })));
     }
 
     [Fact]
     public void a_held_activity_cannot_be_changed() =>
-        Assert.Equal("activity.is_over", Word(Opened.Held().Change(title)));
+        Assert.Equal("activity.is_over", OutcomeCode(Opened.Held().Change(title)));
 
     [Fact]
     public void a_change_invites_new_organisers_and_reinvites_centres_after_they_declined_or_left()
@@ -140,26 +142,26 @@ public class ChangingAnActivity
             [new(Kbt, ConsentState.Invited), new(Varres, ConsentState.Invited), new(Bikuben, ConsentState.Invited)],
             asked.Others.AsEnumerable()
         );
-        Assert.Equal("so", Word(asked.Change(nothing with { Organisers = [Kbt, Varres, Bikuben] })));
+        Assert.Equal("so", OutcomeCode(asked.Change(nothing with { Organisers = [Kbt, Varres, Bikuben] })));
     }
 
     /// <summary>Changes of the format say first what happens to whom.</summary>
     [Fact]
     public void capacity_cannot_be_reduced_below_the_seats_already_taken()
     {
-        var three = Opened.Come([1, 2, 3]);
-        Assert.Equal("yes", Word(three.Change(nothing with { Pools = new(new(3, []), null, null) })));
-        Assert.Equal("seats.fewer", Word(three.Change(nothing with { Pools = new(new(2, []), null, null) })));
+        var three = Opened.RegisterEach([1, 2, 3]);
+        Assert.Equal("yes", OutcomeCode(three.Change(nothing with { Pools = new(new(3, []), null, null) })));
+        Assert.Equal("seats.fewer", OutcomeCode(three.Change(nothing with { Pools = new(new(2, []), null, null) })));
         Assert.Equal(
             "seats.fewer",
-            Word(three.Change(nothing with { Pools = new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares) }))
+            OutcomeCode(three.Change(nothing with { Pools = new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares) }))
         );
     }
 
     [Fact]
     public void removing_a_centres_reserved_seats_offers_the_seats_to_the_waiting_list()
     {
-        var held = OpenWith(new(new(2, [new(Kbt, 1)]), null, ReleaseOfShares)).Come([1, 2]);
+        var held = OpenWith(new(new(2, [new(Kbt, 1)]), null, ReleaseOfShares)).RegisterEach([1, 2]);
         Assert.Equal(RegistrationState.Waitlisted, held.Of(2).State);
         Assert.Equal(
             RegistrationState.Offered,
@@ -172,28 +174,28 @@ public class ChangingAnActivity
     {
         var left = OpenWith(new(new(9, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares))
             .After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
-        Assert.Equal("yes", Word(left.Change(title)));
+        Assert.Equal("yes", OutcomeCode(left.Change(title)));
         Assert.Equal(
             "yes",
-            Word(
+            OutcomeCode(
                 left.Change(nothing with { Pools = new(new(12, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares) })
             )
         );
-        Assert.Equal("yes", Word(left.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1)))));
+        Assert.Equal("yes", OutcomeCode(left.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1)))));
     }
 
     [Fact]
     public void invalid_practical_details_are_refused()
     {
-        Assert.Equal("activity.url", Word(Opened.Change(nothing with { Meeting = "example.org/rom" })));
-        Assert.Equal("activity.not_one_line", Word(Opened.Change(nothing with { Welcome = "To\nlinjer" })));
+        Assert.Equal("activity.url", OutcomeCode(Opened.Change(nothing with { Meeting = "example.org/rom" })));
+        Assert.Equal("activity.not_one_line", OutcomeCode(Opened.Change(nothing with { Welcome = "To\nlinjer" })));
     }
 
     [Fact]
     public void reserved_seats_cannot_be_released_in_the_hour_skipped_by_daylight_saving()
     {
         SeatPlan seats = new(new(250, []), null, new(null, new DateTime(2026, 3, 29, 2, 30, 0)));
-        Assert.Equal("time.skipped_hour", Word(Opened.Change(nothing with { Pools = seats })));
+        Assert.Equal("time.skipped_hour", OutcomeCode(Opened.Change(nothing with { Pools = seats })));
     }
 
     [Fact]

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Activities;
 
 public class ChangingTheFormat
 {
-    private static readonly Activity physical = OpenWith(new(new(3, []), null, null)).Come([1, 2, 3, 4, 5]);
+    private static readonly Activity physical = OpenWith(new(new(3, []), null, null)).RegisterEach([1, 2, 3, 4, 5]);
 
     public static IEnumerable<object[]> Pairs =>
         from was in Enum.GetValues<ActivityShape>()
@@ -19,10 +19,10 @@ public class ChangingTheFormat
     [Theory, MemberData(nameof(Pairs))]
     public void every_format_change_keeps_all_registrations_in_their_order(ActivityShape was, ActivityShape to)
     {
-        var before = physical.Reshaped(Whole(ActivityShape.Hybrid)).Come([11, 12, 13], AttendanceMode.Digital);
+        var before = physical.Reshaped(Whole(ActivityShape.Hybrid)).RegisterEach([11, 12, 13], AttendanceMode.Digital);
         before = was == ActivityShape.Hybrid ? before : before.Reshaped(Whole(was));
         var decision = before.Reshape(Whole(to));
-        Assert.Equal(was == to ? "so" : "yes", Word(decision));
+        Assert.Equal(was == to ? "so" : "yes", OutcomeCode(decision));
         var after = before.After(decision);
         Assert.Equal(
             before.Seats.All.Values.Select(it => (it.Id, it.Order, it.Party)),
@@ -31,7 +31,7 @@ public class ChangingTheFormat
         Assert.All(after.Seats.All.Values, it => Assert.True(it.IsNeitherCancelledNorAttended));
         Assert.Equal(was == to ? before.Sequence : before.Sequence + 1, after.Sequence);
         Assert.Equal((HaltOf(to), FormatOf(to, before.Format)), (after.Halt, after.Format));
-        Assert.Equal("so", Word(after.Reshape(Whole(to))));
+        Assert.Equal("so", OutcomeCode(after.Reshape(Whole(to))));
         Assert.Null(Wrong(after));
     }
 
@@ -40,7 +40,7 @@ public class ChangingTheFormat
     {
         var digital = physical.Reshape(To(ActivityShape.Digital));
         Assert.Equal(
-            Those(1, 2, 3, 4, 5)
+            RegistrationIds(1, 2, 3, 4, 5)
                 .Select(id => new SeatChange(
                     id,
                     RegistrationState.Registered,
@@ -49,7 +49,7 @@ public class ChangingTheFormat
                     null,
                     Noon.AddDays(7)
                 )),
-            digital.Seated()
+            digital.SeatChanges()
         );
         Assert.Equal(5, physical.After(digital).Seats.Digital!.Taken);
     }
@@ -57,9 +57,14 @@ public class ChangingTheFormat
     [Fact]
     public void participants_keeping_their_seat_and_mode_are_not_asked_to_choose()
     {
-        Assert.Empty(OpenWith(new(new(3, []), null, null)).Come([1, 2]).Reshape(To(ActivityShape.Hybrid)).Seated());
         Assert.Empty(
-            OpenWith(new(new(3, []), null, null)).Come([1, 2]).Reshape(To(ActivityShape.Physical, 2)).Seated()
+            OpenWith(new(new(3, []), null, null)).RegisterEach([1, 2]).Reshape(To(ActivityShape.Hybrid)).SeatChanges()
+        );
+        Assert.Empty(
+            OpenWith(new(new(3, []), null, null))
+                .RegisterEach([1, 2])
+                .Reshape(To(ActivityShape.Physical, 2))
+                .SeatChanges()
         );
     }
 
@@ -67,9 +72,12 @@ public class ChangingTheFormat
     public void only_participants_of_the_removed_mode_are_moved_and_asked_to_choose()
     {
         var hybrid = OpenWith(new(new(3, []), new(9, []), null), ActivityFormat.Hybrid)
-            .Come([1, 2])
-            .Come(3, AttendanceMode.Digital);
-        Assert.Equal(Those(1, 2), hybrid.Reshape(To(ActivityShape.Digital)).Seated().Select(it => it.Registration));
+            .RegisterEach([1, 2])
+            .RegisterEach(3, AttendanceMode.Digital);
+        Assert.Equal(
+            RegistrationIds(1, 2),
+            hybrid.Reshape(To(ActivityShape.Digital)).SeatChanges().Select(it => it.Registration)
+        );
     }
 
     [Theory, InlineData(ActivityShape.Physical), InlineData(ActivityShape.Hybrid)]
@@ -88,8 +96,8 @@ public class ChangingTheFormat
             Noon
         );
 
-        Assert.Equal("seats.shares", Word(saved));
-        Assert.Equal("seats.shares", Word(physical.Reshape(To(shape) with { Physical = twice })));
+        Assert.Equal("seats.shares", OutcomeCode(saved));
+        Assert.Equal("seats.shares", OutcomeCode(physical.Reshape(To(shape) with { Physical = twice })));
     }
 
     [Fact]
@@ -100,7 +108,7 @@ public class ChangingTheFormat
             [RegistrationState.Registered, RegistrationState.Registered],
             Enumerable.Range(1, 2).Select(it => digital.Of(it).State)
         );
-        Assert.Equal(Those(3, 4, 5), digital.Line(AttendanceMode.Digital));
+        Assert.Equal(RegistrationIds(3, 4, 5), digital.WaitingList(AttendanceMode.Digital));
     }
 
     [Fact]
@@ -112,10 +120,13 @@ public class ChangingTheFormat
                 (Id(3), RegistrationState.Waitlisted, SeatCause.Reshaped),
                 (Id(2), RegistrationState.Waitlisted, SeatCause.Reshaped),
             ],
-            smaller.Seated().Where(it => it.ChooseUntil is null).Select(it => (it.Registration, it.State, it.Cause))
+            smaller
+                .SeatChanges()
+                .Where(it => it.ChooseUntil is null)
+                .Select(it => (it.Registration, it.State, it.Cause))
         );
         var after = physical.After(smaller);
-        Assert.Equal(Those(2, 3, 4, 5), after.Line());
+        Assert.Equal(RegistrationIds(2, 3, 4, 5), after.WaitingList());
         Assert.Equal(
             [null, Noon.AddDays(7), Noon.AddDays(7), null, null],
             after.Seats.All.Values.Select(it => it.ChooseUntil)
@@ -125,7 +136,10 @@ public class ChangingTheFormat
     [Fact]
     public void seats_freed_by_a_displaced_large_party_are_offered_to_smaller_parties()
     {
-        var activity = OpenWith(new(new(5, []), null, null)).Come(1, party: 2).Come(2, party: 3).Come(3);
+        var activity = OpenWith(new(new(5, []), null, null))
+            .RegisterEach(1, party: 2)
+            .RegisterEach(2, party: 3)
+            .RegisterEach(3);
         var smaller = activity.Reshaped(To(ActivityShape.Physical, 4));
         Assert.Equal(
             (RegistrationState.Waitlisted, RegistrationState.Offered),
@@ -138,7 +152,10 @@ public class ChangingTheFormat
     public void added_seats_are_offered_to_the_waiting_list() =>
         Assert.Equal(
             [(Id(4), RegistrationState.Offered, SeatCause.Reshaped)],
-            physical.Reshape(To(ActivityShape.Physical, 4)).Seated().Select(it => (it.Registration, it.State, it.Cause))
+            physical
+                .Reshape(To(ActivityShape.Physical, 4))
+                .SeatChanges()
+                .Select(it => (it.Registration, it.State, it.Cause))
         );
 
     [Fact]
@@ -159,7 +176,7 @@ public class ChangingTheFormat
             physical.Reshape(To(ActivityShape.Digital, digital: 2)),
             physical.Reshape(To(ActivityShape.Digital, digital: 2))
         );
-        Assert.Equal(once.Seated(), again.Seated());
+        Assert.Equal(once.SeatChanges(), again.SeatChanges());
         Assert.Equal(
             [typeof(ActivityReshaped), typeof(SeatsPlanned), typeof(SeatsChanged)],
             once.Events.Select(it => it.GetType())
@@ -199,7 +216,7 @@ public class ChangingTheFormat
     [Fact]
     public void moving_thousands_of_participants_is_one_decision_with_events_of_1000_changes()
     {
-        var many = OpenWith(new(new(100_000, []), null, null)).Come(Enumerable.Range(1, 2_100));
+        var many = OpenWith(new(new(100_000, []), null, null)).RegisterEach(Enumerable.Range(1, 2_100));
         var decision = many.Reshape(To(ActivityShape.Digital));
         Assert.Equal([1000, 1000, 100], decision.Events.OfType<SeatsChanged>().Select(it => it.Changes.Length));
         Assert.Equal(2_100, many.After(decision).Seats.Digital!.Taken);

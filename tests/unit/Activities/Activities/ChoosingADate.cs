@@ -25,7 +25,7 @@ public class ChoosingADate
             ],
             answered.Dates.ToArray()
         );
-        Assert.Equal("so", Word(answered.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)])));
+        Assert.Equal("so", OutcomeCode(answered.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)])));
         Assert.Equal(
             [Sagatun],
             answered.After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [])).Dates[1].Suits.ToArray()
@@ -39,7 +39,7 @@ public class ChoosingADate
             .After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
             .After(it => it.ReplaceProposedDates(Editor(Sagatun), [In(20), In(30)]));
         Assert.Equal([1, 0], more.Dates.Select(it => it.Suits.Length));
-        Assert.Equal("so", Word(more.ReplaceProposedDates(Editor(Sagatun), [In(30), In(20)])));
+        Assert.Equal("so", OutcomeCode(more.ReplaceProposedDates(Editor(Sagatun), [In(30), In(20)])));
     }
 
     [Fact]
@@ -49,8 +49,8 @@ public class ChoosingADate
             .After(it => it.AddProposedDate(Editor(Sagatun), In(20)))
             .After(it => it.AddProposedDate(Editor(Sagatun), In(10)));
         Assert.Equal([0, 10, 20], added.Dates.Select(it => (it.Starts - Starts).Days));
-        Assert.Equal("so", Word(added.AddProposedDate(Editor(Sagatun), In(10))));
-        Assert.Equal("activity.not_found", Word(Activity.None.AddProposedDate(Editor(Sagatun), In(10))));
+        Assert.Equal("so", OutcomeCode(added.AddProposedDate(Editor(Sagatun), In(10))));
+        Assert.Equal("activity.not_found", OutcomeCode(Activity.None.AddProposedDate(Editor(Sagatun), In(10))));
     }
 
     [Fact]
@@ -73,25 +73,25 @@ public class ChoosingADate
             [(Starts + toWinter, Ends + toWinter)],
             chosen.Facts!.Programme.Select(it => (it.Starts, it.Ends))
         );
-        Assert.Equal("so", Word(chosen.ChooseProposedDate(Editor(Sagatun), Starts + toWinter, Noon)));
-        Assert.Equal("activity.no_time", Word(planned.ChooseProposedDate(Editor(Sagatun), Noon, Noon)));
-        Assert.Equal("activity.not_organiser", Word(planned.ChooseProposedDate(Editor(Kbt), Starts, Noon)));
+        Assert.Equal("so", OutcomeCode(chosen.ChooseProposedDate(Editor(Sagatun), Starts + toWinter, Noon)));
+        Assert.Equal("activity.no_time", OutcomeCode(planned.ChooseProposedDate(Editor(Sagatun), Noon, Noon)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(planned.ChooseProposedDate(Editor(Kbt), Starts, Noon)));
     }
 
     [Fact]
     public void only_organisers_can_offer_dates_and_only_valid_ones_before_confirmation()
     {
-        Assert.Equal("activity.not_organiser", Word(Proposed.ReplaceProposedDates(Editor(Kbt), [In(1)])));
-        Assert.Equal("activity.not_found", Word(offered.RecordSuitableDates(Editor(Bikuben), Bikuben, [])));
-        Assert.Equal("organiser.not_your_centre", Word(offered.RecordSuitableDates(Editor(Sagatun), Kbt, [])));
-        Assert.Equal("activity.time_is_public", Word(Confirmed.ReplaceProposedDates(Editor(Sagatun), [In(1)])));
+        Assert.Equal("activity.not_organiser", OutcomeCode(Proposed.ReplaceProposedDates(Editor(Kbt), [In(1)])));
+        Assert.Equal("activity.not_found", OutcomeCode(offered.RecordSuitableDates(Editor(Bikuben), Bikuben, [])));
+        Assert.Equal("organiser.not_your_centre", OutcomeCode(offered.RecordSuitableDates(Editor(Sagatun), Kbt, [])));
+        Assert.Equal("activity.time_is_public", OutcomeCode(Confirmed.ReplaceProposedDates(Editor(Sagatun), [In(1)])));
         Assert.Equal(
             "activity.ends_before",
-            Word(Proposed.ReplaceProposedDates(Editor(Sagatun), [In(1) with { Ends = new(Starts, null) }]))
+            OutcomeCode(Proposed.ReplaceProposedDates(Editor(Sagatun), [In(1) with { Ends = new(Starts, null) }]))
         );
         Assert.Equal(
             "activity.no_time",
-            Word(Proposed.ReplaceProposedDates(Editor(Sagatun), [new(null, null, "2027-03")]))
+            OutcomeCode(Proposed.ReplaceProposedDates(Editor(Sagatun), [new(null, null, "2027-03")]))
         );
     }
 }

@@ -10,22 +10,22 @@ namespace NetworkBackend.Tests.Activities;
 public class ComparingSchedules
 {
     private static readonly WatchedFacts house = new(Kbt, Times: null, "Hamar", "Innlandet", "Storgata 12, 2317 Hamar");
-    private static readonly VenueLookup surroundings = VenueLookup.None with
+    private static readonly VenueLookup venues = VenueLookup.None with
     {
         FindCentre = it => it == Kbt ? house.AsCentreWithHours() : null,
     };
 
     private static readonly Activity open = OpenWith(new(new(5, []), PoolPlan.Unlimited, null), ActivityFormat.Hybrid)
         .After(it => it.Change(At("Storstua, Storgata 12, Hamar")))
-        .Come(1)
-        .Come(2, AttendanceMode.Digital);
+        .RegisterEach(1)
+        .RegisterEach(2, AttendanceMode.Digital);
 
     [Fact]
     public void a_new_place_notifies_in_person_participants_and_the_other_organisers()
     {
         var moved = Edit(open, At("Skoleveien 9, Elverum"));
 
-        Assert.Equal(Those(1), Told(moved));
+        Assert.Equal(RegistrationIds(1), Told(moved));
         Assert.Equal([Kbt], open.After(moved).Unaware.ToArray());
         Assert.Equal(open.Sequence + 1, open.After(moved).Sequence);
     }
@@ -48,9 +48,7 @@ public class ComparingSchedules
             )
         );
         Assert.Empty(
-            Told(
-                open.WithChangeNotifications(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon)
-            )
+            Told(open.WithChangeNotifications(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), venues, Noon))
         );
     }
 
@@ -66,7 +64,7 @@ public class ComparingSchedules
     )
     {
         var left = open.After(
-            open.WithChangeNotifications(open.DeclineOrWithdraw(Editor(Kbt), Kbt), Editor(Kbt), surroundings, Noon)
+            open.WithChangeNotifications(open.DeclineOrWithdraw(Editor(Kbt), Kbt), Editor(Kbt), venues, Noon)
         );
 
         Assert.All([open, left], activity =>
@@ -115,7 +113,7 @@ public class ComparingSchedules
             isCorrection
         );
 
-        var followed = inHouse.OnVenueOrOfferingChanged(change, surroundings, Noon);
+        var followed = inHouse.OnVenueOrOfferingChanged(change, venues, Noon);
 
         Assert.Equal(told, Told(followed).Count());
         Assert.Equal(inHouse.Sequence + 1, inHouse.After(followed).Sequence);
@@ -130,7 +128,7 @@ public class ComparingSchedules
         var moved = joint.After(
             Edit(joint, ActivityChange.None with { Profile = joint.Facts!.Profile with { Place = "Elverum" } })
         );
-        var seen = moved.After(moved.AnswerInAllRoles(Editor(member), member, agrees: true, surroundings, Noon));
+        var seen = moved.After(moved.AnswerInAllRoles(Editor(member), member, agrees: true, venues, Noon));
 
         Assert.Contains(member, moved.Unaware);
         Assert.Contains(member, joint.Reshaped(To(ActivityShape.Cancelled), Noon).Unaware);
@@ -147,7 +145,7 @@ public class ComparingSchedules
 
     [Fact]
     public void the_permanent_closing_of_the_host_centre_notifies_all_participants() =>
-        Assert.Equal(Those(1, 2), Told(Follow(open, after: null)));
+        Assert.Equal(RegistrationIds(1, 2), Told(Follow(open, after: null)));
 
     [Theory]
     [
@@ -176,8 +174,14 @@ public class ComparingSchedules
     {
         var twice = open.After(it => Edit(it, At("Elverum"))).After(it => Edit(it, At("Løten")));
 
-        Assert.Equal("so", Word(twice.CompleteFollowUp(Editor(Kbt), new(Id(1), FollowUpKind.Change), changesSeen: 1)));
-        Assert.Equal("yes", Word(twice.CompleteFollowUp(Editor(Kbt), new(Id(1), FollowUpKind.Change), changesSeen: 2)));
+        Assert.Equal(
+            "so",
+            OutcomeCode(twice.CompleteFollowUp(Editor(Kbt), new(Id(1), FollowUpKind.Change), changesSeen: 1))
+        );
+        Assert.Equal(
+            "yes",
+            OutcomeCode(twice.CompleteFollowUp(Editor(Kbt), new(Id(1), FollowUpKind.Change), changesSeen: 2))
+        );
     }
 
     private static ActivityChange At(string place) =>
@@ -194,15 +198,15 @@ public class ComparingSchedules
             change,
             ActivityContext.Empty with
             {
-                Venues = surroundings,
+                Venues = venues,
             },
             Noon
         );
-        return activity.WithChangeNotifications(edit, Editor(Sagatun), surroundings, Noon, change.IsPlaceCorrection);
+        return activity.WithChangeNotifications(edit, Editor(Sagatun), venues, Noon, change.IsPlaceCorrection);
     }
 
     private static Decision<ActivityEvent> Follow(Activity activity, WatchedFacts? after) =>
-        activity.OnVenueOrOfferingChanged(new(Kbt, Offering: null, house, after), surroundings, Noon);
+        activity.OnVenueOrOfferingChanged(new(Kbt, Offering: null, house, after), venues, Noon);
 
     private static IEnumerable<RegistrationId> Told(Decision<ActivityEvent> decision)
     {

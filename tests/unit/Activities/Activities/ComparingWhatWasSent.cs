@@ -7,8 +7,17 @@ public class ComparingWhatWasSent
     [Fact]
     public void a_stored_participant_from_before_questions_existed_compares_as_unchanged()
     {
-        NewRegistration sent = new(AttendanceMode.Physical, 1, null, null, null, new("Kari", null, null, null, "1"));
-        var now = SentParticipantDigests.Of(sent, text => $"{text.GetHashCode(StringComparison.Ordinal):x16}");
+        NewRegistration sentRegistration = new(
+            AttendanceMode.Physical,
+            1,
+            null,
+            null,
+            null,
+            new("Kari", null, null, null, "1")
+        );
+        var now = SentParticipantDigests.Of(sentRegistration, text =>
+            $"{text.GetHashCode(StringComparison.Ordinal):x16}"
+        );
         Assert.Equal(now, SentParticipantDigests.Parse(string.Join(' ', now.ToString().Split(' ').Take(8))));
         Assert.Equal(now, SentParticipantDigests.Parse(now.ToString()));
     }

@@ -23,48 +23,51 @@ public class ConfirmingAndOpening
     )
     {
         var activity = At(state);
-        Assert.Equal(confirmed, Word(activity.Confirm(Editor(Sagatun), null, Noon)));
-        Assert.Equal(opened, Word(activity.OpenRegistration(Editor(Sagatun), null, Noon)));
+        Assert.Equal(confirmed, OutcomeCode(activity.Confirm(Editor(Sagatun), null, Noon)));
+        Assert.Equal(opened, OutcomeCode(activity.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 
     [Fact]
     public void confirming_and_opening_need_an_organisers_editor_and_the_current_revision()
     {
-        Assert.Equal("activity.not_organiser", Word(Proposed.Confirm(Editor(Kbt), null, Noon)));
-        Assert.Equal("activity.not_organiser", Word(Confirmed.OpenRegistration(Editor(Bikuben), null, Noon)));
-        Assert.Equal("role.editor_required", Word(Confirmed.OpenRegistration(Reader(Kbt), null, Noon)));
-        Assert.Equal("precondition.failed", Word(Proposed.Confirm(Editor(Sagatun), Proposed.Revision + 1, Noon)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(Proposed.Confirm(Editor(Kbt), null, Noon)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(Confirmed.OpenRegistration(Editor(Bikuben), null, Noon)));
+        Assert.Equal("role.editor_required", OutcomeCode(Confirmed.OpenRegistration(Reader(Kbt), null, Noon)));
         Assert.Equal(
             "precondition.failed",
-            Word(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision - 1, Noon))
+            OutcomeCode(Proposed.Confirm(Editor(Sagatun), Proposed.Revision + 1, Noon))
         );
-        Assert.Equal("yes", Word(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision, Noon)));
+        Assert.Equal(
+            "precondition.failed",
+            OutcomeCode(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision - 1, Noon))
+        );
+        Assert.Equal("yes", OutcomeCode(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision, Noon)));
     }
 
     [Fact]
     public void confirming_needs_a_date_unless_the_period_is_past_and_opening_needs_exact_times()
     {
-        Assert.Equal("activity.needs_times", Word(InPeriod("2026-09").Confirm(Editor(Sagatun), null, Noon)));
-        Assert.Equal("activity.needs_times", Word(InPeriod("2026").Confirm(Editor(Sagatun), null, Noon)));
-        Assert.Equal("yes", Word(InPeriod("2026-09-15/2026-09-16").Confirm(Editor(Sagatun), null, Noon)));
+        Assert.Equal("activity.needs_times", OutcomeCode(InPeriod("2026-09").Confirm(Editor(Sagatun), null, Noon)));
+        Assert.Equal("activity.needs_times", OutcomeCode(InPeriod("2026").Confirm(Editor(Sagatun), null, Noon)));
+        Assert.Equal("yes", OutcomeCode(InPeriod("2026-09-15/2026-09-16").Confirm(Editor(Sagatun), null, Noon)));
         var past = InPeriod("2022-09").After(it => it.Confirm(Editor(Sagatun), null, Noon));
-        Assert.Equal("activity.needs_times", Word(past.OpenRegistration(Editor(Sagatun), null, Noon)));
+        Assert.Equal("activity.needs_times", OutcomeCode(past.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 
     [Fact]
     public void registration_cannot_be_opened_once_the_activity_has_begun()
     {
-        Assert.Equal("activity.has_begun", Word(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts)));
-        Assert.Equal("yes", Word(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts.AddTicks(-1))));
+        Assert.Equal("activity.has_begun", OutcomeCode(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts)));
+        Assert.Equal("yes", OutcomeCode(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts.AddTicks(-1))));
     }
 
     [Fact]
     public void an_activity_is_full_without_free_seats_and_reopens_after_a_cancellation()
     {
-        var full = OpenWith(new(new(1, []), null, null)).Come(1);
+        var full = OpenWith(new(new(1, []), null, null)).RegisterEach(1);
         Assert.Equal(ActivityState.Full, full.State);
         Assert.Equal(ActivityState.Open, full.After(full.CancelRegistration(Id(1), true, Noon)).State);
-        Assert.Equal("so", Word(full.OpenRegistration(Editor(Sagatun), null, Noon)));
+        Assert.Equal("so", OutcomeCode(full.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 
     /// <summary>A seat that is kept for those who wait is none for whoever comes.</summary>
@@ -72,9 +75,9 @@ public class ConfirmingAndOpening
     public void an_activity_is_full_while_its_free_seats_are_kept_for_a_large_party()
     {
         var kept = OpenWith(new(new(3, []), null, null), rules: SeatRules.Usual with { MostPasses = 0 })
-            .Come(1)
-            .Come(2)
-            .Come(3, party: 2);
+            .RegisterEach(1)
+            .RegisterEach(2)
+            .RegisterEach(3, party: 2);
         Assert.Equal(ActivityState.Full, kept.State);
         Assert.Equal(1, kept.Seats.Physical!.FreeSeatsFor(kept.Of(3)));
     }

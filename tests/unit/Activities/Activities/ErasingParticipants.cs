@@ -15,21 +15,24 @@ public class ErasingParticipants
     [Fact]
     public void the_retention_period_cannot_be_extended_once_somebody_has_registered()
     {
-        Assert.Equal("yes", Word(one.Change(Keep(730))));
-        Assert.Equal("activity.retention_longer", Word(one.Come(1).Change(Keep(91))));
-        Assert.Equal("yes", Word(one.Come(1).Change(Keep(7))));
-        Assert.Equal("activity.retention_longer", Word(one.Come(1).After(it => it.Change(Keep(7))).Change(Keep(90))));
+        Assert.Equal("yes", OutcomeCode(one.Change(Keep(730))));
+        Assert.Equal("activity.retention_longer", OutcomeCode(one.RegisterEach(1).Change(Keep(91))));
+        Assert.Equal("yes", OutcomeCode(one.RegisterEach(1).Change(Keep(7))));
+        Assert.Equal(
+            "activity.retention_longer",
+            OutcomeCode(one.RegisterEach(1).After(it => it.Change(Keep(7))).Change(Keep(90)))
+        );
     }
 
     [Fact]
     public void a_participant_is_erased_a_week_after_cancelling()
     {
-        var left = one.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var left = one.RegisterEach(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal((inAWeek, inAWeek), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
-        Assert.Equal("so", Word(left.ApplyDueChanges(inAWeek.AddTicks(-1))));
+        Assert.Equal("so", OutcomeCode(left.ApplyDueChanges(inAWeek.AddTicks(-1))));
 
         var due = left.ApplyDueChanges(inAWeek);
-        Assert.Equal(Those(1), RegistrantErasure.Of(due).RegistrantsToErase);
+        Assert.Equal(RegistrationIds(1), RegistrantErasure.Of(due).RegistrantsToErase);
         var after = left.After(due);
         Assert.Equal((RegistrationState.Cancelled, SeatCause.Erased), (after.Of(1).State, after.Of(1).Cause));
         Assert.Equal((Ends.AddDays(90), null), (after.NextAutomaticChangeAt, after.ErasureTimeOf(after.Of(1))));
@@ -46,7 +49,7 @@ public class ErasingParticipants
             null,
             null
         );
-        var left = one.Come([1, 2]).With(new SeatsChanged([earlier]));
+        var left = one.RegisterEach([1, 2]).With(new SeatsChanged([earlier]));
         Assert.Equal(
             (Ends.AddDays(90), Ends.AddDays(90)),
             (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1)))
@@ -56,7 +59,7 @@ public class ErasingParticipants
     [Fact]
     public void a_cancelled_participant_is_never_erased_later_than_the_other_participants()
     {
-        var left = one.Come(1)
+        var left = one.RegisterEach(1)
             .After(it => it.Change(Keep(0)))
             .After(it => it.CancelRegistration(Id(1), true, Starts.AddHours(-1)));
         Assert.Equal((Ends, Ends), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
@@ -65,28 +68,28 @@ public class ErasingParticipants
     [Fact]
     public void an_expired_offer_erases_the_participants_notes_but_not_yet_the_participant()
     {
-        var offered = one.Come([1, 2]).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var offered = one.RegisterEach([1, 2]).After(it => it.CancelRegistration(Id(1), true, Noon));
         var expired = RegistrantErasure.Of(offered.ApplyDueChanges(Noon.AddHours(SeatRules.Usual.OfferHours)));
-        Assert.Equal(Those(2), expired.RegistrationsWithNotesToErase);
+        Assert.Equal(RegistrationIds(2), expired.RegistrationsWithNotesToErase);
         Assert.Empty(expired.RegistrantsToErase);
     }
 
     [Fact]
     public void the_seat_of_an_erased_colleague_is_offered_to_the_waiting_list()
     {
-        var released = one.Come([1, 2]).After(it => it.ReleaseSeatsOfErased([Id(1)], Noon));
+        var released = one.RegisterEach([1, 2]).After(it => it.ReleaseSeatsOfErased([Id(1)], Noon));
         Assert.Equal(
             (RegistrationState.Cancelled, RegistrationState.Offered),
             (released.Of(1).State, released.Of(2).State)
         );
-        Assert.Equal("so", Word(released.ReleaseSeatsOfErased([Id(1)], Noon)));
-        Assert.Equal("so", Word(one.Come(1).ReleaseSeatsOfErased([Id(1)], Starts)));
+        Assert.Equal("so", OutcomeCode(released.ReleaseSeatsOfErased([Id(1)], Noon)));
+        Assert.Equal("so", OutcomeCode(one.RegisterEach(1).ReleaseSeatsOfErased([Id(1)], Starts)));
     }
 
     [Fact]
     public void the_erasure_time_of_a_cancelled_participant_survives_a_snapshot()
     {
-        var left = one.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var left = one.RegisterEach(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
             inAWeek,
             Shared.Journals.JournalJson.Read<Activity>(Shared.Journals.JournalJson.Write(left)).NextAutomaticChangeAt

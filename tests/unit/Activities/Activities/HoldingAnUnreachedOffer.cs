@@ -74,9 +74,9 @@ public class HoldingAnUnreachedOffer
             Then = ActivityStep.Open,
         };
         return Propose(course)
-            .Come(1)
-            .After(it => it.Register(Person(2), Id(2), Come(), [], Noon, isFromForm: isFromForm))
-            .Come(3)
+            .RegisterEach(1)
+            .After(it => it.Register(Person(2), Id(2), RegisterEach(), [], Noon, isFromForm: isFromForm))
+            .RegisterEach(3)
             .After(it => it.CancelRegistration(Id(1), isOwn: true, now));
     }
 

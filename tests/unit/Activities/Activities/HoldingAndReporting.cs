@@ -6,25 +6,31 @@ namespace NetworkBackend.Tests.Activities;
 
 public class HoldingAndReporting
 {
-    private static readonly Activity come = Opened.Come(1);
+    private static readonly Activity come = Opened.RegisterEach(1);
 
     [Fact]
     public void marking_as_held_needs_a_confirmed_started_activity_and_reporting_needs_a_held_one()
     {
-        Assert.Equal("activity.not_confirmed", Word(Proposed.MarkAsHeld(Editor(Sagatun), null, Ends)));
-        Assert.Equal("activity.not_begun", Word(Opened.MarkAsHeld(Editor(Sagatun), null, Starts.AddTicks(-1))));
-        Assert.Equal("yes", Word(Opened.MarkAsHeld(Editor(Sagatun), null, Starts)));
-        Assert.Equal("yes", Word(Confirmed.MarkAsHeld(Editor(Sagatun), null, Starts)));
-        Assert.Equal("activity.not_held", Word(Opened.MarkAsReported(Editor(Sagatun), null, Ends)));
-        Assert.Equal("activity.not_held", Word(Proposed.MarkAsReported(Editor(Sagatun), null, Ends)));
+        Assert.Equal("activity.not_confirmed", OutcomeCode(Proposed.MarkAsHeld(Editor(Sagatun), null, Ends)));
+        Assert.Equal("activity.not_begun", OutcomeCode(Opened.MarkAsHeld(Editor(Sagatun), null, Starts.AddTicks(-1))));
+        Assert.Equal("yes", OutcomeCode(Opened.MarkAsHeld(Editor(Sagatun), null, Starts)));
+        Assert.Equal("yes", OutcomeCode(Confirmed.MarkAsHeld(Editor(Sagatun), null, Starts)));
+        Assert.Equal("activity.not_held", OutcomeCode(Opened.MarkAsReported(Editor(Sagatun), null, Ends)));
+        Assert.Equal("activity.not_held", OutcomeCode(Proposed.MarkAsReported(Editor(Sagatun), null, Ends)));
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
     public void a_cancelled_or_postponed_activity_cannot_be_held_reported_or_attended(ActivityShape shape)
     {
-        Assert.Equal("activity.is_halted", Word(Opened.Halted(shape).MarkAsHeld(Editor(Sagatun), null, Ends)));
-        Assert.Equal("activity.not_held", Word(Opened.Halted(shape).MarkAsReported(Editor(Sagatun), null, Ends)));
-        Assert.Equal("activity.is_halted", Word(come.Halted(shape).RecordAttendance(Editor(Sagatun), Id(1), Ends)));
+        Assert.Equal("activity.is_halted", OutcomeCode(Opened.Halted(shape).MarkAsHeld(Editor(Sagatun), null, Ends)));
+        Assert.Equal(
+            "activity.not_held",
+            OutcomeCode(Opened.Halted(shape).MarkAsReported(Editor(Sagatun), null, Ends))
+        );
+        Assert.Equal(
+            "activity.is_halted",
+            OutcomeCode(come.Halted(shape).RecordAttendance(Editor(Sagatun), Id(1), Ends))
+        );
     }
 
     [Fact]
@@ -32,9 +38,9 @@ public class HoldingAndReporting
     {
         var reported = Opened.Held().After(it => it.MarkAsReported(Editor(Kbt), null, Ends));
         Assert.Equal(ActivityState.Reported, reported.State);
-        Assert.Equal("so", Word(Opened.Held().MarkAsHeld(Editor(Kbt), null, Ends)));
-        Assert.Equal("so", Word(reported.MarkAsHeld(Editor(Kbt), null, Ends)));
-        Assert.Equal("so", Word(reported.MarkAsReported(Editor(Kbt), null, Ends)));
+        Assert.Equal("so", OutcomeCode(Opened.Held().MarkAsHeld(Editor(Kbt), null, Ends)));
+        Assert.Equal("so", OutcomeCode(reported.MarkAsHeld(Editor(Kbt), null, Ends)));
+        Assert.Equal("so", OutcomeCode(reported.MarkAsReported(Editor(Kbt), null, Ends)));
     }
 
     [Fact]
@@ -42,9 +48,12 @@ public class HoldingAndReporting
     {
         var held = Opened.After(it => it.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, null)));
         Assert.Equal((ActivityState.Held, 70), (held.State, PoolViews.Of(held)[0].Attended));
-        Assert.Equal("so", Word(held.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, null))));
-        Assert.Equal("so", Word(held.MarkAsHeld(Editor(Sagatun), null, Ends)));
-        Assert.Equal("registration.no_such_mode", Word(held.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, 5))));
+        Assert.Equal("so", OutcomeCode(held.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, null))));
+        Assert.Equal("so", OutcomeCode(held.MarkAsHeld(Editor(Sagatun), null, Ends)));
+        Assert.Equal(
+            "registration.no_such_mode",
+            OutcomeCode(held.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, 5)))
+        );
         var corrected = held.After(it => it.MarkAsReported(Editor(Kbt), null, Ends))
             .After(it => it.MarkAsHeld(Editor(Sagatun), null, Ends, new(71, null)));
         Assert.Equal((ActivityState.Reported, 71), (corrected.State, PoolViews.Of(corrected)[0].Attended));
@@ -53,10 +62,10 @@ public class HoldingAndReporting
     [Fact]
     public void holding_and_reporting_need_an_organisers_editor_and_the_current_revision()
     {
-        Assert.Equal("activity.not_organiser", Word(Opened.MarkAsHeld(Editor(Bikuben), null, Ends)));
-        Assert.Equal("role.editor_required", Word(Opened.Held().MarkAsReported(Reader(Sagatun), null, Ends)));
-        Assert.Equal("precondition.failed", Word(Opened.MarkAsHeld(Editor(Sagatun), 1, Ends)));
-        Assert.Equal("precondition.failed", Word(Opened.Held().MarkAsReported(Editor(Sagatun), 1, Ends)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(Opened.MarkAsHeld(Editor(Bikuben), null, Ends)));
+        Assert.Equal("role.editor_required", OutcomeCode(Opened.Held().MarkAsReported(Reader(Sagatun), null, Ends)));
+        Assert.Equal("precondition.failed", OutcomeCode(Opened.MarkAsHeld(Editor(Sagatun), 1, Ends)));
+        Assert.Equal("precondition.failed", OutcomeCode(Opened.Held().MarkAsReported(Editor(Sagatun), 1, Ends)));
     }
 
     [Fact]
@@ -72,47 +81,50 @@ public class HoldingAndReporting
     {
         Assert.Equal(
             "activity.not_begun",
-            Word(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3).AddTicks(-1)))
+            OutcomeCode(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3).AddTicks(-1)))
         );
-        Assert.Equal("yes", Word(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3))));
-        var there = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
-        Assert.Equal(RegistrationState.Attended, there.Of(1).State);
-        Assert.Equal("so", Word(there.RecordAttendance(Editor(Kbt), Id(1), Starts)));
-        Assert.Equal("registration.has_begun", Word(there.CancelRegistration(Id(1), true, Starts)));
-        Assert.Equal("registration.is_over", Word(there.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Starts)));
+        Assert.Equal("yes", OutcomeCode(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3))));
+        var current = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
+        Assert.Equal(RegistrationState.Attended, current.Of(1).State);
+        Assert.Equal("so", OutcomeCode(current.RecordAttendance(Editor(Kbt), Id(1), Starts)));
+        Assert.Equal("registration.has_begun", OutcomeCode(current.CancelRegistration(Id(1), true, Starts)));
+        Assert.Equal(
+            "registration.is_over",
+            OutcomeCode(current.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Starts))
+        );
     }
 
     [Fact]
     public void a_check_in_can_be_undone_until_the_activity_is_reported()
     {
-        var there = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
-        var back = there.After(it => it.TakeBackAttendance(Editor(Kbt), Id(1)));
+        var current = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
+        var back = current.After(it => it.TakeBackAttendance(Editor(Kbt), Id(1)));
         Assert.Equal(RegistrationState.Registered, back.Of(1).State);
-        Assert.Equal("so", Word(back.TakeBackAttendance(Editor(Kbt), Id(1))));
-        var reported = there
+        Assert.Equal("so", OutcomeCode(back.TakeBackAttendance(Editor(Kbt), Id(1))));
+        var reported = current
             .After(it => it.MarkAsHeld(Editor(Kbt), null, Ends))
             .After(it => it.MarkAsReported(Editor(Kbt), null, Ends));
-        Assert.Equal("activity.is_over", Word(reported.TakeBackAttendance(Editor(Kbt), Id(1))));
+        Assert.Equal("activity.is_over", OutcomeCode(reported.TakeBackAttendance(Editor(Kbt), Id(1))));
     }
 
     [Fact]
     public void only_organisers_can_undo_a_check_in()
     {
-        var there = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
-        Assert.Equal("activity.not_organiser", Word(there.TakeBackAttendance(Editor(Bikuben), Id(1))));
+        var current = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
+        Assert.Equal("activity.not_organiser", OutcomeCode(current.TakeBackAttendance(Editor(Bikuben), Id(1))));
     }
 
     [Fact]
     public void a_person_on_the_waiting_list_can_be_checked_in_and_undoing_restores_their_place()
     {
         var full = OpenWith(new(new(1, []), null, null))
-            .Come([1, 2, 3])
+            .RegisterEach([1, 2, 3])
             .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Starts));
-        var there = full.After(it => it.RecordAttendance(Editor(Sagatun), Id(2), Starts));
-        Assert.Equal((RegistrationState.Attended, SeatCause.CameAnyway), (there.Of(2).State, there.Of(2).Cause));
-        Assert.Equal((2, 1), (there.Seats.Physical!.Attended, there.Seats.Physical.Waiting));
+        var current = full.After(it => it.RecordAttendance(Editor(Sagatun), Id(2), Starts));
+        Assert.Equal((RegistrationState.Attended, SeatCause.CameAnyway), (current.Of(2).State, current.Of(2).Cause));
+        Assert.Equal((2, 1), (current.Seats.Physical!.Attended, current.Seats.Physical.Waiting));
 
-        var back = there.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(2)));
+        var back = current.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(2)));
         Assert.Equal(full.Of(2), back.Of(2));
         Assert.Equal(1, back.Seats.Physical!.WaitlistPosition(back.Of(2).Order));
     }
@@ -121,7 +133,7 @@ public class HoldingAndReporting
     public void undoing_a_check_in_does_not_repeat_the_notification_of_a_seat()
     {
         var moved = OpenWith(new(new(1, []), null, null), rules: SeatRules.Usual with { OfferHours = 0 })
-            .Come([1, 2])
+            .RegisterEach([1, 2])
             .After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal((RegistrationState.Registered, SeatCause.Withdrawal), (moved.Of(2).State, moved.Of(2).Cause));
         var back = moved
@@ -134,13 +146,13 @@ public class HoldingAndReporting
     public void check_in_is_refused_for_a_cancelled_or_unknown_registration_and_for_non_organisers()
     {
         var full = OpenWith(new(new(1, []), null, null))
-            .Come([1, 2])
+            .RegisterEach([1, 2])
             .After(it => it.CancelRegistration(Id(2), true, Noon))
             .Held();
-        Assert.Equal("registration.no_seat", Word(full.RecordAttendance(Editor(Sagatun), Id(2), Ends)));
-        Assert.Equal("registration.not_found", Word(full.RecordAttendance(Editor(Sagatun), Id(3), Ends)));
-        Assert.Equal("activity.not_organiser", Word(full.RecordAttendance(Person(1), Id(1), Ends)));
-        Assert.Equal("yes", Word(full.RecordAttendance(Editor(Sagatun), Id(1), Ends)));
+        Assert.Equal("registration.no_seat", OutcomeCode(full.RecordAttendance(Editor(Sagatun), Id(2), Ends)));
+        Assert.Equal("registration.not_found", OutcomeCode(full.RecordAttendance(Editor(Sagatun), Id(3), Ends)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(full.RecordAttendance(Person(1), Id(1), Ends)));
+        Assert.Equal("yes", OutcomeCode(full.RecordAttendance(Editor(Sagatun), Id(1), Ends)));
     }
 
     [Fact]
@@ -149,10 +161,10 @@ public class HoldingAndReporting
         var due = Ends.AddDays(SeatRules.Usual.RetentionDays);
         var held = come.Held();
         Assert.Equal(due, held.NextAutomaticChangeAt);
-        Assert.Equal("so", Word(held.ApplyDueChanges(due.AddTicks(-1))));
+        Assert.Equal("so", OutcomeCode(held.ApplyDueChanges(due.AddTicks(-1))));
         var forgotten = held.After(held.ApplyDueChanges(due));
         Assert.Equal([new RegistrantsForgotten()], held.ApplyDueChanges(due).Events.AsEnumerable());
-        Assert.Equal("so", Word(forgotten.ApplyDueChanges(due.AddYears(1))));
+        Assert.Equal("so", OutcomeCode(forgotten.ApplyDueChanges(due.AddYears(1))));
         Assert.Null(forgotten.NextAutomaticChangeAt);
         Assert.Equal(1, forgotten.Seats.Physical!.Taken);
     }
@@ -164,7 +176,7 @@ public class HoldingAndReporting
     )
     {
         var halted = OpenWith(new(new(2, []), null, null))
-            .Come([1, 2, 3, 4])
+            .RegisterEach([1, 2, 3, 4])
             .After(it => it.CancelRegistration(Id(1), true, Noon))
             .Halted(shape);
         var due = halted.RegistrantsErasureDueAt!.Value;
@@ -175,7 +187,7 @@ public class HoldingAndReporting
                 (Id(3), RegistrationState.Cancelled, SeatCause.Erased),
                 (Id(4), RegistrationState.Cancelled, SeatCause.Erased),
             ],
-            decision.Seated().Select(it => (it.Registration, it.State, it.Cause))
+            decision.SeatChanges().Select(it => (it.Registration, it.State, it.Cause))
         );
         Assert.IsType<RegistrantsForgotten>(decision.Events[^1]);
         var after = halted.After(decision);
@@ -184,7 +196,7 @@ public class HoldingAndReporting
             (after.Seats.Physical!.Taken, after.Seats.Physical.Offered, after.Seats.Physical.Waiting)
         );
         Assert.Null(after.NextAutomaticChangeAt);
-        Assert.Empty(after.Reshaped(To(ActivityShape.Physical).At(due.AddDays(30)), due).Line());
+        Assert.Empty(after.Reshaped(To(ActivityShape.Physical).At(due.AddDays(30)), due).WaitingList());
     }
 
     /// <summary>Nobody said whether it was held, until somebody puts it off or moves it.</summary>
@@ -203,7 +215,7 @@ public class HoldingAndReporting
         var decision = forgotten.Reshape(shape == ActivityShape.Postponed ? change : change.At(due.AddDays(30)), due);
         Assert.Equal(
             (Id(1), RegistrationState.Cancelled, SeatCause.Erased),
-            decision.Seated().Select(it => (it.Registration, it.State, it.Cause)).Single()
+            decision.SeatChanges().Select(it => (it.Registration, it.State, it.Cause)).Single()
         );
     }
 
@@ -216,7 +228,7 @@ public class HoldingAndReporting
         var moved = forgotten.Reshaped(To(ActivityShape.Physical).At(starts), due);
         Assert.Null(moved.RegistrantsErasureDueAt);
         Assert.Equal(0, moved.Seats.Physical!.Taken);
-        var again = moved.After(it => it.Register(Person(2), Id(2), Come(), [], due));
+        var again = moved.After(it => it.Register(Person(2), Id(2), RegisterEach(), [], due));
         Assert.Equal(Ends.AddYears(1).AddDays(SeatRules.Usual.RetentionDays), again.RegistrantsErasureDueAt);
     }
 }

@@ -9,8 +9,8 @@ namespace NetworkBackend.Tests.Activities;
 public class KeepingHeldSeats
 {
     private static readonly Activity held = OpenWith(new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares))
-        .Come([1, 2, 3])
-        .Come(4, shareOf: Kbt);
+        .RegisterEach([1, 2, 3])
+        .RegisterEach(4, shareOf: Kbt);
 
     [Fact]
     public void rescheduling_moves_the_release_of_reserved_seats_by_the_same_amount()

@@ -12,7 +12,7 @@ public class KeepingTheList
     private static readonly DateTimeOffset nextDay = Ends.AddDays(1);
 
     private static Decision<ActivityEvent> Add(Activity activity, int number, DateTimeOffset now) =>
-        activity.Register(Editor(Sagatun), Id(number), Come() with { Person = Person(number).Person }, [], now);
+        activity.Register(Editor(Sagatun), Id(number), RegisterEach() with { Person = Person(number).Person }, [], now);
 
     private static Activity WithCallers(params int[] numbers) =>
         numbers.Aggregate(callFirst, (activity, number) => activity.After(Add(activity, number, Noon)));
@@ -22,14 +22,16 @@ public class KeepingTheList
     {
         var reported = callFirst.Held().After(it => it.MarkAsReported(Editor(Sagatun), null, Ends));
 
-        Assert.Equal("yes", Word(Add(callFirst, 1, Noon)));
-        Assert.All([callFirst, callFirst.Held(), reported], it => Assert.Equal("yes", Word(Add(it, 1, nextDay))));
+        Assert.Equal("yes", OutcomeCode(Add(callFirst, 1, Noon)));
+        Assert.All([callFirst, callFirst.Held(), reported], it =>
+            Assert.Equal("yes", OutcomeCode(Add(it, 1, nextDay)))
+        );
     }
 
     [Fact]
     public void nobody_is_added_to_a_draft_or_to_a_postponed_or_cancelled_activity() =>
         Assert.All([Proposed, callFirst.Halted(), callFirst.Halted(ActivityShape.Cancelled)], it =>
-            Assert.Equal("registration.not_open", Word(Add(it, 1, Noon)))
+            Assert.Equal("registration.not_open", OutcomeCode(Add(it, 1, Noon)))
         );
 
     [Fact]
@@ -37,8 +39,8 @@ public class KeepingTheList
     {
         var end = Ends.AddDays(SeatRules.Usual.RetentionDays);
 
-        Assert.Equal("yes", Word(Add(callFirst.Held(), 1, end.AddTicks(-1))));
-        Assert.Equal("registration.not_open", Word(Add(callFirst.Held(), 1, end)));
+        Assert.Equal("yes", OutcomeCode(Add(callFirst.Held(), 1, end.AddTicks(-1))));
+        Assert.Equal("registration.not_open", OutcomeCode(Add(callFirst.Held(), 1, end)));
     }
 
     [Fact]

@@ -20,12 +20,18 @@ public class LargeParties
         var activity = Begin(most);
         foreach (var leaves in Enumerable.Range(1, most))
         {
-            activity = activity.After(now => now.CancelRegistration(Id(leaves), true, Noon));
+            activity = activity.After(current => current.CancelRegistration(Id(leaves), true, Noon));
         }
 
-        Assert.Equal(most, activity.Seats.All.Values.Count(who => who.Order > 5 && who.BlocksSeatsForOthers));
-        var kept = activity.After(now => now.CancelRegistration(Id(most + 1), true, Noon));
-        Assert.Equal(most, kept.Seats.All.Values.Count(who => who.Order > 5 && who.BlocksSeatsForOthers));
+        Assert.Equal(
+            most,
+            activity.Seats.All.Values.Count(registration => registration.Order > 5 && registration.BlocksSeatsForOthers)
+        );
+        var kept = activity.After(current => current.CancelRegistration(Id(most + 1), true, Noon));
+        Assert.Equal(
+            most,
+            kept.Seats.All.Values.Count(registration => registration.Order > 5 && registration.BlocksSeatsForOthers)
+        );
         Assert.Equal(1, kept.Seats.Physical!.FreeSeatsFor(kept.Of(5)));
     }
 
@@ -35,7 +41,7 @@ public class LargeParties
         var kept = Begin(0)
             .After(it => it.CancelRegistration(Id(1), true, Noon))
             .After(it => it.CancelRegistration(Id(2), true, Noon));
-        var seated = kept.CancelRegistration(Id(3), true, Noon).Seated();
+        var seated = kept.CancelRegistration(Id(3), true, Noon).SeatChanges();
         Assert.Equal(
             [(Id(3), RegistrationState.Cancelled), (Id(5), RegistrationState.Registered)],
             seated.Select(it => (it.Registration, it.State))
@@ -46,21 +52,24 @@ public class LargeParties
     public void a_new_registration_cannot_take_seats_kept_for_a_large_party()
     {
         var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
-        Assert.Equal(RegistrationState.Waitlisted, kept.Come(20).Of(20).State);
+        Assert.Equal(RegistrationState.Waitlisted, kept.RegisterEach(20).Of(20).State);
     }
 
     [Fact]
     public void kept_seats_go_to_the_next_in_line_when_a_large_party_cancels()
     {
         var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
-        Assert.Equal(Those(5, 6), kept.CancelRegistration(Id(5), true, Noon).Seated().Select(it => it.Registration));
+        Assert.Equal(
+            RegistrationIds(5, 6),
+            kept.CancelRegistration(Id(5), true, Noon).SeatChanges().Select(it => it.Registration)
+        );
     }
 
     [Fact]
     public void a_party_larger_than_the_capacity_does_not_block_the_waiting_list()
     {
         var smaller = Begin(0).Reshaped(To(ActivityShape.Physical, 2));
-        Assert.Equal(Those(3, 4, 5), smaller.Line().Take(3));
+        Assert.Equal(RegistrationIds(3, 4, 5), smaller.WaitingList().Take(3));
         var left = smaller
             .After(it => it.CancelRegistration(Id(1), true, Noon))
             .After(it => it.CancelRegistration(Id(2), true, Noon))
@@ -73,12 +82,12 @@ public class LargeParties
     public void the_pass_count_restarts_for_the_next_large_party_in_line()
     {
         var activity = Begin(1)
-            .Come(20, party: 3)
-            .Come([21, 22])
-            .After(now => now.CancelRegistration(Id(1), true, Noon))
-            .After(now => now.CancelRegistration(Id(5), true, Noon));
+            .RegisterEach(20, party: 3)
+            .RegisterEach([21, 22])
+            .After(current => current.CancelRegistration(Id(1), true, Noon))
+            .After(current => current.CancelRegistration(Id(5), true, Noon));
         Assert.Equal(RegistrationState.Waitlisted, activity.Of(20).State);
-        activity = activity.After(now => now.CancelRegistration(Id(2), true, Noon));
+        activity = activity.After(current => current.CancelRegistration(Id(2), true, Noon));
         Assert.Equal(RegistrationState.Registered, activity.Of(7).State);
     }
 
@@ -90,17 +99,17 @@ public class LargeParties
         var eased = kept.Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 }));
         Assert.Equal(
             [(Id(6), RegistrationState.Registered, SeatCause.MoreSeats)],
-            eased.Seated().Select(it => (it.Registration, it.State, it.Cause))
+            eased.SeatChanges().Select(it => (it.Registration, it.State, it.Cause))
         );
         Assert.Equal(
             "so",
-            Word(kept.After(eased).Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 })))
+            OutcomeCode(kept.After(eased).Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 })))
         );
     }
 
     private static Activity Begin(int mostPasses) =>
         OpenWith(new(new(4, []), null, null), rules: SeatRules.Usual with { OfferHours = 0, MostPasses = mostPasses })
-            .Come([1, 2, 3, 4])
-            .Come(5, party: 3)
-            .Come([6, 7, 8, 9]);
+            .RegisterEach([1, 2, 3, 4])
+            .RegisterEach(5, party: 3)
+            .RegisterEach([6, 7, 8, 9]);
 }

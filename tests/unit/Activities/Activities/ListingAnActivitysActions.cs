@@ -57,7 +57,7 @@ public class ListingAnActivitysActions
     [Fact]
     public void nobody_is_checked_in_early_or_at_a_cancelled_activity()
     {
-        var activity = Opened.Come(1);
+        var activity = Opened.RegisterEach(1);
 
         Assert.Contains(RegistrationAction.CheckIn, ActionsOfFirstPerson(activity, Starts));
         Assert.DoesNotContain(RegistrationAction.CheckIn, ActionsOfFirstPerson(activity, Noon));
@@ -69,7 +69,7 @@ public class ListingAnActivitysActions
 
     [Fact]
     public void a_registration_cannot_be_cancelled_after_the_start() =>
-        Assert.DoesNotContain(RegistrationAction.Cancel, ActionsOfFirstPerson(Opened.Come(1), Starts));
+        Assert.DoesNotContain(RegistrationAction.Cancel, ActionsOfFirstPerson(Opened.RegisterEach(1), Starts));
 
     private static ActivityAction[] ActionsOf(Activity activity, DateTimeOffset now, Caller? by = null)
     {

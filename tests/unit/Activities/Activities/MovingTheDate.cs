@@ -21,7 +21,7 @@ public class MovingTheDate
         )
         .After(it => it.Confirm(Editor(Sagatun), null, Noon))
         .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
-        .Come([1, 2, 3]);
+        .RegisterEach([1, 2, 3]);
 
     [Fact]
     public void a_new_date_keeps_the_local_hours_of_the_activity_and_its_programme()
@@ -70,9 +70,9 @@ public class MovingTheDate
                 (Id(2), RegistrationState.Registered),
                 (Id(3), RegistrationState.Waitlisted),
             ],
-            decision.Seated().Select(it => (it.Registration, it.State))
+            decision.SeatChanges().Select(it => (it.Registration, it.State))
         );
-        Assert.All(decision.Seated(), it =>
+        Assert.All(decision.SeatChanges(), it =>
             Assert.Equal((Noon.AddDays(7), SeatCause.Reshaped), (it.ChooseUntil, it.Cause))
         );
     }
@@ -80,11 +80,11 @@ public class MovingTheDate
     [Fact]
     public void a_move_to_the_current_date_changes_nothing()
     {
-        Assert.Equal("so", Word(planned.Reshape(To(ActivityShape.Physical).At(Starts))));
-        Assert.Equal("so", Word(planned.Reshape(To(ActivityShape.Physical).At(Starts, Ends))));
+        Assert.Equal("so", OutcomeCode(planned.Reshape(To(ActivityShape.Physical).At(Starts))));
+        Assert.Equal("so", OutcomeCode(planned.Reshape(To(ActivityShape.Physical).At(Starts, Ends))));
         Assert.Equal(
             "so",
-            Word(
+            OutcomeCode(
                 planned
                     .Reshaped(To(ActivityShape.Physical).At(november))
                     .Reshape(To(ActivityShape.Physical).At(november))
@@ -118,7 +118,7 @@ public class MovingTheDate
     public void new_times_too_short_for_the_programme_are_refused() =>
         Assert.Equal(
             "activity.session_outside",
-            Word(planned.Reshape(To(ActivityShape.Physical).At(november, november.AddHours(5))))
+            OutcomeCode(planned.Reshape(To(ActivityShape.Physical).At(november, november.AddHours(5))))
         );
 
     [Fact]

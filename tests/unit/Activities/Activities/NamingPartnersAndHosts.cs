@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Activities;
 /// </summary>
 public class NamingPartnersAndHosts
 {
-    private static readonly VenueLookup houses = VenueLookup.None with
+    private static readonly VenueLookup venues = VenueLookup.None with
     {
         FindCentre = it =>
             new WatchedFacts(it, Times: null, "Hamar", "Innlandet", $"{it}gata 1, 2317 Hamar").AsCentreWithHours(),
@@ -19,7 +19,7 @@ public class NamingPartnersAndHosts
         Editor(Sagatun),
         ClosedCentreIds: [],
         NetworksCallerMayName: [],
-        houses
+        venues
     );
 
     [Fact]
@@ -30,7 +30,7 @@ public class NamingPartnersAndHosts
         var published = Checked(draft, draft.Confirm(Editor(Sagatun), null, Noon));
 
         Assert.Empty(draft.Mentions.Unanswered);
-        Assert.Equal("activity.not_found", Word(Say(draft, Bikuben, agrees: false)));
+        Assert.Equal("activity.not_found", OutcomeCode(Say(draft, Bikuben, agrees: false)));
         Assert.Equal(Bikuben, Assert.Single(published.Mentions.Unanswered));
     }
 
@@ -40,7 +40,7 @@ public class NamingPartnersAndHosts
         var earlier = Opened.After(Opened.Change(ActivityChange.None with { Profile = In(Bikuben) }));
 
         Assert.Empty(Edit(earlier, In(Bikuben) with { Title = "Ny" }).Mentions.Unanswered);
-        Assert.Equal("yes", Word(Say(earlier, Bikuben, agrees: false)));
+        Assert.Equal("yes", OutcomeCode(Say(earlier, Bikuben, agrees: false)));
     }
 
     [Theory]
@@ -52,14 +52,15 @@ public class NamingPartnersAndHosts
     )
     {
         OrganisationId host = new(name);
-        var open = Edit(Opened, hasOnlyAddress ? Profile with { Place = $"{name}gata 1, Hamar" } : In(host)).Come(1);
+        var open = Edit(Opened, hasOnlyAddress ? Profile with { Place = $"{name}gata 1, Hamar" } : In(host))
+            .RegisterEach(1);
 
         var declined = Checked(open, Say(open, host, agrees: false));
         var lent = declined.After(declined.AnswerAsPartnerOrHost(Editor(host), host, agrees: true, Noon));
 
         Assert.Equal(OccurrenceCause.HostDeclined, Cause(declined));
         Assert.Equal(ScheduleAspects.State, declined.Of(1).Changed!.Aspects);
-        Assert.Equal("so", Word(Say(declined, host, agrees: false)));
+        Assert.Equal("so", OutcomeCode(Say(declined, host, agrees: false)));
         Assert.Null(Cause(Edit(declined, In(Sagatun))));
         Assert.Null(Cause(declined.Reshaped(To(ActivityShape.Digital))));
         Assert.Equal(OccurrenceCause.HostDeclined, Cause(Edit(Edit(declined, In(Sagatun)), In(host))));
@@ -79,27 +80,30 @@ public class NamingPartnersAndHosts
         var left = named.After(Say(named, Bikuben, agrees: false));
 
         Assert.Empty(left.Facts!.Profile.Partners);
-        Assert.Equal("activity.partner_declined", Word(left.Change(naming)));
-        Assert.Equal("yes", Word(left.After(Say(left, Bikuben, agrees: true)).Change(naming)));
+        Assert.Equal("activity.partner_declined", OutcomeCode(left.Change(naming)));
+        Assert.Equal("yes", OutcomeCode(left.After(Say(left, Bikuben, agrees: true)).Change(naming)));
         Assert.Equal(
             "organiser.not_your_centre",
-            Word(left.AnswerInAllRoles(Editor(Sagatun), Bikuben, agrees: true, houses, Noon))
+            OutcomeCode(left.AnswerInAllRoles(Editor(Sagatun), Bikuben, agrees: true, venues, Noon))
         );
     }
 
     [Fact]
     public void a_commissioner_that_declines_is_hidden_and_keeps_its_restrictions()
     {
-        var named = Edit(Opened, Profile with { Partners = [new(Bikuben, PartnerRole.Commissioner)] }).Come(1);
+        var named = Edit(Opened, Profile with { Partners = [new(Bikuben, PartnerRole.Commissioner)] }).RegisterEach(1);
 
         var left = named.After(Say(named, Bikuben, agrees: false));
 
         Assert.Empty(View(left).ShownPartners());
         Assert.Equal(
             "activity.commissioner_organises",
-            Word(left.Change(ActivityChange.None with { Organisers = [Bikuben] }))
+            OutcomeCode(left.Change(ActivityChange.None with { Organisers = [Bikuben] }))
         );
-        Assert.Equal("activity.commissioner_stays", Word(left.Change(ActivityChange.None with { Profile = Profile })));
+        Assert.Equal(
+            "activity.commissioner_stays",
+            OutcomeCode(left.Change(ActivityChange.None with { Profile = Profile }))
+        );
     }
 
     [Fact]
@@ -229,7 +233,7 @@ public class NamingPartnersAndHosts
         };
 
     private static Decision<ActivityEvent> Say(Activity activity, OrganisationId who, bool agrees) =>
-        activity.AnswerInAllRoles(Editor(who), who, agrees, houses, Noon);
+        activity.AnswerInAllRoles(Editor(who), who, agrees, venues, Noon);
 
     private static Activity Edit(Activity activity, ActivityProfile? profile) =>
         Checked(activity, activity.Change(ActivityChange.None with { Profile = profile }));
@@ -241,5 +245,5 @@ public class NamingPartnersAndHosts
         ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Caller.Public);
 
     private static OccurrenceCause? Cause(Activity activity) =>
-        ActivityOccurrences.Of(houses.ResolvePlace(View(activity)), Noon).Single().Cause;
+        ActivityOccurrences.Of(venues.ResolvePlace(View(activity)), Noon).Single().Cause;
 }

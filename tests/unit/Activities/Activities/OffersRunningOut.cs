@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Activities;
 public class OffersRunningOut
 {
     private static readonly Activity offered = OpenWith(new(new(1, []), null, null))
-        .Come([1, 2, 3])
+        .RegisterEach([1, 2, 3])
         .After(it => it.CancelRegistration(Id(1), true, Noon));
     private static readonly DateTimeOffset end = Noon.AddHours(48);
 
@@ -22,24 +22,24 @@ public class OffersRunningOut
     {
         var accepted = offered.After(it => it.AcceptSeatOffer(Id(2), end.AddTicks(-1)));
         Assert.Equal((RegistrationState.Registered, null), (accepted.Of(2).State, accepted.Of(2).OfferUntil));
-        Assert.Equal("so", Word(accepted.AcceptSeatOffer(Id(2), end)));
-        Assert.Equal("so", Word(accepted.ApplyDueChanges(end)));
+        Assert.Equal("so", OutcomeCode(accepted.AcceptSeatOffer(Id(2), end)));
+        Assert.Equal("so", OutcomeCode(accepted.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void accepting_after_the_deadline_is_refused_even_before_the_expiry_is_processed()
     {
-        Assert.Equal("registration.offer_expired", Word(offered.AcceptSeatOffer(Id(2), end)));
+        Assert.Equal("registration.offer_expired", OutcomeCode(offered.AcceptSeatOffer(Id(2), end)));
         Assert.Equal(
             "registration.offer_expired",
-            Word(offered.After(it => it.ApplyDueChanges(end)).AcceptSeatOffer(Id(2), end))
+            OutcomeCode(offered.After(it => it.ApplyDueChanges(end)).AcceptSeatOffer(Id(2), end))
         );
     }
 
     [Fact]
     public void an_expired_offer_passes_to_the_next_person_with_a_new_deadline()
     {
-        Assert.Equal("so", Word(offered.ApplyDueChanges(end.AddTicks(-1))));
+        Assert.Equal("so", OutcomeCode(offered.ApplyDueChanges(end.AddTicks(-1))));
         Assert.Equal(
             [
                 new(
@@ -60,7 +60,7 @@ public class OffersRunningOut
                     null
                 ),
             ],
-            offered.ApplyDueChanges(end).Seated()
+            offered.ApplyDueChanges(end).SeatChanges()
         );
     }
 
@@ -68,8 +68,8 @@ public class OffersRunningOut
     public void only_an_unsent_offer_is_renewed_and_not_after_the_start()
     {
         Assert.Equal(end.AddHours(48), offered.After(it => it.RestartUnsentOffers([Id(2)], end)).Of(2).OfferUntil);
-        Assert.Equal("so", Word(offered.RestartUnsentOffers([Id(3)], end)));
-        Assert.Equal("so", Word(offered.RestartUnsentOffers([Id(2)], Starts)));
+        Assert.Equal("so", OutcomeCode(offered.RestartUnsentOffers([Id(3)], end)));
+        Assert.Equal("so", OutcomeCode(offered.RestartUnsentOffers([Id(2)], Starts)));
     }
 
     [Fact]
@@ -89,8 +89,8 @@ public class OffersRunningOut
         var extended = offered.After(it => it.ExtendSeatOffer(mailed, Noon));
 
         Assert.Equal(mailed.Until, extended.NextAutomaticChangeAt);
-        Assert.Equal("so", Word(extended.ExtendSeatOffer(mailed, Noon)));
-        Assert.Equal("so", Word(extended.ExtendSeatOffer(mailed with { Until = end }, Noon)));
+        Assert.Equal("so", OutcomeCode(extended.ExtendSeatOffer(mailed, Noon)));
+        Assert.Equal("so", OutcomeCode(extended.ExtendSeatOffer(mailed with { Until = end }, Noon)));
     }
 
     [Fact]
@@ -104,22 +104,24 @@ public class OffersRunningOut
             offered.Reshaped(To(ActivityShape.Physical).At(Noon.AddHours(10))),
         ];
 
-        Assert.All(changed, it => Assert.Equal("so", Word(it.ExtendSeatOffer(new(Id(2), end.AddHours(5)), Noon))));
+        Assert.All(changed, it =>
+            Assert.Equal("so", OutcomeCode(it.ExtendSeatOffer(new(Id(2), end.AddHours(5)), Noon)))
+        );
     }
 
     [Fact]
     public void an_offer_expires_only_once_and_cancelling_afterwards_changes_nothing()
     {
         var over = offered.After(it => it.ApplyDueChanges(end));
-        Assert.Equal("so", Word(over.ApplyDueChanges(end)));
-        Assert.Equal("so", Word(over.CancelRegistration(Id(2), true, end)));
+        Assert.Equal("so", OutcomeCode(over.ApplyDueChanges(end)));
+        Assert.Equal("so", OutcomeCode(over.CancelRegistration(Id(2), true, end)));
     }
 
     [Fact]
     public void a_waiting_or_cancelled_registration_has_no_offer_to_accept()
     {
-        Assert.Equal("registration.nothing_offered", Word(offered.AcceptSeatOffer(Id(3), Noon)));
-        Assert.Equal("registration.nothing_offered", Word(offered.AcceptSeatOffer(Id(1), Noon)));
+        Assert.Equal("registration.nothing_offered", OutcomeCode(offered.AcceptSeatOffer(Id(3), Noon)));
+        Assert.Equal("registration.nothing_offered", OutcomeCode(offered.AcceptSeatOffer(Id(1), Noon)));
     }
 
     [Fact]
@@ -127,7 +129,7 @@ public class OffersRunningOut
     {
         var late = Starts.AddHours(-1);
         var withOffer = OpenWith(new(new(1, []), null, null))
-            .Come([1, 2, 3])
+            .RegisterEach([1, 2, 3])
             .After(activity => activity.CancelRegistration(Id(1), true, late));
         Assert.Equal(Starts, withOffer.Of(2).OfferUntil);
         var over = withOffer.After(activity => activity.ApplyDueChanges(Starts));
@@ -146,21 +148,21 @@ public class OffersRunningOut
     public void postponing_or_cancelling_returns_open_offers_to_the_waiting_list(ActivityShape shape)
     {
         var halted = offered.Halted(shape);
-        Assert.Equal(Those(2, 3), halted.Line());
-        Assert.Equal("registration.nothing_offered", Word(halted.AcceptSeatOffer(Id(2), Noon)));
-        Assert.Equal("so", Word(halted.ApplyDueChanges(end)));
+        Assert.Equal(RegistrationIds(2, 3), halted.WaitingList());
+        Assert.Equal("registration.nothing_offered", OutcomeCode(halted.AcceptSeatOffer(Id(2), Noon)));
+        Assert.Equal("so", OutcomeCode(halted.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void offers_that_are_overdue_together_expire_in_the_order_they_were_made()
     {
         var activity = OpenWith(new(new(2, []), null, null))
-            .Come([1, 2, 3, 4, 5, 6])
+            .RegisterEach([1, 2, 3, 4, 5, 6])
             .After(it => it.CancelRegistration(Id(2), true, Noon))
             .After(it => it.CancelRegistration(Id(1), true, Noon.AddHours(1)));
         Assert.Equal(
-            Those(3, 4, 5, 6),
-            activity.ApplyDueChanges(end.AddHours(1)).Seated().Select(change => change.Registration)
+            RegistrationIds(3, 4, 5, 6),
+            activity.ApplyDueChanges(end.AddHours(1)).SeatChanges().Select(change => change.Registration)
         );
     }
 }

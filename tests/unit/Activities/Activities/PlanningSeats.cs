@@ -108,11 +108,11 @@ public class PlanningSeats
     {
         SeatRules rules = new(party, offer, passes, choice, retention);
         Assert.Equal(outcome, Decide(Conference with { Rules = rules }));
-        Assert.Equal(outcome, Word(Opened.Change(new(null, null, null, null, null, rules))));
+        Assert.Equal(outcome, OutcomeCode(Opened.Change(new(null, null, null, null, null, rules))));
     }
 
     private static int Number(string text) => int.Parse(text, System.Globalization.CultureInfo.InvariantCulture);
 
     private static string Decide(NewActivity activity) =>
-        Word(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Empty, Noon));
+        OutcomeCode(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Empty, Noon));
 }

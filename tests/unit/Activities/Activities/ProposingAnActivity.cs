@@ -12,13 +12,13 @@ public class ProposingAnActivity
     {
         Assert.Equal(
             "activity.not_owner",
-            Word(Activity.None.Propose(Editor(Kbt), Conference, ActivityContext.Empty, Noon))
+            OutcomeCode(Activity.None.Propose(Editor(Kbt), Conference, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "role.editor_required",
-            Word(Activity.None.Propose(Reader(Sagatun), Conference, ActivityContext.Empty, Noon))
+            OutcomeCode(Activity.None.Propose(Reader(Sagatun), Conference, ActivityContext.Empty, Noon))
         );
-        Assert.Equal("yes", Word(Activity.None.Propose(Caller.System, Conference, ActivityContext.Empty, Noon)));
+        Assert.Equal("yes", OutcomeCode(Activity.None.Propose(Caller.System, Conference, ActivityContext.Empty, Noon)));
         Assert.Equal("yes", Decide(Conference));
     }
 
@@ -27,11 +27,13 @@ public class ProposingAnActivity
     {
         Assert.Equal(
             "activity.exists",
-            Word(Proposed.Propose(Editor(Sagatun), Conference, ActivityContext.Empty, Noon))
+            OutcomeCode(Proposed.Propose(Editor(Sagatun), Conference, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_found",
-            Word(Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Empty, Noon))
+            OutcomeCode(
+                Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Empty, Noon)
+            )
         );
     }
 
@@ -246,5 +248,7 @@ public class ProposingAnActivity
         new(MomentOf(starts)!, MomentOf(ends)!, "Åpning", null, "Salen", [new("Leder", Kbt)]);
 
     private static string Decide(NewActivity activity, ActivityContext? surroundings = null) =>
-        Word(Activity.None.Propose(Editor(activity.Owner), activity, surroundings ?? ActivityContext.Empty, Noon));
+        OutcomeCode(
+            Activity.None.Propose(Editor(activity.Owner), activity, surroundings ?? ActivityContext.Empty, Noon)
+        );
 }

@@ -160,14 +160,14 @@ public class RandomSeats
             var decision = _it.Register(
                 Person(_number, share),
                 id,
-                Come(mode, party, share),
+                RegisterEach(mode, party, share),
                 [],
                 _now,
                 isFromForm: _fromForms.Contains(id)
             );
             if (decision.Refusal is null)
             {
-                _model.Come(id, mode, party, share);
+                _model.Register(id, mode, party, share);
                 _it = _it.After(decision);
             }
 
@@ -177,17 +177,17 @@ public class RandomSeats
         }
 
         private string Cancel() =>
-            Somebody() is not { } who ? "nobody" : Take("cancel", _it.CancelRegistration(who.Id, true, _now), () =>
+            Somebody() is not { } guest ? "nobody" : Take("cancel", _it.CancelRegistration(guest.Id, true, _now), () =>
                 {
-                    _model.Go(who);
+                    _model.Go(guest);
                     _model.FillFreeSeats(Gives);
                 });
 
         /// <summary>What it would come to after the beginning: nothing.</summary>
         private string Late() =>
-            Somebody() is not { } who
+            Somebody() is not { } guest
                 ? "nobody"
-                : Take("late", _it.CancelRegistration(who.Id, true, _it.Times.Starts!.Value), () =>
+                : Take("late", _it.CancelRegistration(guest.Id, true, _it.Times.Starts!.Value), () =>
                     throw new InvalidOperationException("taken back after it began")
                 );
 
@@ -223,18 +223,18 @@ public class RandomSeats
         }
 
         private string Accept() =>
-            Somebody(RegistrationState.Offered) is not { } who
+            Somebody(RegistrationState.Offered) is not { } guest
                 ? "nobody"
-                : Take("accept", _it.AcceptSeatOffer(who.Id, _now, _unreached.Contains(who.Id)), () =>
-                    who.State = RegistrationState.Registered
+                : Take("accept", _it.AcceptSeatOffer(guest.Id, _now, _unreached.Contains(guest.Id)), () =>
+                    guest.State = RegistrationState.Registered
                 );
 
         private string Choose() =>
-            Somebody() is not { } who || Mode() is var mode && who.Mode == mode
+            Somebody() is not { } guest || Mode() is var mode && guest.Mode == mode
                 ? "nobody"
-                : Take("choose", _it.ChooseAttendanceMode(who.Id, mode, _now), () =>
+                : Take("choose", _it.ChooseAttendanceMode(guest.Id, mode, _now), () =>
                 {
-                    _model.GoOver(who, mode);
+                    _model.GoOver(guest, mode);
                     _model.FillFreeSeats(Gives);
                 });
 
@@ -326,7 +326,7 @@ public class RandomSeats
                 _random.Next(2) == 0 ? Unanswered.Keep : Unanswered.Release,
                 "Nytt"
             );
-            return Take("reshape", _it.ChangeFormatOrSchedule(Editor(Sagatun), null, change, "hash", _now), () =>
+            return Take("reshape", _it.Reshape(Editor(Sagatun), null, change, "hash", _now), () =>
             {
                 Plan();
                 _model.Rehouse(Gives);

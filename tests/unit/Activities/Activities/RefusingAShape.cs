@@ -14,7 +14,7 @@ public class RefusingAShape
         var move = To(ActivityShape.Physical);
 
         Assert.All([move with { Starts = time }, move with { Ends = time }, move with { Days = [oneDay] }], it =>
-            Assert.Equal("shape.year", Word(Confirmed.Reshape(it)))
+            Assert.Equal("shape.year", OutcomeCode(Confirmed.Reshape(it)))
         );
     }
 
@@ -23,21 +23,19 @@ public class RefusingAShape
     {
         Assert.Equal(
             "activity.not_organiser",
-            Word(Opened.ChangeFormatOrSchedule(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon))
+            OutcomeCode(Opened.Reshape(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "role.editor_required",
-            Word(Opened.ChangeFormatOrSchedule(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon))
+            OutcomeCode(Opened.Reshape(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "precondition.failed",
-            Word(
-                Opened.ChangeFormatOrSchedule(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon)
-            )
+            OutcomeCode(Opened.Reshape(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "yes",
-            Word(Opened.ChangeFormatOrSchedule(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon))
+            OutcomeCode(Opened.Reshape(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon))
         );
     }
 
@@ -49,16 +47,19 @@ public class RefusingAShape
     ]
     public void a_held_or_reported_activity_cannot_change_format_or_be_cancelled(ActivityShape shape)
     {
-        Assert.Equal("activity.is_over", Word(Opened.Held().Reshape(To(shape))));
+        Assert.Equal("activity.is_over", OutcomeCode(Opened.Held().Reshape(To(shape))));
         Assert.Equal(
             "activity.is_over",
-            Word(Opened.Held().After(it => it.MarkAsReported(Editor(Sagatun), null, Ends)).Reshape(To(shape)))
+            OutcomeCode(Opened.Held().After(it => it.MarkAsReported(Editor(Sagatun), null, Ends)).Reshape(To(shape)))
         );
     }
 
     [Theory, InlineData(""), InlineData(" \n")]
     public void a_format_change_without_a_reason_is_refused(string reason) =>
-        Assert.Equal("activity.no_reason", Word(Opened.Reshape(To(ActivityShape.Digital) with { Reason = reason })));
+        Assert.Equal(
+            "activity.no_reason",
+            OutcomeCode(Opened.Reshape(To(ActivityShape.Digital) with { Reason = reason }))
+        );
 
     [Theory]
     [InlineData(ActivityShape.Digital, 3, null, "shape.seats_of_nothing")]
@@ -73,15 +74,15 @@ public class RefusingAShape
         int? physical,
         int? digital,
         string outcome
-    ) => Assert.Equal(outcome, Word(Opened.Reshape(To(to, physical, digital))));
+    ) => Assert.Equal(outcome, OutcomeCode(Opened.Reshape(To(to, physical, digital))));
 
     [Fact]
     public void changing_a_digital_activity_to_physical_or_hybrid_needs_physical_seats()
     {
         var digital = OpenWith(new(null, PoolPlan.Unlimited, null), ActivityFormat.Digital);
-        Assert.Equal("shape.no_seats", Word(digital.Reshape(To(ActivityShape.Hybrid))));
-        Assert.Equal("shape.no_seats", Word(digital.Reshape(To(ActivityShape.Physical))));
-        Assert.Equal("yes", Word(digital.Reshape(To(ActivityShape.Physical, 3))));
+        Assert.Equal("shape.no_seats", OutcomeCode(digital.Reshape(To(ActivityShape.Hybrid))));
+        Assert.Equal("shape.no_seats", OutcomeCode(digital.Reshape(To(ActivityShape.Physical))));
+        Assert.Equal("yes", OutcomeCode(digital.Reshape(To(ActivityShape.Physical, 3))));
     }
 
     [Fact]
@@ -89,21 +90,21 @@ public class RefusingAShape
     {
         Assert.Equal(
             "seats.shares",
-            Word(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Bikuben, 1)]) }))
+            OutcomeCode(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Bikuben, 1)]) }))
         );
         Assert.Equal(
             "seats.shares_until",
-            Word(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Kbt, 1)]) }))
+            OutcomeCode(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Kbt, 1)]) }))
         );
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
     public void postponing_or_cancelling_with_a_new_date_is_refused(ActivityShape shape)
     {
-        Assert.Equal("shape.date_of_nothing", Word(Opened.Reshape(To(shape).At(Starts.AddDays(1)))));
+        Assert.Equal("shape.date_of_nothing", OutcomeCode(Opened.Reshape(To(shape).At(Starts.AddDays(1)))));
         Assert.Equal(
             "shape.date_of_nothing",
-            Word(Opened.Reshape(To(shape) with { Ends = new(Ends.AddDays(1), null) }))
+            OutcomeCode(Opened.Reshape(To(shape) with { Ends = new(Ends.AddDays(1), null) }))
         );
     }
 
@@ -111,18 +112,29 @@ public class RefusingAShape
     public void a_past_reversed_or_ambiguous_new_time_is_refused()
     {
         var moved = To(ActivityShape.Physical);
-        Assert.Equal("shape.needs_date", Word(Opened.Reshape(moved.At(Noon))));
-        Assert.Equal("activity.ends_before", Word(Opened.Reshape(moved with { Ends = new(Ends.AddDays(-1), null) })));
-        Assert.Equal("activity.ends_before", Word(Opened.Reshape(moved.At(Starts, Starts))));
-        Assert.Equal("time.skipped_hour", Word(Opened.Reshape(moved with { Starts = Local("2027-03-28T02:30") })));
-        Assert.Equal("time.doubled_hour", Word(Opened.Reshape(moved with { Starts = Local("2026-10-25T02:30") })));
+        Assert.Equal("shape.needs_date", OutcomeCode(Opened.Reshape(moved.At(Noon))));
+        Assert.Equal(
+            "activity.ends_before",
+            OutcomeCode(Opened.Reshape(moved with { Ends = new(Ends.AddDays(-1), null) }))
+        );
+        Assert.Equal("activity.ends_before", OutcomeCode(Opened.Reshape(moved.At(Starts, Starts))));
+        Assert.Equal(
+            "time.skipped_hour",
+            OutcomeCode(Opened.Reshape(moved with { Starts = Local("2027-03-28T02:30") }))
+        );
         Assert.Equal(
             "time.doubled_hour",
-            Word(Opened.Reshape(moved with { Starts = Local("2026-10-24T09:00"), Ends = Local("2026-10-25T02:30") }))
+            OutcomeCode(Opened.Reshape(moved with { Starts = Local("2026-10-25T02:30") }))
+        );
+        Assert.Equal(
+            "time.doubled_hour",
+            OutcomeCode(
+                Opened.Reshape(moved with { Starts = Local("2026-10-24T09:00"), Ends = Local("2026-10-25T02:30") })
+            )
         );
         Assert.Equal(
             "activity.no_time",
-            Word(Propose(Conference with { Time = new(null, null, "2026-09") }).Reshape(moved.At(Starts)))
+            OutcomeCode(Propose(Conference with { Time = new(null, null, "2026-09") }).Reshape(moved.At(Starts)))
         );
     }
 
@@ -130,8 +142,11 @@ public class RefusingAShape
     [Fact]
     public void resuming_a_postponed_activity_after_its_start_needs_a_new_date()
     {
-        Assert.Equal("shape.needs_date", Word(Opened.Halted().Reshape(To(ActivityShape.Physical), Starts)));
-        Assert.Equal("yes", Word(Opened.Halted().Reshape(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts)));
+        Assert.Equal("shape.needs_date", OutcomeCode(Opened.Halted().Reshape(To(ActivityShape.Physical), Starts)));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(Opened.Halted().Reshape(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts))
+        );
     }
 
     private static Moment Local(string text) =>

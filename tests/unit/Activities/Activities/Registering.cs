@@ -10,7 +10,7 @@ public class Registering
     [Fact]
     public void seats_and_then_waiting_list_places_are_given_in_order_of_arrival()
     {
-        var come = two.Come([1, 2, 3, 4]);
+        var come = two.RegisterEach([1, 2, 3, 4]);
         Assert.Equal(
             [
                 RegistrationState.Registered,
@@ -27,17 +27,20 @@ public class Registering
     [Fact]
     public void a_registration_without_a_person_is_refused()
     {
-        Assert.Equal("registration.person_required", Word(two.Register(Editor(Sagatun), Id(1), Come(), [], Noon)));
-        Assert.Equal("yes", Word(two.Register(Person(1), Id(1), Come(), [], Noon)));
+        Assert.Equal(
+            "registration.person_required",
+            OutcomeCode(two.Register(Editor(Sagatun), Id(1), RegisterEach(), [], Noon))
+        );
+        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(), [], Noon)));
     }
 
     [Fact]
     public void only_organisers_can_register_another_person()
     {
-        var other = Come() with { Person = Person(7).Person };
-        Assert.Equal("registration.for_others", Word(two.Register(Person(1), Id(1), other, [], Noon)));
-        Assert.Equal("registration.for_others", Word(two.Register(Editor(Varres), Id(1), other, [], Noon)));
-        Assert.Equal("yes", Word(two.Register(Editor(Kbt), Id(1), other, [], Noon)));
+        var other = RegisterEach() with { Person = Person(7).Person };
+        Assert.Equal("registration.for_others", OutcomeCode(two.Register(Person(1), Id(1), other, [], Noon)));
+        Assert.Equal("registration.for_others", OutcomeCode(two.Register(Editor(Varres), Id(1), other, [], Noon)));
+        Assert.Equal("yes", OutcomeCode(two.Register(Editor(Kbt), Id(1), other, [], Noon)));
     }
 
     [Theory]
@@ -48,20 +51,23 @@ public class Registering
         var profile = Profile with { Partners = [new(Bikuben, PartnerRole.CoOrganiser)] };
         var shared = two with { Facts = two.Facts! with { Profile = profile } };
         RegistrantDetails details = new("Kari Nordmann", "kari@example.org", Phone: null, Note: null, ExternalId: null);
-        var other = Come() with { Person = Person(7).Person, Details = hasDetails ? details : null };
-        Assert.Equal(outcome, Word(shared.Register(Editor(Bikuben), Id(1), other, [], Noon)));
+        var other = RegisterEach() with { Person = Person(7).Person, Details = hasDetails ? details : null };
+        Assert.Equal(outcome, OutcomeCode(shared.Register(Editor(Bikuben), Id(1), other, [], Noon)));
     }
 
     [Fact]
     public void a_person_can_register_again_only_after_cancelling()
     {
-        var come = two.Come(1);
-        Assert.Equal("registration.exists", Word(come.Register(Person(1), Id(2), Come(), [Id(1)], Noon)));
+        var come = two.RegisterEach(1);
+        Assert.Equal(
+            "registration.exists",
+            OutcomeCode(come.Register(Person(1), Id(2), RegisterEach(), [Id(1)], Noon))
+        );
         Assert.Equal(
             "yes",
-            Word(
+            OutcomeCode(
                 come.After(it => it.CancelRegistration(Id(1), true, Noon))
-                    .Register(Person(1), Id(2), Come(), [Id(1)], Noon)
+                    .Register(Person(1), Id(2), RegisterEach(), [Id(1)], Noon)
             )
         );
     }
@@ -84,21 +90,21 @@ public class Registering
             "postponed" => Opened.Halted(),
             _ => Opened.Halted(ActivityShape.Cancelled),
         };
-        Assert.Equal(outcome, Word(activity.Register(Person(1, Kbt), Id(1), Come(), [], Noon)));
+        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1, Kbt), Id(1), RegisterEach(), [], Noon)));
     }
 
     [Fact]
     public void registration_closes_when_the_activity_starts()
     {
-        Assert.Equal("yes", Word(two.Register(Person(1), Id(1), Come(), [], Starts.AddTicks(-1))));
-        Assert.Equal("registration.not_open", Word(two.Register(Person(1), Id(1), Come(), [], Starts)));
+        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(), [], Starts.AddTicks(-1))));
+        Assert.Equal("registration.not_open", OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(), [], Starts)));
     }
 
     [Fact]
     public void a_digital_registration_for_a_physical_activity_is_refused() =>
         Assert.Equal(
             "registration.no_such_mode",
-            Word(two.Register(Person(1), Id(1), Come(AttendanceMode.Digital), [], Noon))
+            OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(AttendanceMode.Digital), [], Noon))
         );
 
     [Theory]
@@ -120,14 +126,14 @@ public class Registering
                 LargestParty = largest,
             }
         );
-        Assert.Equal(outcome, Word(activity.Register(Person(1), Id(1), Come(party: party), [], Noon)));
+        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1), Id(1), RegisterEach(party: party), [], Noon)));
     }
 
     [Fact]
     public void an_activity_with_unlimited_seats_never_becomes_full()
     {
         var come = OpenWith(new(null, PoolPlan.Unlimited, null), ActivityFormat.Digital)
-            .Come(Enumerable.Range(1, 300), AttendanceMode.Digital);
+            .RegisterEach(Enumerable.Range(1, 300), AttendanceMode.Digital);
         Assert.Equal((300, ActivityState.Open), (come.Seats.Digital!.Taken, come.State));
     }
 
@@ -135,10 +141,10 @@ public class Registering
     public void physical_and_digital_attendance_have_separate_waiting_lists()
     {
         var come = OpenWith(new(new(1, []), new(1, []), null), ActivityFormat.Hybrid)
-            .Come([1, 2])
-            .Come(3, AttendanceMode.Digital);
-        Assert.Equal(Those(2), come.Line());
-        Assert.Empty(come.Line(AttendanceMode.Digital));
+            .RegisterEach([1, 2])
+            .RegisterEach(3, AttendanceMode.Digital);
+        Assert.Equal(RegistrationIds(2), come.WaitingList());
+        Assert.Empty(come.WaitingList(AttendanceMode.Digital));
         Assert.Equal(ActivityState.Full, come.State);
     }
 
@@ -147,7 +153,7 @@ public class Registering
     public void the_registration_event_does_not_identify_the_person() =>
         Assert.Equal(
             [new Registered(Id(1), AttendanceMode.Physical, 1, null, false)],
-            two.Register(Person(1), Id(1), Come(), [], Noon).Events.AsEnumerable()
+            two.Register(Person(1), Id(1), RegisterEach(), [], Noon).Events.AsEnumerable()
         );
 
     [Fact]
@@ -156,18 +162,26 @@ public class Registering
         var change = ActivityChange.None with { Profile = Profile with { SignUpUrl = "https://example.org/kurs" } };
         var elsewhere = two.After(it => it.Change(change));
 
-        Assert.Equal("registration.not_open", Word(elsewhere.Register(Person(1), Id(1), Come(), [], Noon)));
+        Assert.Equal(
+            "registration.not_open",
+            OutcomeCode(elsewhere.Register(Person(1), Id(1), RegisterEach(), [], Noon))
+        );
         Assert.Equal(
             "yes",
-            Word(elsewhere.Register(Editor(Sagatun), Id(1), Come() with { Person = Person(1).Person }, [], Noon))
+            OutcomeCode(
+                elsewhere.Register(Editor(Sagatun), Id(1), RegisterEach() with { Person = Person(1).Person }, [], Noon)
+            )
         );
     }
 
     [Fact]
     public void cancelling_accepting_or_switching_an_unknown_registration_is_not_found()
     {
-        Assert.Equal("registration.not_found", Word(two.CancelRegistration(Id(1), true, Noon)));
-        Assert.Equal("registration.not_found", Word(two.AcceptSeatOffer(Id(1), Noon)));
-        Assert.Equal("registration.not_found", Word(two.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Noon)));
+        Assert.Equal("registration.not_found", OutcomeCode(two.CancelRegistration(Id(1), true, Noon)));
+        Assert.Equal("registration.not_found", OutcomeCode(two.AcceptSeatOffer(Id(1), Noon)));
+        Assert.Equal(
+            "registration.not_found",
+            OutcomeCode(two.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Noon))
+        );
     }
 }

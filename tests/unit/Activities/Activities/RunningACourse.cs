@@ -24,7 +24,7 @@ public class RunningACourse
     };
 
     private static readonly Activity course = Propose(plan)
-        .Come([1, 2, 3])
+        .RegisterEach([1, 2, 3])
         .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Starts));
 
     [Fact]
@@ -36,7 +36,7 @@ public class RunningACourse
         Assert.Null(left.CheckCanCertify(Id(1)));
         Assert.Equal(1, left.Seats.Physical!.Attended);
         Assert.Equal(Starts.AddDays(7), left.Of(3).OfferUntil);
-        Assert.Equal("registration.has_begun", Word(course.CancelRegistration(Id(1), true, Starts.AddDays(21))));
+        Assert.Equal("registration.has_begun", OutcomeCode(course.CancelRegistration(Id(1), true, Starts.AddDays(21))));
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public class RunningACourse
     {
         var open = Propose(plan with { SignUpUntil = lastDay is { } days ? first.AddDays(days) : null });
 
-        Assert.Equal(word, Word(open.Register(Person(9), Id(9), Come(), [], Starts.AddDays(today))));
+        Assert.Equal(word, OutcomeCode(open.Register(Person(9), Id(9), RegisterEach(), [], Starts.AddDays(today))));
     }
 
     [Fact]
@@ -105,7 +105,10 @@ public class RunningACourse
 
     [Fact]
     public void a_new_end_in_the_past_is_refused() =>
-        Assert.Equal("shape.needs_date", Word(course.Reshape(same with { Ends = new(Ends, null) }, Starts.AddDays(8))));
+        Assert.Equal(
+            "shape.needs_date",
+            OutcomeCode(course.Reshape(same with { Ends = new(Ends, null) }, Starts.AddDays(8)))
+        );
 
     [Theory, InlineData(0), InlineData(7), InlineData(21)]
     public void a_dropped_day_stays_as_cancelled_and_all_occurrence_ids_are_kept(int day)
@@ -128,13 +131,13 @@ public class RunningACourse
         InlineData(7, 2, "shape.needs_date")
     ]
     public void an_invalid_move_of_a_single_day_is_refused(int day, int to, string code) =>
-        Assert.Equal(code, Word(course.Reshape(same with { Days = [Move(day, to)] }, monday)));
+        Assert.Equal(code, OutcomeCode(course.Reshape(same with { Days = [Move(day, to)] }, monday)));
 
     [Fact]
     public void removing_a_held_day_from_the_programme_is_refused() =>
         Assert.Equal(
             "activity.day_was_held",
-            Word(
+            OutcomeCode(
                 course.ChangeFactsSeatsAndRules(
                     Editor(Sagatun),
                     null,
@@ -152,17 +155,19 @@ public class RunningACourse
     public void going_digital_or_cancelling_keeps_the_place_and_state_of_held_days()
     {
         var online = course.Reshaped(To(ActivityShape.Digital), monday);
-        var days = ActivityOccurrences.Of(Placed(online.Reshaped(To(ActivityShape.Cancelled), monday)), monday).Take(2);
+        var occurrences = ActivityOccurrences
+            .Of(Placed(online.Reshaped(To(ActivityShape.Cancelled), monday)), monday)
+            .Take(2);
 
         Assert.Equal((AttendanceMode.Digital, RegistrationState.Attended), (online.Of(1).Mode, online.Of(1).State));
-        Assert.Equal([("Gardermoen", false), (null, true)], days.Select(it => (it.Place.Venue, it.IsCancelled)));
+        Assert.Equal([("Gardermoen", false), (null, true)], occurrences.Select(it => (it.Place.Venue, it.IsCancelled)));
     }
 
     [Fact]
     public void reducing_the_seats_below_the_number_who_attended_is_refused() =>
         Assert.Equal(
             "shape.attended",
-            Word(
+            OutcomeCode(
                 course
                     .After(it => it.RecordAttendance(Editor(Sagatun), Id(2), Starts))
                     .Reshape(To(ActivityShape.Physical, 1), monday)
@@ -191,7 +196,7 @@ public class RunningACourse
         Assert.Equal(isHeld, after.AsksParticipants);
         Assert.Equal(isHeld, decision.ExtraStatements is { IsEmpty: false });
         Assert.Equal(9, after.Counted!.Physical);
-        Assert.Equal("so", Word(after.MarkAsHeld(checks.By, null, now, new(9, null))));
+        Assert.Equal("so", OutcomeCode(after.MarkAsHeld(checks.By, null, now, new(9, null))));
     }
 
     [Theory, InlineData(8), InlineData(22)]
@@ -205,7 +210,7 @@ public class RunningACourse
 
         Assert.Equal([0, 14, 21, 28], Days(moved));
         Assert.DoesNotContain(moved.History?.Held ?? [], it => it.Starts == Starts.AddDays(7));
-        Assert.Equal("activity.day_was_held", Word(counted.Reshape(change, now)));
+        Assert.Equal("activity.day_was_held", OutcomeCode(counted.Reshape(change, now)));
     }
 
     [Theory]
@@ -302,7 +307,7 @@ public class RunningACourse
 
     [Theory, InlineData(14, "shape.days"), InlineData(3, "shape.needs_date")]
     public void an_added_day_must_be_on_a_free_future_date(int day, string code) =>
-        Assert.Equal(code, Word(course.Reshape(same with { AddedDay = Session(day) }, monday)));
+        Assert.Equal(code, OutcomeCode(course.Reshape(same with { AddedDay = Session(day) }, monday)));
 
     [Theory, InlineData(1, false), InlineData(3, true)]
     public void participants_choose_again_only_if_all_coming_days_move(int days, bool isAsked)

@@ -11,8 +11,8 @@ public class SavingAReport
     [Fact]
     public void a_draft_neither_ends_nor_counts_a_running_activity()
     {
-        Assert.Equal("so", Word(Opened.SaveReport(Editor(Sagatun), draft, Starts)));
-        Assert.Equal("activity.count_needs_end", Word(Opened.SaveReport(Editor(Sagatun), counted, Starts)));
+        Assert.Equal("so", OutcomeCode(Opened.SaveReport(Editor(Sagatun), draft, Starts)));
+        Assert.Equal("activity.count_needs_end", OutcomeCode(Opened.SaveReport(Editor(Sagatun), counted, Starts)));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public class SavingAReport
         var published = Opened.After(it => it.SaveReport(Editor(Sagatun), report, Starts));
 
         Assert.Equal(ActivityState.Reported, published.State);
-        Assert.Equal("so", Word(published.SaveReport(Editor(Sagatun), report, Starts)));
+        Assert.Equal("so", OutcomeCode(published.SaveReport(Editor(Sagatun), report, Starts)));
     }
 
     [Fact]

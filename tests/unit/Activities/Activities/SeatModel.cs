@@ -21,7 +21,7 @@ internal sealed class SeatModel(int mostPasses)
 
     public Guest Find(RegistrationId id) => _guests.Single(it => it.Id == id);
 
-    public void Come(RegistrationId id, AttendanceMode mode, int party, OrganisationId? share)
+    public void Register(RegistrationId id, AttendanceMode mode, int party, OrganisationId? share)
     {
         Guest guest = new(id, ++_order, mode, party, share);
         _guests.Add(guest);

@@ -16,7 +16,7 @@ public class SeeingAParticipant
     private static readonly OrganisationId hamar = new("hamar");
     private static readonly OrganisationId funder = new("fondet");
 
-    private static readonly Activity activity = Opened.Come(1) with
+    private static readonly Activity activity = Opened.RegisterEach(1) with
     {
         Facts = Opened.Facts! with
         {

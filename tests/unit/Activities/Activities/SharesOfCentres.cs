@@ -13,38 +13,41 @@ public class SharesOfCentres
 
     [Fact]
     public void seats_reserved_for_centres_are_not_given_to_other_people() =>
-        Assert.Equal(Those(4), shared.Come([1, 2, 3, 4]).Line());
+        Assert.Equal(RegistrationIds(4), shared.RegisterEach([1, 2, 3, 4]).WaitingList());
 
     [Fact]
     public void people_from_a_centre_fill_its_share_first_and_then_the_common_seats()
     {
-        var come = shared.Come(1, shareOf: Kbt).Come(2, shareOf: Kbt).Come(3, shareOf: Kbt);
-        Assert.Empty(come.Line());
-        Assert.Equal(Those(6), come.Come([4, 5, 6]).Line());
+        var come = shared.RegisterEach(1, shareOf: Kbt).RegisterEach(2, shareOf: Kbt).RegisterEach(3, shareOf: Kbt);
+        Assert.Empty(come.WaitingList());
+        Assert.Equal(RegistrationIds(6), come.RegisterEach([4, 5, 6]).WaitingList());
     }
 
     [Fact]
     public void a_share_stays_available_to_its_centre_while_others_are_on_the_waiting_list()
     {
-        var full = shared.Come([1, 2, 3, 4]);
+        var full = shared.RegisterEach([1, 2, 3, 4]);
         Assert.Equal(ActivityState.Full, full.State);
-        Assert.Equal(RegistrationState.Registered, full.Come(5, shareOf: Sagatun).Of(5).State);
+        Assert.Equal(RegistrationState.Registered, full.RegisterEach(5, shareOf: Sagatun).Of(5).State);
         Assert.Equal(
             RegistrationState.Waitlisted,
-            full.Come(5, shareOf: Sagatun).Come(6, shareOf: Sagatun).Of(6).State
+            full.RegisterEach(5, shareOf: Sagatun).RegisterEach(6, shareOf: Sagatun).Of(6).State
         );
     }
 
     [Fact]
     public void a_share_is_only_for_the_centres_own_people_or_people_registered_by_an_organiser()
     {
-        var ofKbt = Come(shareOf: Kbt);
-        Assert.Equal("registration.share_of_others", Word(shared.Register(Person(1), Id(1), ofKbt, [], Noon)));
-        Assert.Equal("registration.share_of_others", Word(shared.Register(Person(1, Bikuben), Id(1), ofKbt, [], Noon)));
-        Assert.Equal("yes", Word(shared.Register(Person(1, Kbt), Id(1), ofKbt, [], Noon)));
+        var ofKbt = RegisterEach(shareOf: Kbt);
+        Assert.Equal("registration.share_of_others", OutcomeCode(shared.Register(Person(1), Id(1), ofKbt, [], Noon)));
+        Assert.Equal(
+            "registration.share_of_others",
+            OutcomeCode(shared.Register(Person(1, Bikuben), Id(1), ofKbt, [], Noon))
+        );
+        Assert.Equal("yes", OutcomeCode(shared.Register(Person(1, Kbt), Id(1), ofKbt, [], Noon)));
         Assert.Equal(
             "yes",
-            Word(shared.Register(Editor(Sagatun), Id(1), ofKbt with { Person = Person(1).Person }, [], Noon))
+            OutcomeCode(shared.Register(Editor(Sagatun), Id(1), ofKbt with { Person = Person(1).Person }, [], Noon))
         );
     }
 
@@ -52,64 +55,81 @@ public class SharesOfCentres
     public void registering_on_the_share_of_a_centre_without_a_share_is_refused() =>
         Assert.Equal(
             "registration.no_such_share",
-            Word(shared.Register(Person(1, Varres), Id(1), Come(shareOf: Varres), [], Noon))
+            OutcomeCode(shared.Register(Person(1, Varres), Id(1), RegisterEach(shareOf: Varres), [], Noon))
         );
 
     [Fact]
     public void a_party_larger_than_the_common_seats_plus_its_share_is_refused()
     {
-        Assert.Equal("registration.party_too_large", Word(shared.Register(Person(1), Id(1), Come(party: 4), [], Noon)));
-        Assert.Equal("yes", Word(shared.Register(Person(1, Kbt), Id(1), Come(party: 5, shareOf: Kbt), [], Noon)));
         Assert.Equal(
             "registration.party_too_large",
-            Word(shared.Register(Person(1, Kbt), Id(1), Come(party: 6, shareOf: Kbt), [], Noon))
+            OutcomeCode(shared.Register(Person(1), Id(1), RegisterEach(party: 4), [], Noon))
+        );
+        Assert.Equal(
+            "yes",
+            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), RegisterEach(party: 5, shareOf: Kbt), [], Noon))
+        );
+        Assert.Equal(
+            "registration.party_too_large",
+            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), RegisterEach(party: 6, shareOf: Kbt), [], Noon))
         );
     }
 
     [Fact]
     public void unused_shares_are_offered_to_the_waiting_list_on_the_release_date()
     {
-        var waits = shared.Come([1, 2, 3, 4, 5, 6, 7]);
+        var waits = shared.RegisterEach([1, 2, 3, 4, 5, 6, 7]);
         Assert.Equal(release, waits.NextAutomaticChangeAt);
-        Assert.Equal("so", Word(waits.ApplyDueChanges(release.AddTicks(-1))));
+        Assert.Equal("so", OutcomeCode(waits.ApplyDueChanges(release.AddTicks(-1))));
         var released = waits.ApplyDueChanges(release);
         Assert.IsType<SharesReleased>(released.Events[0]);
         Assert.Equal(
             [4, 5, 6],
             released
-                .Seated()
+                .SeatChanges()
                 .Where(it => it is { State: RegistrationState.Offered, Cause: SeatCause.SharesReleased })
                 .Select(it => int.Parse(it.Registration.Value[4..], null))
         );
-        Assert.Equal("so", Word(waits.After(released).ApplyDueChanges(release)));
+        Assert.Equal("so", OutcomeCode(waits.After(released).ApplyDueChanges(release)));
     }
 
     [Fact]
     public void releasing_the_shares_keeps_seated_people_and_refuses_new_share_registrations()
     {
-        var released = shared.Come(1, shareOf: Kbt).After(it => it.ApplyDueChanges(release));
+        var released = shared.RegisterEach(1, shareOf: Kbt).After(it => it.ApplyDueChanges(release));
         Assert.Equal(RegistrationState.Registered, released.Of(1).State);
         Assert.Equal((5, null), (released.Seats.Physical!.FreeSeatsFor(released.Of(1)), released.SharesUntil));
         Assert.Equal(
             "registration.no_such_share",
-            Word(released.Register(Person(2, Kbt), Id(2), Come(shareOf: Kbt), [], release))
+            OutcomeCode(released.Register(Person(2, Kbt), Id(2), RegisterEach(shareOf: Kbt), [], release))
         );
     }
 
     [Fact]
     public void a_freed_share_seat_goes_to_the_same_centre_and_a_common_seat_to_the_first_waiting()
     {
-        var full = shared.Come([1, 2, 3]).Come(4, shareOf: Kbt).Come(5, shareOf: Kbt).Come(6).Come(7, shareOf: Kbt);
-        Assert.Equal(Those(4, 7), full.CancelRegistration(Id(4), true, Noon).Seated().Select(it => it.Registration));
-        Assert.Equal(Those(1, 6), full.CancelRegistration(Id(1), true, Noon).Seated().Select(it => it.Registration));
+        var full = shared
+            .RegisterEach([1, 2, 3])
+            .RegisterEach(4, shareOf: Kbt)
+            .RegisterEach(5, shareOf: Kbt)
+            .RegisterEach(6)
+            .RegisterEach(7, shareOf: Kbt);
+        Assert.Equal(
+            RegistrationIds(4, 7),
+            full.CancelRegistration(Id(4), true, Noon).SeatChanges().Select(it => it.Registration)
+        );
+        Assert.Equal(
+            RegistrationIds(1, 6),
+            full.CancelRegistration(Id(1), true, Noon).SeatChanges().Select(it => it.Registration)
+        );
     }
 
     /// <summary>While it is called off nothing is given; what was due meanwhile is done when it is back.</summary>
     [Fact]
     public void shares_are_not_released_while_the_activity_is_postponed()
     {
-        var halted = shared.Come([1, 2, 3, 4]).Halted();
-        Assert.Equal("so", Word(halted.ApplyDueChanges(release)));
+        var halted = shared.RegisterEach([1, 2, 3, 4]).Halted();
+        Assert.Equal("so", OutcomeCode(halted.ApplyDueChanges(release)));
         var back = halted.Reshaped(To(ActivityShape.Physical), release);
         Assert.Equal(release, back.NextAutomaticChangeAt);
         Assert.Equal(RegistrationState.Offered, back.After(it => it.ApplyDueChanges(release)).Of(4).State);
@@ -118,7 +138,7 @@ public class SharesOfCentres
     [Fact]
     public void a_new_seat_plan_without_shares_offers_the_reserved_seats_to_the_waiting_list()
     {
-        var come = shared.Come([1, 2, 3, 4]).Come(5, shareOf: Kbt);
+        var come = shared.RegisterEach([1, 2, 3, 4]).RegisterEach(5, shareOf: Kbt);
         Assert.Equal(RegistrationState.Offered, come.Reshaped(To(ActivityShape.Physical, 6)).Of(4).State);
     }
 }

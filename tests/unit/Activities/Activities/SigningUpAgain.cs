@@ -7,23 +7,23 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>Two seats; number 1 signs up again as number 2.</summary>
 public class SigningUpAgain
 {
-    private static readonly Activity open = OpenWith(new(new(2, []), null, null)).Come(1);
+    private static readonly Activity open = OpenWith(new(new(2, []), null, null)).RegisterEach(1);
 
     private static readonly Activity again = open.Again(2);
 
     [Fact]
     public void a_repeated_sign_up_takes_a_seat_or_waits_like_any_other()
     {
-        var full = again.Come(3).Again(4);
+        var full = again.RegisterEach(3).Again(4);
 
-        Assert.Equal(Those(3, 4), full.Line());
-        Assert.Equal(PoolViews.Of(open.Come([2, 3, 4])).ToArray(), PoolViews.Of(full).ToArray());
+        Assert.Equal(RegistrationIds(3, 4), full.WaitingList());
+        Assert.Equal(PoolViews.Of(open.RegisterEach([2, 3, 4])).ToArray(), PoolViews.Of(full).ToArray());
     }
 
     [Theory, InlineData(1, 2), InlineData(2, 1)]
     public void cancelling_either_of_two_duplicate_sign_ups_frees_only_one_seat(int leaving, int staying)
     {
-        var left = again.Come(3).After(it => it.CancelRegistration(Id(leaving), true, Noon));
+        var left = again.RegisterEach(3).After(it => it.CancelRegistration(Id(leaving), true, Noon));
 
         Assert.True(left.Of(staying).BlocksSeatsForOthers);
         Assert.Equal(RegistrationState.Offered, left.Of(3).State);
@@ -34,11 +34,11 @@ public class SigningUpAgain
     {
         ParticipantFollowUp[] stored =
         [
-            .. Those(1, 2, 3).Select(it => new ParticipantFollowUp(it, FollowUpKind.Duplicate)),
+            .. RegistrationIds(1, 2, 3).Select(it => new ParticipantFollowUp(it, FollowUpKind.Duplicate)),
         ];
         var two = again.Again(3).After(it => it.CancelRegistration(Id(1), true, Noon));
 
-        Assert.Equal(Those(2, 3), two.FilterOpenFollowUps(stored, Noon).Select(it => it.Id));
+        Assert.Equal(RegistrationIds(2, 3), two.FilterOpenFollowUps(stored, Noon).Select(it => it.Id));
         Assert.Empty(two.After(it => it.CancelRegistration(Id(2), true, Noon)).FilterOpenFollowUps(stored, Noon));
         Assert.Empty(two.FilterOpenFollowUps(stored, Ends));
     }
@@ -57,11 +57,14 @@ public class SigningUpAgain
         var upgraded = stored.After(decision);
 
         Assert.IsType<RepeatsConverted>(Assert.Single(decision.Events));
-        Assert.Equal(Those(1, 3), upgraded.Seats.All.Values.Where(it => it.BlocksSeatsForOthers).Select(it => it.Id));
-        Assert.Equal(Those(2, 4), upgraded.Line());
+        Assert.Equal(
+            RegistrationIds(1, 3),
+            upgraded.Seats.All.Values.Where(it => it.BlocksSeatsForOthers).Select(it => it.Id)
+        );
+        Assert.Equal(RegistrationIds(2, 4), upgraded.WaitingList());
         Assert.Equal(2, upgraded.Seats.Physical!.Taken);
         Assert.Equal(stored.Of(5), upgraded.Of(5));
-        Assert.Equal("so", Word(upgraded.ApplyDueChanges(Noon)));
+        Assert.Equal("so", OutcomeCode(upgraded.ApplyDueChanges(Noon)));
     }
 
     [Fact]
@@ -97,7 +100,9 @@ internal static class Repeating
 {
     /// <summary>Number 1 signs up again, as another number.</summary>
     public static Activity Again(this Activity current, int number, bool isKnown = false) =>
-        current.After(activity => activity.Register(Person(number), Id(number), Come(), [], Noon, new(Id(1), isKnown)));
+        current.After(activity =>
+            activity.Register(Person(number), Id(number), RegisterEach(), [], Noon, new(Id(1), isKnown))
+        );
 
     /// <summary>The same as releases before 0.6.0 recorded it.</summary>
     public static Activity Concealed(this Activity activity, int number, int party = 1) =>

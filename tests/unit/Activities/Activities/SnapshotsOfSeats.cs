@@ -59,11 +59,11 @@ public class SnapshotsOfSeats
                     MostPasses = 2,
                 }
             )
-            .Come(1, party: 2)
-            .Come(2, party: 3)
-            .Come([3, 4, 5])
-            .Come([11, 12, 13], AttendanceMode.Digital)
-            .After(now => now.CancelRegistration(Id(1), true, Noon));
+            .RegisterEach(1, party: 2)
+            .RegisterEach(2, party: 3)
+            .RegisterEach([3, 4, 5])
+            .RegisterEach([11, 12, 13], AttendanceMode.Digital)
+            .After(current => current.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(JournalJson.Write(activity), JournalJson.Write(Again(activity)));
         Assert.NotEmpty(activity.Seats.Physical!.AllPasses);
         Assert.Equal(
@@ -119,7 +119,7 @@ public class SnapshotsOfSeats
         return random.Next(24) switch
         {
             < 10 => ("register", activity =>
-                activity.Register(Person(step, share), Id(step + 1), Come(mode, party, share), [], now)
+                activity.Register(Person(step, share), Id(step + 1), RegisterEach(mode, party, share), [], now)
             ),
             < 13 => ("cancel", activity => activity.CancelRegistration(id, seats > 5, now)),
             < 15 => ("accept", activity => activity.AcceptSeatOffer(offered, now)),

@@ -44,7 +44,7 @@ public class StartingItAgain
         .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
         .After(it => it.Confirm(Editor(Sagatun), null, Noon))
         .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
-        .Come([1, 2]);
+        .RegisterEach([1, 2]);
 
     [Fact]
     public void a_repeated_course_keeps_its_weekly_rhythm_and_local_hours()

@@ -7,12 +7,12 @@ namespace NetworkBackend.Tests.Activities;
 public class SwitchingModes
 {
     private static readonly Activity hybrid = OpenWith(new(new(2, []), new(2, []), null), ActivityFormat.Hybrid);
-    private static readonly Activity full = hybrid.Come([1, 2, 3]);
+    private static readonly Activity full = hybrid.RegisterEach([1, 2, 3]);
 
     [Fact]
     public void switching_takes_a_free_seat_and_offers_the_old_seat_to_the_waiting_list()
     {
-        var seated = full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon).Seated();
+        var seated = full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon).SeatChanges();
         Assert.Equal(
             [
                 (Id(1), RegistrationState.Registered, AttendanceMode.Digital, SeatCause.Switched),
@@ -26,7 +26,7 @@ public class SwitchingModes
     public void switching_to_the_same_mode_twice_changes_nothing() =>
         Assert.Equal(
             "so",
-            Word(
+            OutcomeCode(
                 full.After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
                     .ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)
             )
@@ -35,31 +35,34 @@ public class SwitchingModes
     [Fact]
     public void switching_to_a_full_mode_is_refused_for_a_seated_person_but_not_for_a_waiting_one()
     {
-        var both = full.Come([11, 12], AttendanceMode.Digital);
-        Assert.Equal("registration.mode_full", Word(both.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)));
-        Assert.Equal("yes", Word(both.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)));
+        var both = full.RegisterEach([11, 12], AttendanceMode.Digital);
+        Assert.Equal(
+            "registration.mode_full",
+            OutcomeCode(both.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+        );
+        Assert.Equal("yes", OutcomeCode(both.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)));
     }
 
     [Fact]
     public void a_waiting_person_who_switches_goes_to_the_end_of_the_other_waiting_list()
     {
-        var switched = full.Come([11, 12, 13], AttendanceMode.Digital)
+        var switched = full.RegisterEach([11, 12, 13], AttendanceMode.Digital)
             .After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
-        Assert.Equal(Those(13, 3), switched.Line(AttendanceMode.Digital));
-        Assert.Empty(switched.Line());
-        var back = switched.Come(4).After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
-        Assert.Equal(Those(4, 3), back.Line());
+        Assert.Equal(RegistrationIds(13, 3), switched.WaitingList(AttendanceMode.Digital));
+        Assert.Empty(switched.WaitingList());
+        var back = switched.RegisterEach(4).After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
+        Assert.Equal(RegistrationIds(4, 3), back.WaitingList());
     }
 
     [Fact]
     public void switching_with_an_open_offer_passes_the_offer_to_the_next_person()
     {
-        var offered = full.Come(4).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var offered = full.RegisterEach(4).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
             [(Id(3), RegistrationState.Registered), (Id(4), RegistrationState.Offered)],
             offered
                 .ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon)
-                .Seated()
+                .SeatChanges()
                 .Select(it => (it.Registration, it.State))
         );
     }
@@ -69,12 +72,12 @@ public class SwitchingModes
     {
         Assert.Equal(
             "registration.no_such_mode",
-            Word(Opened.Come(1).ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            OutcomeCode(Opened.RegisterEach(1).ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
         );
-        var large = OpenWith(new(new(5, []), new(2, []), null), ActivityFormat.Hybrid).Come(1, party: 3);
+        var large = OpenWith(new(new(5, []), new(2, []), null), ActivityFormat.Hybrid).RegisterEach(1, party: 3);
         Assert.Equal(
             "registration.party_too_large",
-            Word(large.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            OutcomeCode(large.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
         );
     }
 
@@ -83,15 +86,18 @@ public class SwitchingModes
     {
         Assert.Equal(
             "registration.is_over",
-            Word(
+            OutcomeCode(
                 full.After(it => it.CancelRegistration(Id(1), true, Noon))
                     .ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)
             )
         );
-        Assert.Equal("registration.not_open", Word(full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Starts)));
         Assert.Equal(
             "registration.not_open",
-            Word(full.Halted().ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
+            OutcomeCode(full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Starts))
+        );
+        Assert.Equal(
+            "registration.not_open",
+            OutcomeCode(full.Halted().ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
         );
     }
 
@@ -106,7 +112,7 @@ public class SwitchingModes
         );
         Assert.Equal(
             "registration.mode_full",
-            Word(switched.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon))
+            OutcomeCode(switched.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon))
         );
     }
 }

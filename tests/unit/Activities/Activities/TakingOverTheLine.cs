@@ -10,15 +10,15 @@ namespace NetworkBackend.Tests.Activities;
 public class TakingOverTheLine
 {
     private static readonly Activity hybrid = OpenWith(new(new(1, []), new(1, []), null), ActivityFormat.Hybrid)
-        .Come([1, 2], AttendanceMode.Digital)
-        .Come([3, 4]);
+        .RegisterEach([1, 2], AttendanceMode.Digital)
+        .RegisterEach([3, 4]);
 
     [Fact]
     public void going_digital_merges_the_waiting_lists_in_order_of_arrival()
     {
         var digital = hybrid.Reshaped(To(ActivityShape.Digital, digital: 2));
         Assert.Equal(RegistrationState.Offered, digital.Of(2).State);
-        Assert.Equal(Those(3, 4), digital.Line(AttendanceMode.Digital));
+        Assert.Equal(RegistrationIds(3, 4), digital.WaitingList(AttendanceMode.Digital));
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public class TakingOverTheLine
         var left = hybrid
             .After(it => it.CancelRegistration(Id(3), true, Noon))
             .After(it => it.CancelRegistration(Id(4), true, Noon))
-            .Come([5, 6]);
+            .RegisterEach([5, 6]);
         Assert.Equal(RegistrationState.Waitlisted, left.Of(6).State);
         var digital = left.Reshaped(To(ActivityShape.Digital, digital: 2));
         Assert.Equal(RegistrationState.Offered, digital.Of(2).State);

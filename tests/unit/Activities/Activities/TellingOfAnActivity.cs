@@ -68,14 +68,19 @@ public class TellingOfAnActivity
         new("becomes digital", Opened, it => it.Reshape(To(ActivityShape.Digital)), Said),
         new("moves", Opened, it => it.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1))), Said),
         new("is cancelled", Opened, it => it.Reshape(To(ActivityShape.Cancelled)), Said),
-        new("registers somebody", Opened, it => it.Register(Person(1), Id(1), Come(), [], Noon), Nothing),
+        new("registers somebody", Opened, it => it.Register(Person(1), Id(1), RegisterEach(), [], Noon), Nothing),
         new(
             "is full",
             OpenWith(new(new(1, []), null, null)),
-            it => it.Register(Person(1), Id(1), Come(), [], Noon),
+            it => it.Register(Person(1), Id(1), RegisterEach(), [], Noon),
             Nothing
         ),
-        new("takes a registration back", Opened.Come(1), it => it.CancelRegistration(Id(1), true, Noon), Nothing),
+        new(
+            "takes a registration back",
+            Opened.RegisterEach(1),
+            it => it.CancelRegistration(Id(1), true, Noon),
+            Nothing
+        ),
         new(
             "gives shares to all",
             OpenWith(new(new(10, [new(Kbt, 2)]), null, ReleaseOfShares)),

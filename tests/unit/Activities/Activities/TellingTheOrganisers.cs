@@ -68,7 +68,7 @@ public partial class TellingTheOrganisers
         ),
         new(
             "reshapes",
-            Opened.Come([1, 2, 3]),
+            Opened.RegisterEach([1, 2, 3]),
             it => it.Reshape(To(ActivityShape.Digital)),
             "activity.reshaped: sagatun kbt varres"
         ),
@@ -81,7 +81,7 @@ public partial class TellingTheOrganisers
             "activity.left: sagatun kbt"
         ),
         new("opens", Confirmed, it => it.OpenRegistration(Editor(Sagatun), null, Noon), ""),
-        new("registers", Opened, it => it.Register(Person(1), Id(1), Come(), [], Noon), ""),
+        new("registers", Opened, it => it.Register(Person(1), Id(1), RegisterEach(), [], Noon), ""),
         new("holds", Opened, it => it.MarkAsHeld(Editor(Sagatun), null, Ends), ""),
     ];
 

@@ -57,9 +57,9 @@ public class TheConferenceOf2023
         Assert.Equal((250, 550), (seats, interested));
         Assert.Equal(
             (ActivityState.Full, seats, interested - seats),
-            (waited.State, waited.Seats.Physical!.Taken, waited.Line().Count())
+            (waited.State, waited.Seats.Physical!.Taken, waited.WaitingList().Count())
         );
-        Assert.Equal(Id(seats + 1), waited.Line().First());
+        Assert.Equal(Id(seats + 1), waited.WaitingList().First());
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public class TheConferenceOf2023
             (ActivityFormat.Digital, ActivityState.Open, interested),
             (held.Format, held.State, held.Seats.Digital!.Taken)
         );
-        Assert.Empty(held.Line(AttendanceMode.Digital));
+        Assert.Empty(held.WaitingList(AttendanceMode.Digital));
         Assert.All(held.Seats.All.Values, registration =>
             Assert.Equal(
                 (RegistrationState.Registered, AttendanceMode.Digital, noon.AddDays(7)),
@@ -98,11 +98,11 @@ public class TheConferenceOf2023
         var chosen = Enumerable
             .Range(1, 40)
             .Aggregate(held, (it, number) =>
-                it.After(now => now.ChooseAttendanceMode(Id(number), AttendanceMode.Digital, noon))
+                it.After(current => current.ChooseAttendanceMode(Id(number), AttendanceMode.Digital, noon))
             );
         var left = Enumerable
             .Range(541, 10)
-            .Aggregate(chosen, (it, number) => it.After(now => now.CancelRegistration(Id(number), true, noon)));
+            .Aggregate(chosen, (it, number) => it.After(current => current.CancelRegistration(Id(number), true, noon)));
         var over = left.After(it => it.ApplyDueChanges(noon.AddDays(7)));
         Assert.Equal(interested - 10, over.Seats.Digital!.Taken);
         Assert.All(over.Seats.All.Values, it => Assert.Null(it.ChooseUntil));
@@ -115,7 +115,7 @@ public class TheConferenceOf2023
         var reported = Enumerable
             .Range(1, interested)
             .Aggregate(held.After(it => it.ApplyDueChanges(noon.AddDays(7))), (it, number) =>
-                it.After(now => now.RecordAttendance(Editor(centres[0]), Id(number), starts))
+                it.After(current => current.RecordAttendance(Editor(centres[0]), Id(number), starts))
             )
             .After(it => it.MarkAsHeld(Editor(centres[1]), null, end))
             .After(it => it.MarkAsReported(Editor(centres[2]), null, end));
@@ -134,17 +134,17 @@ public class TheConferenceOf2023
     public void going_back_to_physical_restores_the_original_seats_and_waiting_list()
     {
         var back = held.After(it =>
-            it.ChangeFormatOrSchedule(Editor(centres[0]), null, To(ActivityShape.Physical, seats), "hash", noon)
+            it.Reshape(Editor(centres[0]), null, To(ActivityShape.Physical, seats), "hash", noon)
         );
         Assert.Equal(
             waited.Seats.All.Values.Select(it => (it.Id, it.State, it.Mode)),
             back.Seats.All.Values.Select(it => (it.Id, it.State, it.Mode))
         );
-        Assert.Equal(waited.Line(), back.Line());
+        Assert.Equal(waited.WaitingList(), back.WaitingList());
     }
 
     private static Decision<ActivityEvent> Become(Activity activity) =>
-        activity.ChangeFormatOrSchedule(Editor(centres[0]), null, overTheNet, "hash", noon);
+        activity.Reshape(Editor(centres[0]), null, overTheNet, "hash", noon);
 
     private static ActivityFormat Planned() =>
         Enum.Parse<ActivityFormat>(real.GetProperty("plannedFormat").GetString()!, ignoreCase: true);
@@ -154,13 +154,15 @@ public class TheConferenceOf2023
         var proposed = Activity.None.After(it => it.Propose(Editor(centres[0]), plan, ActivityContext.Empty, noon));
         var open = centres
             .Skip(1)
-            .Aggregate(proposed, (it, centre) => it.After(now => now.AcceptCoOrganising(Editor(centre), centre)))
+            .Aggregate(proposed, (it, centre) =>
+                it.After(current => current.AcceptCoOrganising(Editor(centre), centre))
+            )
             .After(it => it.Confirm(Editor(centres[0]), null, noon))
             .After(it => it.OpenRegistration(Editor(centres[0]), null, noon));
         return Enumerable
             .Range(1, interested)
             .Aggregate(open, (it, number) =>
-                it.After(now => now.Register(Person(number), Id(number), Come(), [], noon))
+                it.After(current => current.Register(Person(number), Id(number), RegisterEach(), [], noon))
             );
     }
 

@@ -12,7 +12,7 @@ public class TheUpdateOnAnActivity
 
     [Fact]
     public void the_announcement_gives_the_title_kind_time_place_and_organisers() =>
-        Is(
+        AssertText(
             "nb",
             "Ingenting om oss uten oss",
             "Konferanse.\n\nTid: 15. september 2026 kl. 09.00–16.00.\n\nSted: Gardermoen.\n\nArrangører: Sagatun og KBT.\n",
@@ -202,6 +202,6 @@ public class TheUpdateOnAnActivity
     private static UpdateText Of(Activity activity, string? reason = null) =>
         ActivityAnnouncement.Compose(activity, names, reason);
 
-    private static void Is(string language, string title, string body, UpdateText text) =>
+    private static void AssertText(string language, string title, string body, UpdateText text) =>
         Assert.Equal(new UpdateText(language, title, body), text);
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Activities;
 public class TickingOffWithALink
 {
     private static readonly Caller organiser = Editor(Sagatun) with { Person = new("per-00000009") };
-    private static readonly Activity come = Opened.Come(1).After(it => it.MakeDoorLink(organiser, "one", Noon));
+    private static readonly Activity come = Opened.RegisterEach(1).After(it => it.MakeDoorLink(organiser, "one", Noon));
 
     [Theory]
     [InlineData(Role.Editor, 2, 1, true)]
@@ -48,7 +48,10 @@ public class TickingOffWithALink
                 .Of(1)
                 .State
         );
-        Assert.Equal("so", Word(come.After(attended).SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal(
+            "so",
+            OutcomeCode(come.After(attended).SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
+        );
     }
 
     [Fact]
@@ -57,19 +60,19 @@ public class TickingOffWithALink
         var later = come.After(it => it.MakeDoorLink(Editor(Kbt), "two", Noon));
         Assert.Equal(
             "activity.no_door_link",
-            Word(later.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
+            OutcomeCode(later.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
         );
-        Assert.Equal("yes", Word(later.SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal("yes", OutcomeCode(later.SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts)));
         Assert.Equal(
             "activity.no_door_link",
-            Word(
+            OutcomeCode(
                 later
                     .After(it => it.WithdrawDoorLink(organiser))
                     .SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts)
             )
         );
-        Assert.Equal("activity.not_organiser", Word(later.WithdrawDoorLink(Editor(Bikuben))));
-        Assert.Equal("activity.not_organiser", Word(later.MakeDoorLink(Editor(Bikuben), "three", Noon)));
+        Assert.Equal("activity.not_organiser", OutcomeCode(later.WithdrawDoorLink(Editor(Bikuben))));
+        Assert.Equal("activity.not_organiser", OutcomeCode(later.MakeDoorLink(Editor(Bikuben), "three", Noon)));
     }
 
     [Fact]
@@ -79,7 +82,7 @@ public class TickingOffWithALink
 
         Assert.Equal(
             "activity.no_door_link",
-            Word(left.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
+            OutcomeCode(left.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
         );
     }
 
@@ -89,7 +92,7 @@ public class TickingOffWithALink
         var declined = come.After(it => it.Change(new(null, null, null, [Bikuben], null, null)))
             .After(it => it.DeclineOrWithdraw(Editor(Bikuben), Bikuben));
 
-        Assert.Equal("yes", Word(declined.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal("yes", OutcomeCode(declined.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
     }
 
     [Fact]
@@ -97,12 +100,15 @@ public class TickingOffWithALink
     {
         DateTimeOffset midnight = new(2026, 9, 16, 22, 0, 0, TimeSpan.Zero);
         Assert.Equal(midnight, come.DoorLinkExpiresAt);
-        Assert.Equal("yes", Word(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight.AddTicks(-1))));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight.AddTicks(-1)))
+        );
         Assert.Equal(
             "activity.no_door_link",
-            Word(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight))
+            OutcomeCode(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight))
         );
-        Assert.Equal("activity.is_over", Word(come.MakeDoorLink(organiser, "two", midnight)));
+        Assert.Equal("activity.is_over", OutcomeCode(come.MakeDoorLink(organiser, "two", midnight)));
         DateTimeOffset opens = Starts.AddHours(-3);
         Assert.Equal(
             [false, true, true, false],
@@ -119,12 +125,15 @@ public class TickingOffWithALink
         Assert.False(postponed.IsCheckInOpen(Starts));
         Assert.Equal(
             "activity.is_halted",
-            Word(postponed.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
+            OutcomeCode(postponed.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts))
         );
 
         var moved = postponed.Reshaped(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts.AddDays(5));
 
-        Assert.Equal("yes", Word(moved.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts.AddDays(30))));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(moved.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts.AddDays(30)))
+        );
         Assert.True(moved.IsCheckInOpen(Starts.AddDays(30)));
     }
 }

@@ -41,7 +41,7 @@ public class TimingDaysWithAProgramme
 
     [Theory, InlineData("2/11-2/15", "activity.session_outside"), InlineData("2/16-2/15", "activity.ends_before")]
     public void hours_without_room_for_a_session_are_refused(string hours, string code) =>
-        Assert.Equal(code, Word(conference.Reshape(Move(2, hours))));
+        Assert.Equal(code, OutcomeCode(conference.Reshape(Move(2, hours))));
 
     [Theory]
     [InlineData("2/11-2/15 3/10-3/12", "2/9-2/15 3/10-3/16")]

@@ -7,12 +7,12 @@ namespace NetworkBackend.Tests.Activities;
 public class WithdrawingAndPromoting
 {
     private static readonly SeatRules atOnce = SeatRules.Usual with { OfferHours = 0 };
-    private static readonly Activity full = OpenWith(new(new(2, []), null, null)).Come([1, 2, 3, 4]);
+    private static readonly Activity full = OpenWith(new(new(2, []), null, null)).RegisterEach([1, 2, 3, 4]);
 
     [Theory, InlineData(true, SeatCause.Withdrawal), InlineData(false, SeatCause.Removal)]
     public void cancelling_offers_the_seat_to_the_first_on_the_waiting_list(bool isOwn, SeatCause cause)
     {
-        var seated = full.CancelRegistration(Id(2), isOwn, Noon).Seated();
+        var seated = full.CancelRegistration(Id(2), isOwn, Noon).SeatChanges();
         Assert.Equal(
             [(Id(2), RegistrationState.Cancelled, cause), (Id(3), RegistrationState.Offered, cause)],
             seated.Select(it => (it.Registration, it.State, it.Cause))
@@ -23,10 +23,10 @@ public class WithdrawingAndPromoting
     [Fact]
     public void a_freed_seat_is_given_at_once_when_offers_are_turned_off()
     {
-        var activity = OpenWith(new(new(1, []), null, null), rules: atOnce).Come([1, 2]);
+        var activity = OpenWith(new(new(1, []), null, null), rules: atOnce).RegisterEach([1, 2]);
         Assert.Equal(
             [RegistrationState.Cancelled, RegistrationState.Registered],
-            activity.CancelRegistration(Id(1), true, Noon).Seated().Select(change => change.State)
+            activity.CancelRegistration(Id(1), true, Noon).SeatChanges().Select(change => change.State)
         );
     }
 
@@ -34,15 +34,17 @@ public class WithdrawingAndPromoting
     public void cancelling_a_registration_twice_changes_nothing() =>
         Assert.Equal(
             "so",
-            Word(full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), false, Noon))
+            OutcomeCode(
+                full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), false, Noon)
+            )
         );
 
     [Fact]
     public void leaving_the_waiting_list_moves_the_others_up_and_seats_nobody()
     {
         var decision = full.CancelRegistration(Id(3), true, Noon);
-        Assert.Single(decision.Seated());
-        Assert.Equal(Those(4), full.After(decision).Line());
+        Assert.Single(decision.SeatChanges());
+        Assert.Equal(RegistrationIds(4), full.After(decision).WaitingList());
     }
 
     [Fact]
@@ -51,7 +53,7 @@ public class WithdrawingAndPromoting
         var offered = full.After(it => it.CancelRegistration(Id(2), true, Noon));
         Assert.Equal(
             [(Id(3), RegistrationState.Cancelled), (Id(4), RegistrationState.Offered)],
-            offered.CancelRegistration(Id(3), true, Noon).Seated().Select(it => (it.Registration, it.State))
+            offered.CancelRegistration(Id(3), true, Noon).SeatChanges().Select(it => (it.Registration, it.State))
         );
     }
 
@@ -59,8 +61,8 @@ public class WithdrawingAndPromoting
     public void registering_again_after_cancelling_goes_to_the_end_of_the_waiting_list()
     {
         var again = full.After(it => it.CancelRegistration(Id(3), true, Noon))
-            .After(it => it.Register(Person(3), Id(30), Come(), [Id(3)], Noon));
-        Assert.Equal(Those(4, 30), again.Line());
+            .After(it => it.Register(Person(3), Id(30), RegisterEach(), [Id(3)], Noon));
+        Assert.Equal(RegistrationIds(4, 30), again.WaitingList());
     }
 
     [Fact]
@@ -69,17 +71,17 @@ public class WithdrawingAndPromoting
         var more = full.Change(new(null, null, null, null, new(new(3, []), null, null), null));
         Assert.Equal(
             [(Id(3), RegistrationState.Offered, SeatCause.MoreSeats)],
-            more.Seated().Select(it => (it.Registration, it.State, it.Cause))
+            more.SeatChanges().Select(it => (it.Registration, it.State, it.Cause))
         );
     }
 
     [Fact]
     public void a_cancelled_party_of_four_frees_seats_for_four_waiting_people()
     {
-        var activity = OpenWith(new(new(4, []), null, null)).Come(1, party: 4).Come([2, 3, 4, 5, 6]);
+        var activity = OpenWith(new(new(4, []), null, null)).RegisterEach(1, party: 4).RegisterEach([2, 3, 4, 5, 6]);
         Assert.Equal(
-            Those(2, 3, 4, 5),
-            activity.CancelRegistration(Id(1), true, Noon).Seated().Skip(1).Select(change => change.Registration)
+            RegistrationIds(2, 3, 4, 5),
+            activity.CancelRegistration(Id(1), true, Noon).SeatChanges().Skip(1).Select(change => change.Registration)
         );
     }
 
@@ -88,29 +90,31 @@ public class WithdrawingAndPromoting
     {
         var halted = full.Halted(shape);
         var left = halted.CancelRegistration(Id(2), true, Noon);
-        Assert.Single(left.Seated());
+        Assert.Single(left.SeatChanges());
         var back = halted.After(left).Reshape(To(ActivityShape.Physical));
         Assert.Equal(
             [(Id(3), RegistrationState.Offered, SeatCause.Reshaped)],
-            back.Seated().Select(it => (it.Registration, it.State, it.Cause))
+            back.SeatChanges().Select(it => (it.Registration, it.State, it.Cause))
         );
     }
 
     [Theory, InlineData(true), InlineData(false)]
     public void cancelling_a_registration_after_the_start_is_refused(bool isOwn)
     {
-        Assert.Equal("yes", Word(full.CancelRegistration(Id(2), isOwn, Starts.AddTicks(-1))));
-        Assert.Equal("registration.has_begun", Word(full.CancelRegistration(Id(2), isOwn, Starts)));
-        Assert.Equal("registration.has_begun", Word(full.CancelRegistration(Id(3), isOwn, Starts)));
-        Assert.Equal("registration.has_begun", Word(full.Held().CancelRegistration(Id(2), isOwn, Ends)));
+        Assert.Equal("yes", OutcomeCode(full.CancelRegistration(Id(2), isOwn, Starts.AddTicks(-1))));
+        Assert.Equal("registration.has_begun", OutcomeCode(full.CancelRegistration(Id(2), isOwn, Starts)));
+        Assert.Equal("registration.has_begun", OutcomeCode(full.CancelRegistration(Id(3), isOwn, Starts)));
+        Assert.Equal("registration.has_begun", OutcomeCode(full.Held().CancelRegistration(Id(2), isOwn, Ends)));
         Assert.Equal(
             "so",
-            Word(full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), isOwn, Ends))
+            OutcomeCode(
+                full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), isOwn, Ends)
+            )
         );
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
     public void a_registration_for_a_postponed_or_cancelled_activity_can_be_cancelled_after_its_date(
         ActivityShape shape
-    ) => Assert.Equal("yes", Word(full.Halted(shape).CancelRegistration(Id(2), true, Ends.AddDays(1))));
+    ) => Assert.Equal("yes", OutcomeCode(full.Halted(shape).CancelRegistration(Id(2), true, Ends.AddDays(1))));
 }

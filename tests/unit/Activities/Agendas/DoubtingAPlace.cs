@@ -20,7 +20,7 @@ public class DoubtingAPlace
     public void a_place_outside_the_centre_gets_a_warning_unless_a_known_town_is_named(
         string? line,
         PlaceDoubt doubt
-    ) => Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.Elsewhere, line, house: null));
+    ) => Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.Elsewhere, line, centre: null));
 
     [Theory]
     [InlineData("Skoleveien 9, Elverum", PlaceDoubt.OutsideHouse)]

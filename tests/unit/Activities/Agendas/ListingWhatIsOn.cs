@@ -97,7 +97,7 @@ public class ListingWhatIsOn
     public void an_activity_on_a_cancelled_date_of_its_offering_is_marked_ring_first()
     {
         var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
-        var date = Assert.Single(
+        var occurrence = Assert.Single(
             Listed(
                 new(Tuesday, Tuesday),
                 Centre,
@@ -107,7 +107,7 @@ public class ListingWhatIsOn
         );
         Assert.Equal(
             (OccurrenceState.RingFirst, OccurrenceCause.CalledOff, "Sykdom"),
-            (date.State, date.Cause, date.Reason)
+            (occurrence.State, occurrence.Cause, occurrence.Reason)
         );
     }
 

@@ -33,8 +33,17 @@ public class MeetingInAClosedCentre
         OccurrenceState state
     )
     {
-        var date = OnTuesday(closed, Cafe with { Facts = Cafe.Facts with { Place = new(town, null, address, []) } });
-        Assert.Equal((state, OccurrenceCause.CentreClosed, "Oppussing"), (date.State, date.Cause, date.Reason));
+        var occurrence = OnTuesday(
+            closed,
+            Cafe with
+            {
+                Facts = Cafe.Facts with { Place = new(town, null, address, []) },
+            }
+        );
+        Assert.Equal(
+            (state, OccurrenceCause.CentreClosed, "Oppussing"),
+            (occurrence.State, occurrence.Cause, occurrence.Reason)
+        );
     }
 
     [Fact]
@@ -73,10 +82,10 @@ public class MeetingInAClosedCentre
             it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))]))
                 .OverruleClosing(Tuesday, goesOn: true)
         );
-        var dates = Listed(new(Monday, Monday.AddDays(6)), closed, [later]);
+        var occurrences = Listed(new(Monday, Monday.AddDays(6)), closed, [later]);
         Assert.Equal(
             [(At(Tuesday, 12), OccurrenceState.On), (At(Tuesday.AddDays(2), 12), OccurrenceState.Cancelled)],
-            dates.Select(it => (it.Starts, it.State))
+            occurrences.Select(it => (it.Starts, it.State))
         );
     }
 
@@ -148,8 +157,8 @@ public class MeetingInAClosedCentre
     )
     {
         var exhibition = Course with { Starts = At(Monday.AddDays(-20), 10), Ends = At(Monday.AddDays(20), 15) };
-        var house = Centre.With(new(Monday.AddDays(closedIn), Monday.AddDays(closedIn + 2), []));
-        Assert.Equal(state, Assert.Single(Listed(new(Monday, Monday), house, [], exhibition)).State);
+        var centre = Centre.With(new(Monday.AddDays(closedIn), Monday.AddDays(closedIn + 2), []));
+        Assert.Equal(state, Assert.Single(Listed(new(Monday, Monday), centre, [], exhibition)).State);
     }
 
     [Fact]
@@ -192,6 +201,6 @@ public class MeetingInAClosedCentre
         );
     }
 
-    private static Occurrence OnTuesday(CentreWithHours house, OfferingView offering) =>
-        Assert.Single(Listed(new(Tuesday, Tuesday), house, [offering]));
+    private static Occurrence OnTuesday(CentreWithHours centre, OfferingView offering) =>
+        Assert.Single(Listed(new(Tuesday, Tuesday), centre, [offering]));
 }

@@ -109,10 +109,10 @@ internal static class Planned
 
     public static DateTimeOffset At(DateOnly day, int hour) => Oslo.InstantOfLocalTime(day.ToDateTime(new(hour, 0)));
 
-    public static CentreWithHours With(this CentreWithHours house, WeeklyException days) =>
-        house with
+    public static CentreWithHours With(this CentreWithHours centre, WeeklyException days) =>
+        centre with
         {
-            Hours = house.Hours! with { Week = house.Hours.Week.With(days) },
+            Hours = centre.Hours! with { Week = centre.Hours.Week.With(days) },
         };
 
     public static OfferingView With(this OfferingView offering, Func<WeeklyTimes, WeeklyTimes> change) =>
@@ -123,8 +123,8 @@ internal static class Planned
 
     public static ImmutableArray<Occurrence> Listed(
         AgendaSelection selection,
-        CentreWithHours house,
+        CentreWithHours centre,
         OfferingView[] offerings,
         params ActivityView[] activities
-    ) => new SelectedAgenda(new([house], offerings, activities), selection, Now).UpcomingPage(null, 1000).Items;
+    ) => new SelectedAgenda(new([centre], offerings, activities), selection, Now).UpcomingPage(null, 1000).Items;
 }

@@ -87,13 +87,19 @@ public class SayingWhereAndWho
     [Fact]
     public void a_new_address_moves_an_offering_off_the_centres_premises()
     {
-        OfferingPlace stored = new("Hamar", null, Centre.Address, [], Location.At(Centre.Id));
-        var sent = stored with { Address = "Parkgata 1" };
+        OfferingPlace storedPlace = new("Hamar", null, Centre.Address, [], Location.At(Centre.Id));
+        var sentPlace = storedPlace with { Address = "Parkgata 1" };
 
-        Assert.Equal(sent with { Location = null }, OfferingPlaces.ResolvePlaceToStore(sent, stored, Centre).Value);
+        Assert.Equal(
+            sentPlace with
+            {
+                Location = null,
+            },
+            OfferingPlaces.ResolvePlaceToStore(sentPlace, storedPlace, Centre).Value
+        );
         Assert.Equal(
             "offering.not_in_house",
-            OfferingPlaces.ResolvePlaceToStore(sent, stored: null, Centre).Refusal?.Code
+            OfferingPlaces.ResolvePlaceToStore(sentPlace, storedPlace: null, Centre).Refusal?.Code
         );
     }
 

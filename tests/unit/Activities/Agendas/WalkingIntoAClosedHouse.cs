@@ -11,8 +11,8 @@ namespace NetworkBackend.Tests.Agendas;
 /// </summary>
 public class WalkingIntoAClosedHouse
 {
-    private static readonly CentreWithHours house = Centre with { Hours = Centre.Hours! with { Checked = Monday } };
-    private static readonly CentreWithHours other = house with { Id = new("annet") };
+    private static readonly CentreWithHours centre = Centre with { Hours = Centre.Hours! with { Checked = Monday } };
+    private static readonly CentreWithHours other = centre with { Id = new("annet") };
 
     private static readonly OfferingView cafe = Cafe.With(times =>
         times with
@@ -26,7 +26,7 @@ public class WalkingIntoAClosedHouse
         Profile = Course.Profile with
         {
             Access = OfferingAccess.WalkIn,
-            Location = Location.At(house.Id),
+            Location = Location.At(centre.Id),
             Tags = ["Unge"],
         },
     };
@@ -34,7 +34,7 @@ public class WalkingIntoAClosedHouse
     [Fact]
     public void a_closed_centre_shows_its_next_drop_in_item_until_the_item_ends()
     {
-        AgendaSources sources = new([house], [cafe], [course]);
+        AgendaSources sources = new([centre], [cafe], [course]);
         int[] hours = [-1, 8, 12, 18, 19, 24, 25];
 
         var named = hours.Select(it =>
@@ -70,10 +70,13 @@ public class WalkingIntoAClosedHouse
         ];
 
         Assert.All(offerings, it =>
-            Assert.Empty(WalkIns.RemainingTodayByCentre(new([house], [it], []), At(Tuesday, 18)))
+            Assert.Empty(WalkIns.RemainingTodayByCentre(new([centre], [it], []), At(Tuesday, 18)))
         );
         Assert.Empty(
-            WalkIns.RemainingTodayByCentre(new([house.With(new(Tuesday, null, []))], [cafe], [course]), At(Tuesday, 18))
+            WalkIns.RemainingTodayByCentre(
+                new([centre.With(new(Tuesday, null, []))], [cafe], [course]),
+                At(Tuesday, 18)
+            )
         );
     }
 
@@ -82,11 +85,11 @@ public class WalkingIntoAClosedHouse
     {
         var borrowed = course with { Owner = other.Id };
 
-        var doors = new AgendaSources([other, house], [], [borrowed])
+        var doors = new AgendaSources([other, centre], [], [borrowed])
             .Directory.OpenCentresAt(At(Tuesday, 18))
             .StatusesInDisplayOrder;
 
-        Assert.Equal(house.Id, doors[0].Centre);
+        Assert.Equal(centre.Id, doors[0].Centre);
         Assert.Equal(ForWhom.YoungPeople, Assert.Single(doors[0].WalkIn!.ForWhom));
         Assert.Null(doors[1].WalkIn);
     }
@@ -94,11 +97,11 @@ public class WalkingIntoAClosedHouse
     [Fact]
     public void cached_opening_hours_still_end_at_closing_time()
     {
-        var directory = new AgendaSources([house], [], []).Directory;
+        var directory = new AgendaSources([centre], [], []).Directory;
 
-        Assert.Single(directory.CentresOpenOn(Monday, [other.Id, house.Id], At(Monday, 14)));
-        Assert.Empty(directory.CentresOpenOn(Monday, [house.Id], At(Monday, 15)));
-        Assert.Single(directory.CentresOpenOn(Tuesday, [house.Id], At(Monday, 15)));
+        Assert.Single(directory.CentresOpenOn(Monday, [other.Id, centre.Id], At(Monday, 14)));
+        Assert.Empty(directory.CentresOpenOn(Monday, [centre.Id], At(Monday, 15)));
+        Assert.Single(directory.CentresOpenOn(Tuesday, [centre.Id], At(Monday, 15)));
     }
 
     [Theory]
@@ -112,8 +115,11 @@ public class WalkingIntoAClosedHouse
         bool isOpen
     )
     {
-        AgendaSources sources = new([house with { Hours = house.Hours! with { Visits = visits } }], [], []);
+        AgendaSources sources = new([centre with { Hours = centre.Hours! with { Visits = visits } }], [], []);
 
-        Assert.Equal(isOpen, sources.Directory.CentresOpenOn(Monday.AddDays(days), [house.Id], At(Monday, hour)).Any());
+        Assert.Equal(
+            isOpen,
+            sources.Directory.CentresOpenOn(Monday.AddDays(days), [centre.Id], At(Monday, hour)).Any()
+        );
     }
 }

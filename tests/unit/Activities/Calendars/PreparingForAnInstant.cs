@@ -15,10 +15,10 @@ public class PreparingForAnInstant
             instants.Add(soon.At);
             if (instants.Count == 1)
             {
-                await soon.Comes();
+                await soon.WaitUntilDue();
             }
 
-            soon.Prepared();
+            soon.MarkPrepared();
         });
 
         Assert.True(instants.Count > 1 && instants[^1] > instants[0]);
@@ -47,8 +47,8 @@ public class PreparingForAnInstant
         await Assert.ThrowsAsync<FailException>(() => Soon.Run(1, async soon =>
             {
                 _ = soon.At;
-                soon.Prepared();
-                await soon.Comes();
+                soon.MarkPrepared();
+                await soon.WaitUntilDue();
                 failures++;
                 Assert.Fail("the product is wrong");
             }));

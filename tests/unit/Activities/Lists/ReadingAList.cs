@@ -124,8 +124,8 @@ public class ReadingAList
         table!.Rows.Select(row =>
             string.Join(
                 '/',
-                new[] { ListColumnMeaning.Title, ListColumnMeaning.When, ListColumnMeaning.Place }.Select(about =>
-                    string.Join(' ', table.CellTextsWithMeaning(row, about))
+                new[] { ListColumnMeaning.Title, ListColumnMeaning.When, ListColumnMeaning.Place }.Select(meaning =>
+                    string.Join(' ', table.CellTextsWithMeaning(row, meaning))
                 )
             )
         );

@@ -210,7 +210,12 @@ public class ReadingRows
         InlineData("Navn;Når;Pris\nQuiz 50 kr;mandag 18-20;50", null)
     ]
     public void a_town_or_price_in_a_name_or_heading_gives_a_question(string list, string? question) =>
-        Assert.Equal(question, Previews.Of(list)[^1].Question is { } asked ? $"{asked.Kind} {asked.About[0]}" : null);
+        Assert.Equal(
+            question,
+            Previews.Of(list)[^1].Question is { } askedQuestion
+                ? $"{askedQuestion.Kind} {askedQuestion.About[0]}"
+                : null
+        );
 
     [Theory]
     [

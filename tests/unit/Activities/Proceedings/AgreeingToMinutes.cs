@@ -12,16 +12,16 @@ public class AgreeingToMinutes
     [Fact]
     public void only_participants_can_agree_to_the_minutes()
     {
-        Assert.Equal("yes", Word(WithMinutes.AgreeToMinutes(Kari, Participant, hash)));
-        Assert.Equal("proceedings.not_found", Word(WithMinutes.AgreeToMinutes(Kari, Outsider, hash)));
+        Assert.Equal("yes", OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal("proceedings.not_found", OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Outsider, hash)));
         Assert.Equal(
             "minutes.not_participant",
-            Word(WithMinutes.AgreeToMinutes(Kari, Outsider with { State = ActivityState.Reported }, hash))
+            OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Outsider with { State = ActivityState.Reported }, hash))
         );
-        Assert.Equal("minutes.not_participant", Word(WithMinutes.AgreeToMinutes(Kari, Organiser, hash)));
+        Assert.Equal("minutes.not_participant", OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Organiser, hash)));
         Assert.Equal(
             "registration.person_required",
-            Word(WithMinutes.AgreeToMinutes(Held.Editor(Held.Sagatun), Organiser, hash))
+            OutcomeCode(WithMinutes.AgreeToMinutes(Held.Editor(Held.Sagatun), Organiser, hash))
         );
     }
 
@@ -29,12 +29,15 @@ public class AgreeingToMinutes
     public void agreeing_before_the_activity_is_held_is_refused() =>
         Assert.Equal(
             "minutes.not_held",
-            Word(WithMinutes.AgreeToMinutes(Kari, Participant with { State = ActivityState.Full }, hash))
+            OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Participant with { State = ActivityState.Full }, hash))
         );
 
     [Fact]
     public void agreeing_when_there_are_no_minutes_is_not_found() =>
-        Assert.Equal("proceedings.not_found", Word(ActivityProceedings.None.AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal(
+            "proceedings.not_found",
+            OutcomeCode(ActivityProceedings.None.AgreeToMinutes(Kari, Participant, hash))
+        );
 
     [Fact]
     public void agreeing_needs_the_hash_of_the_current_minutes()
@@ -42,13 +45,16 @@ public class AgreeingToMinutes
         var revised = WithMinutes.After(it =>
             it.WritePart(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
         );
-        Assert.Equal("minutes.changed", Word(revised.AgreeToMinutes(Kari, Participant, hash)));
-        Assert.Equal("yes", Word(revised.AgreeToMinutes(Kari, Participant, revised.Minutes!.Hash.ToUpperInvariant())));
+        Assert.Equal("minutes.changed", OutcomeCode(revised.AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(revised.AgreeToMinutes(Kari, Participant, revised.Minutes!.Hash.ToUpperInvariant()))
+        );
     }
 
     [Fact]
     public void agreeing_twice_changes_nothing() =>
-        Assert.Equal("so", Word(Agreed(WithMinutes, 1).AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal("so", OutcomeCode(Agreed(WithMinutes, 1).AgreeToMinutes(Kari, Participant, hash)));
 
     [Fact]
     public void agreements_lapse_when_the_minutes_change_and_can_be_given_again()

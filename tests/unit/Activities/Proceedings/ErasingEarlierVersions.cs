@@ -23,18 +23,18 @@ public class ErasingEarlierVersions
 
     [Fact]
     public void erasing_a_version_twice_changes_nothing() =>
-        Assert.Equal("so", Word(Erase(corrected.After(it => Erase(it, 1, raw)), 1, raw)));
+        Assert.Equal("so", OutcomeCode(Erase(corrected.After(it => Erase(it, 1, raw)), 1, raw)));
 
     [Fact]
     public void a_participant_cannot_erase_a_version() =>
         Assert.Equal(
             "activity.not_organiser",
-            Word(corrected.RedactEarlierVersions(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon))
+            OutcomeCode(corrected.RedactEarlierVersions(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon))
         );
 
     [Fact]
     public void erasing_the_current_version_is_refused() =>
-        Assert.Equal("proceedings.text_still_stands", Word(Erase(corrected, 2, now)));
+        Assert.Equal("proceedings.text_still_stands", OutcomeCode(Erase(corrected, 2, now)));
 
     [Fact]
     public void erasing_all_earlier_versions_spares_one_with_the_current_text()
@@ -53,18 +53,18 @@ public class ErasingEarlierVersions
     public void erasing_without_a_reason_is_refused() =>
         Assert.Equal(
             "proceedings.no_reason",
-            Word(corrected.RedactEarlierVersions(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon))
+            OutcomeCode(corrected.RedactEarlierVersions(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon))
         );
 
     [Fact]
     public void erasing_an_unknown_version_is_refused() =>
-        Assert.Equal("proceedings.no_version", Word(Erase(corrected, 9)));
+        Assert.Equal("proceedings.no_version", OutcomeCode(Erase(corrected, 9)));
 
     [Fact]
     public void an_erased_text_cannot_be_written_again() =>
         Assert.Equal(
             "proceedings.text_redacted",
-            Word(corrected.After(it => Erase(it, 1, raw)).WritePart(Organiser, 2, raw))
+            OutcomeCode(corrected.After(it => Erase(it, 1, raw)).WritePart(Organiser, 2, raw))
         );
 
     private static Decision<ProceedingsEvent> Erase(

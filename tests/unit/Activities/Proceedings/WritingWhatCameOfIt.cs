@@ -17,19 +17,28 @@ public class WritingWhatCameOfIt
     [Fact]
     public void only_organisers_can_write_the_proceedings()
     {
-        Assert.Equal("activity.not_organiser", Word(asked.WritePart(Participant, 1, Text(question, "Hva?", ""))));
         Assert.Equal(
             "activity.not_organiser",
-            Word(asked.WritePart(Outsider, 7, Text(PartId.OfTable(9, 1), "Hva?", "")))
+            OutcomeCode(asked.WritePart(Participant, 1, Text(question, "Hva?", "")))
+        );
+        Assert.Equal(
+            "activity.not_organiser",
+            OutcomeCode(asked.WritePart(Outsider, 7, Text(PartId.OfTable(9, 1), "Hva?", "")))
         );
     }
 
     [Fact]
     public void a_write_based_on_another_than_the_current_version_is_refused()
     {
-        Assert.Equal("precondition.failed", Word(asked.WritePart(Organiser, 0, Text(question, "Hva ellers?", ""))));
-        Assert.Equal("precondition.failed", Word(asked.WritePart(Organiser, 2, Text(question, "Hva ellers?", ""))));
-        Assert.Equal("yes", Word(asked.WritePart(Organiser, 1, Text(question, "Hva ellers?", ""))));
+        Assert.Equal(
+            "precondition.failed",
+            OutcomeCode(asked.WritePart(Organiser, 0, Text(question, "Hva ellers?", "")))
+        );
+        Assert.Equal(
+            "precondition.failed",
+            OutcomeCode(asked.WritePart(Organiser, 2, Text(question, "Hva ellers?", "")))
+        );
+        Assert.Equal("yes", OutcomeCode(asked.WritePart(Organiser, 1, Text(question, "Hva ellers?", ""))));
         Assert.Equal(
             2,
             asked.After(it => it.WritePart(Organiser, 1, Text(question, "Hva ellers?", ""))).FindPart(question)!.Version
@@ -38,13 +47,13 @@ public class WritingWhatCameOfIt
 
     [Fact]
     public void writing_the_same_text_again_changes_nothing() =>
-        Assert.Equal("so", Word(asked.WritePart(Organiser, 1, Text(question, " Hva er mulig hos oss? ", "\n"))));
+        Assert.Equal("so", OutcomeCode(asked.WritePart(Organiser, 1, Text(question, " Hva er mulig hos oss? ", "\n"))));
 
     [Fact]
     public void notes_of_a_group_table_are_refused_before_their_question_exists() =>
         Assert.Equal(
             "proceedings.no_question",
-            Word(ActivityProceedings.None.WritePart(Organiser, 0, Text(table, "Bord 3", "Mye.")))
+            OutcomeCode(ActivityProceedings.None.WritePart(Organiser, 0, Text(table, "Bord 3", "Mye.")))
         );
 
     [Fact]

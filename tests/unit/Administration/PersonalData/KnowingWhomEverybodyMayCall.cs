@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.PersonalData;
 
 public class KnowingWhomEverybodyMayCall
 {
-    private static readonly KnownContacts known = new(
+    private static readonly KnownContacts knownContacts = new(
         ["Telefon 62 55 44 33", "Ring Anne på 912 34 567 eller skriv til anne.lie@mail.example"],
         ["https://www.senteret.example/om", "ikke en adresse"]
     );
@@ -28,5 +28,8 @@ public class KnowingWhomEverybodyMayCall
         Assert.Single(Unknown(text));
 
     private static IEnumerable<string> Unknown(string text) =>
-        PersonalDataCheck.FindPersonalDataPassages(text).Select(it => it.What).Where(it => !known.NeedsNoReview(it));
+        PersonalDataCheck
+            .FindPersonalDataPassages(text)
+            .Select(it => it.What)
+            .Where(it => !knownContacts.NeedsNoReview(it));
 }

@@ -12,9 +12,9 @@ namespace NetworkBackend.Tests.PersonalData;
 /// </summary>
 public class ReadingConsultationProse(ITestOutputHelper output)
 {
-    private const int MostFalseAlarms = 0;
-    private const int LeastStatements = 35;
-    private const int MostFalseStatements = 4; // those who sign, sit on boards or write books are taken for patients
+    private const int MaxFalseAlarms = 0;
+    private const int MinStatements = 35;
+    private const int MaxFalseStatements = 4; // those who sign, sit on boards or write books are taken for patients
 
     private static readonly byte[] secret = [1, 2, 3];
 
@@ -50,7 +50,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
             .ToList();
         Note($"personal data, false alarms in {Pages.Count} pages of prose: {alarms.Count}");
         output.WriteLine(string.Join('\n', alarms));
-        Assert.InRange(alarms.Count, 0, MostFalseAlarms);
+        Assert.InRange(alarms.Count, 0, MaxFalseAlarms);
     }
 
     /// <summary>Each at the beginning, in the middle and at the end of a page of its own.</summary>
@@ -65,7 +65,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
             )
         );
         output.WriteLine(string.Join('\n', missed));
-        Assert.InRange(Statements.OfPersons.Count - missed.Count, LeastStatements, Statements.OfPersons.Count);
+        Assert.InRange(Statements.OfPersons.Count - missed.Count, MinStatements, Statements.OfPersons.Count);
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
         var wrong = Statements.OfNobody.SelectMany(it => PersonalDataCheck.Scan(it, secret)).ToList();
         Note($"personal data, statements about nobody: {Statements.OfNobody.Count}, {wrong.Count} false alarms");
         output.WriteLine(string.Join('\n', wrong));
-        Assert.InRange(wrong.Count, 0, MostFalseStatements);
+        Assert.InRange(wrong.Count, 0, MaxFalseStatements);
     }
 
     [Fact]

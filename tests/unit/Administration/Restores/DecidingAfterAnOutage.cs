@@ -62,7 +62,7 @@ public class DecidingAfterAnOutage
     public void only_a_seat_offer_that_expired_in_the_downtime_is_renewed_and_never_beyond_the_start()
     {
         var offered = OpenWith(new(new(1, []), null, null))
-            .Come([1, 2])
+            .RegisterEach([1, 2])
             .After(it => it.CancelRegistration(Id(1), isOwn: true, Noon));
         var late = Starts.AddHours(-1);
 
@@ -74,7 +74,7 @@ public class DecidingAfterAnOutage
     [Fact]
     public void a_deadline_to_choose_that_passed_in_the_downtime_is_renewed()
     {
-        var asked = Opened.Come(1).Reshaped(To(ActivityShape.Digital) with { Unanswered = Unanswered.Release });
+        var asked = Opened.RegisterEach(1).Reshaped(To(ActivityShape.Digital) with { Unanswered = Unanswered.Release });
         var resumed = asked.Of(1).ChooseUntil!.Value.AddDays(1);
 
         Assert.True(

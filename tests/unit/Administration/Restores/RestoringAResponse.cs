@@ -10,7 +10,7 @@ public class RestoringAResponse
     [Fact]
     public void a_signature_withdrawn_after_the_backup_lapses_on_every_section()
     {
-        var response = Restored(backup.Judge(backup.Says(Varres, Verdict.Abstain)));
+        var response = Restored(backup.Judge(backup.VerdictOf(Varres, Verdict.Abstain)));
 
         Assert.Equal(response.Sections.Length, response.Verdicts.Single().LapsedSections(response.Sections).Length);
     }
@@ -18,7 +18,7 @@ public class RestoringAResponse
     [Fact]
     public void a_signature_whose_reservation_was_lost_does_not_count()
     {
-        var reservation = backup.Says(Varres, Verdict.SignExcept) with { TextHash = "hash" };
+        var reservation = backup.VerdictOf(Varres, Verdict.SignExcept) with { TextHash = "hash" };
 
         Assert.Empty(Restored(backup.Judge(reservation, "Ikke om tvang.")).ValidSignatures);
     }
@@ -36,7 +36,10 @@ public class RestoringAResponse
 
     [Fact]
     public void a_handover_of_the_lead_after_the_backup_is_repeated() =>
-        Assert.Equal(Varres, Restored(backup.Response.HandOverLead(Work(Leader(Kbt)), Varres, isCentre: true)).Lead);
+        Assert.Equal(
+            Varres,
+            Restored(backup.Response.HandOverLead(WorkContext(Leader(Kbt)), Varres, isCentre: true)).Lead
+        );
 
     private static JointResponse Restored(Decision<ConsultationEvent> lost)
     {

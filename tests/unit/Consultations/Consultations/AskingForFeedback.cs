@@ -12,35 +12,38 @@ public class AskingForFeedback
     [Fact]
     public void only_the_lead_of_a_text_without_stops_sets_a_reply_date_and_not_in_the_past()
     {
-        Assert.Equal("yes", Word(DecisionsOf(Kbt, draft).ChangeReplyDate(today)));
-        Assert.Equal("response.not_lead", Word(DecisionsOf(Varres, draft).ChangeReplyDate(today)));
-        Assert.Equal("response.follows_plan", Word(DecisionsOf(Kbt, Begun).ChangeReplyDate(today)));
-        Assert.Equal("response.reply_date_invalid", Word(DecisionsOf(Kbt, draft).ChangeReplyDate(today.AddDays(-1))));
+        Assert.Equal("yes", OutcomeCode(DecisionsOf(Kbt, draft).ChangeReplyDate(today)));
+        Assert.Equal("response.not_lead", OutcomeCode(DecisionsOf(Varres, draft).ChangeReplyDate(today)));
+        Assert.Equal("response.follows_plan", OutcomeCode(DecisionsOf(Kbt, Begun).ChangeReplyDate(today)));
+        Assert.Equal(
+            "response.reply_date_invalid",
+            OutcomeCode(DecisionsOf(Kbt, draft).ChangeReplyDate(today.AddDays(-1)))
+        );
     }
 
     [Fact]
     public void written_notes_that_are_due_earlier_overrule_the_reply_date()
     {
         var due = Noon.AddDays(5);
-        var hearing = draft with { Profile = Profile with { Kind = JointTextKind.OralHearing, NotesDue = due } };
+        var consultation = draft with { Profile = Profile with { Kind = JointTextKind.OralHearing, NotesDue = due } };
 
-        var text = hearing.After(DecisionsOf(Kbt, hearing).ChangeReplyDate(today.AddDays(10)));
+        var jointText = consultation.After(DecisionsOf(Kbt, consultation).ChangeReplyDate(today.AddDays(10)));
 
-        var task = ResponseTasks.ForParty(text, Varres, PartyDiscussion.None, Noon).Single();
-        Assert.Equal((due, due, 0), (text.AnswersDueAt, task.Until, task.TimesMovedEarlier));
+        var task = ResponseTasks.ForParty(jointText, Varres, PartyDiscussion.None, Noon).Single();
+        Assert.Equal((due, due, 0), (jointText.AnswersDueAt, task.Until, task.TimesMovedEarlier));
     }
 
     [Fact]
     public void a_party_replies_once_for_itself_and_only_to_a_draft()
     {
         var replied = draft.After(DecisionsOf(Varres, draft).ReplyNothingToAdd(Varres));
-        var signing = draft.After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)));
+        var signing = draft.After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)));
 
-        Assert.Equal("so", Word(DecisionsOf(Varres, replied).ReplyNothingToAdd(Varres)));
-        Assert.Equal("response.not_your_reply", Word(DecisionsOf(Kbt, draft).ReplyNothingToAdd(Varres)));
-        Assert.Equal("response.no_feedback_asked", Word(DecisionsOf(Varres, signing).ReplyNothingToAdd(Varres)));
+        Assert.Equal("so", OutcomeCode(DecisionsOf(Varres, replied).ReplyNothingToAdd(Varres)));
+        Assert.Equal("response.not_your_reply", OutcomeCode(DecisionsOf(Kbt, draft).ReplyNothingToAdd(Varres)));
+        Assert.Equal("response.no_feedback_asked", OutcomeCode(DecisionsOf(Varres, signing).ReplyNothingToAdd(Varres)));
     }
 
-    private static FeedbackDecisions DecisionsOf(OrganisationId party, Consultation text) =>
-        new(text, Editor(party), Noon);
+    private static FeedbackDecisions DecisionsOf(OrganisationId party, Consultation jointText) =>
+        new(jointText, Editor(party), Noon);
 }

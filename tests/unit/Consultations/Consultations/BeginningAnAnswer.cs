@@ -11,7 +11,7 @@ public class BeginningAnAnswer
     [Fact]
     public void any_coordinating_centre_can_begin_the_response_and_becomes_the_owner()
     {
-        Assert.Equal("consultation.not_owner", Word(Discovered.Open(Editor(Varres), Noon, NothingMissing)));
+        Assert.Equal("consultation.not_owner", OutcomeCode(Discovered.Open(Editor(Varres), Noon, NothingMissing)));
         var opened = Discovered.After(
             Discovered.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true })
         );
@@ -22,7 +22,7 @@ public class BeginningAnAnswer
         Assert.Equal((Varres, Varres), (begun.Owner, begun.Response.Lead));
         Assert.Equal(
             "consultation.not_owner",
-            Word(
+            OutcomeCode(
                 begun.ChangeAndResumeSignOff(
                     Editor(Sagatun),
                     null,
@@ -40,29 +40,32 @@ public class BeginningAnAnswer
     [Fact]
     public void each_centre_can_decline_or_reconsider_a_consultation_only_for_itself()
     {
-        Assert.Equal("consultation.not_found", Word(Consultation.None.DeclineToRespond(Editor(Kbt), Kbt)));
-        Assert.Equal("verdict.not_your_centre", Word(Discovered.DeclineToRespond(Editor(Varres), Kbt)));
-        Assert.Equal("role.editor_required", Word(Discovered.DeclineToRespond(Reader(Kbt), Kbt)));
+        Assert.Equal("consultation.not_found", OutcomeCode(Consultation.None.DeclineToRespond(Editor(Kbt), Kbt)));
+        Assert.Equal("verdict.not_your_centre", OutcomeCode(Discovered.DeclineToRespond(Editor(Varres), Kbt)));
+        Assert.Equal("role.editor_required", OutcomeCode(Discovered.DeclineToRespond(Reader(Kbt), Kbt)));
         var declined = Discovered.After(Discovered.DeclineToRespond(Editor(Kbt), Kbt));
-        Assert.Equal("so", Word(declined.DeclineToRespond(Editor(Kbt), Kbt)));
+        Assert.Equal("so", OutcomeCode(declined.DeclineToRespond(Editor(Kbt), Kbt)));
         Assert.Equal(
             "yes",
-            Word(declined.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true }))
+            OutcomeCode(declined.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true }))
         );
         Assert.Empty(declined.After(declined.WithdrawDecline(Editor(Kbt), Kbt)).Declined);
-        Assert.Equal("so", Word(Discovered.WithdrawDecline(Editor(Kbt), Kbt)));
+        Assert.Equal("so", OutcomeCode(Discovered.WithdrawDecline(Editor(Kbt), Kbt)));
     }
 
     [Fact]
     public void a_consultation_closed_without_a_response_can_be_reopened_before_the_deadline()
     {
         var closed = Discovered.After(Discovered.Close(Editor(Kbt)));
-        Assert.Equal("consultation.is_closed", Word(closed.DeclineToRespond(Editor(Kbt), Kbt)));
+        Assert.Equal("consultation.is_closed", OutcomeCode(closed.DeclineToRespond(Editor(Kbt), Kbt)));
         Assert.Equal(
             ConsultationState.Open,
             closed.After(closed.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true })).State
         );
-        Assert.Equal("consultation.is_closed", Word(closed.Open(Editor(Kbt), Deadline.AddDays(1), NothingMissing)));
+        Assert.Equal(
+            "consultation.is_closed",
+            OutcomeCode(closed.Open(Editor(Kbt), Deadline.AddDays(1), NothingMissing))
+        );
     }
 
     [Theory]
@@ -118,9 +121,9 @@ public class BeginningAnAnswer
         );
         Assert.Equal(
             "yes",
-            Word(
+            OutcomeCode(
                 begun.Response.Comment(
-                    Work(Editor(Bikuben), begun.EnforcedTimeLimits, now.AddHours(20)),
+                    WorkContext(Editor(Bikuben), begun.EnforcedTimeLimits, now.AddHours(20)),
                     1,
                     null,
                     "Nei.",
@@ -130,8 +133,8 @@ public class BeginningAnAnswer
         );
         var signing = begun
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits, now.AddDays(1))));
-        Assert.Equal("yes", Word(signing.Judge(signing.Says(Bikuben), now: now.AddDays(2))));
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), begun.EnforcedTimeLimits, now.AddDays(1))));
+        Assert.Equal("yes", OutcomeCode(signing.Judge(signing.VerdictOf(Bikuben), now: now.AddDays(2))));
     }
 }
 
@@ -159,7 +162,7 @@ public class WaitingForSignatures
             )
         );
         Assert.DoesNotContain(moved.ApplyDueSteps(now).Events, it => it is SignOffEnded);
-        Assert.Equal("yes", Word(moved.Judge(moved.Says(Varres), now: now.AddHours(5))));
+        Assert.Equal("yes", OutcomeCode(moved.Judge(moved.VerdictOf(Varres), now: now.AddHours(5))));
     }
 
     [Fact]
@@ -176,13 +179,16 @@ public class WaitingForSignatures
     [Fact]
     public void only_the_lead_can_end_signing_early_and_only_with_a_quorum()
     {
-        Assert.Equal("response.not_ready", Word(Begun.Response.EndSigning(Work(Editor(Kbt)))));
-        Assert.Equal("response.not_ready", Word(Signing.Signed(Kbt).Response.EndSigning(Work(Editor(Kbt)))));
+        Assert.Equal("response.not_ready", OutcomeCode(Begun.Response.EndSigning(WorkContext(Editor(Kbt)))));
+        Assert.Equal(
+            "response.not_ready",
+            OutcomeCode(Signing.Signed(Kbt).Response.EndSigning(WorkContext(Editor(Kbt))))
+        );
         var enough = Signing.Signed(Kbt, Varres);
-        Assert.Equal("response.not_lead", Word(enough.Response.EndSigning(Work(Editor(Varres)))));
-        var ended = enough.After(it => it.EndSigning(Work(Editor(Kbt))));
+        Assert.Equal("response.not_lead", OutcomeCode(enough.Response.EndSigning(WorkContext(Editor(Varres)))));
+        var ended = enough.After(it => it.EndSigning(WorkContext(Editor(Kbt))));
         Assert.Equal(ResponseState.Ready, ended.Response.State);
-        Assert.Equal("so", Word(ended.Response.EndSigning(Work(Editor(Kbt)))));
-        Assert.Equal("yes", Word(ended.Submit()));
+        Assert.Equal("so", OutcomeCode(ended.Response.EndSigning(WorkContext(Editor(Kbt)))));
+        Assert.Equal("yes", OutcomeCode(ended.Submit()));
     }
 }

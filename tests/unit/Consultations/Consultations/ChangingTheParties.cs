@@ -7,17 +7,17 @@ public class ChangingTheParties
 {
     private static readonly Consultation ended = Signing
         .Signed(Kbt, Varres)
-        .After(it => it.EndSigning(Work(Editor(Kbt))));
+        .After(it => it.EndSigning(WorkContext(Editor(Kbt))));
 
     [Fact]
     public void a_new_party_can_write_open_sections_but_not_assigned_sections()
     {
-        var divided = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(2, "Vår del.", Varres)));
+        var divided = Begun.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, Section(2, "Vår del.", Varres)));
         var joined = divided.After(Add(divided, Sagatun));
 
-        Assert.Equal("yes", Word(joined.Write(Sagatun, 1, "Nytt.")));
-        Assert.Equal("section.not_contributor", Word(joined.Write(Sagatun, 2, "Nytt.")));
-        Assert.Equal("so", Word(Add(joined, Sagatun)));
+        Assert.Equal("yes", OutcomeCode(joined.Write(Sagatun, 1, "Nytt.")));
+        Assert.Equal("section.not_contributor", OutcomeCode(joined.Write(Sagatun, 2, "Nytt.")));
+        Assert.Equal("so", OutcomeCode(Add(joined, Sagatun)));
     }
 
     [Fact]
@@ -32,31 +32,31 @@ public class ChangingTheParties
 
         Assert.Equal(
             "response.not_lead",
-            Word(Begun.Response.AddParty(Work(Leader(Varres), Begun.EnforcedTimeLimits), Sagatun))
+            OutcomeCode(Begun.Response.AddParty(WorkContext(Leader(Varres), Begun.EnforcedTimeLimits), Sagatun))
         );
         Assert.Equal(
             "response.not_lead",
-            Word(Begun.Response.HandOverLead(Work(Leader(Varres)), Varres, isCentre: true))
+            OutcomeCode(Begun.Response.HandOverLead(WorkContext(Leader(Varres)), Varres, isCentre: true))
         );
         Assert.Equal(
             "response.not_a_party",
-            Word(Begun.Response.HandOverLead(Work(Caller.System), Sagatun, isCentre: true))
+            OutcomeCode(Begun.Response.HandOverLead(WorkContext(Caller.System), Sagatun, isCentre: true))
         );
         Assert.Equal(
             "response.not_your_party",
-            Word(Begun.RemoveParty(Leader(Bikuben), Varres, new([], Begun.Response)))
+            OutcomeCode(Begun.RemoveParty(Leader(Bikuben), Varres, new([], Begun.Response)))
         );
-        Assert.Equal("role.leader_required", Word(Begun.Leave(Editor(Varres), Varres)));
-        Assert.Equal("response.lead_cannot_leave", Word(Begun.Leave(Leader(Kbt), Kbt)));
-        Assert.Equal("response.too_many_parties", Word(Add(full, Sagatun)));
+        Assert.Equal("role.leader_required", OutcomeCode(Begun.Leave(Editor(Varres), Varres)));
+        Assert.Equal("response.lead_cannot_leave", OutcomeCode(Begun.Leave(Leader(Kbt), Kbt)));
+        Assert.Equal("response.too_many_parties", OutcomeCode(Add(full, Sagatun)));
         Assert.All(
             [
                 Add(submitted, Sagatun),
                 submitted.Leave(Leader(Varres), Varres),
                 TakeOff(submitted, Bikuben),
-                submitted.Response.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true),
+                submitted.Response.HandOverLead(WorkContext(Editor(Kbt)), Varres, isCentre: true),
             ],
-            it => Assert.Equal("response.is_submitted", Word(it))
+            it => Assert.Equal("response.is_submitted", OutcomeCode(it))
         );
     }
 
@@ -65,20 +65,20 @@ public class ChangingTheParties
     {
         var left = ended.After(ended.Leave(Leader(Varres), Varres));
 
-        Assert.Equal("response.not_ready", Word(left.Submit()));
+        Assert.Equal("response.not_ready", OutcomeCode(left.Submit()));
         Assert.Equal(ResponseState.Abandoned, left.After(left.ApplyDueSteps(Deadline)).Response.State);
-        Assert.Equal("yes", Word(ended.After(ended.Leave(Leader(Bikuben), Bikuben)).Submit()));
+        Assert.Equal("yes", OutcomeCode(ended.After(ended.Leave(Leader(Bikuben), Bikuben)).Submit()));
     }
 
     [Fact]
     public void a_former_owner_that_left_cannot_change_the_consultation()
     {
-        var handed = Begun.After(it => it.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true));
+        var handed = Begun.After(it => it.HandOverLead(WorkContext(Editor(Kbt)), Varres, isCentre: true));
         var left = handed.After(handed.Leave(Leader(Kbt), Kbt));
 
         Assert.Equal(
             "consultation.not_owner",
-            Word(
+            OutcomeCode(
                 left.ChangeAndResumeSignOff(
                     Leader(Kbt),
                     null,
@@ -98,7 +98,7 @@ public class ChangingTheParties
     {
         var twice = Begun
             .After(Add(Begun, Sagatun))
-            .After(it => it.HandOverLead(Work(Editor(Kbt)), Sagatun, isCentre: true));
+            .After(it => it.HandOverLead(WorkContext(Editor(Kbt)), Sagatun, isCentre: true));
         var seen = twice.After(it => it.AcknowledgePartyChanges(Editor(Varres), Varres, 1)).Response;
 
         Assert.Equal(new(PartyChangeKind.Leads, Sagatun), Assert.Single(seen.ChangesUnseenBy(Varres)));
@@ -116,7 +116,7 @@ public class ChangingTheParties
         Assert.Equal(PartyChangeKind.Resumed, Assert.Single(reopened.Response.ChangesUnseenBy(Varres)).Kind);
         Assert.Equal(
             "consultation.deadline_passed",
-            Word(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1)))
+            OutcomeCode(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1)))
         );
     }
 
@@ -129,7 +129,7 @@ public class ChangingTheParties
 
         Assert.DoesNotContain(Sagatun, after.Response.Centres);
         Assert.Empty(after.Response.Unseen);
-        Assert.Equal("so", Word(TakeOff(after, Sagatun)));
+        Assert.Equal("so", OutcomeCode(TakeOff(after, Sagatun)));
     }
 
     [Fact]
@@ -150,13 +150,13 @@ public class ChangingTheParties
 
         Assert.Equal(
             "response.contributed_meanwhile",
-            Word(written.RemoveParty(Editor(Kbt), Varres, new([], Begun.Response)))
+            OutcomeCode(written.RemoveParty(Editor(Kbt), Varres, new([], Begun.Response)))
         );
     }
 
-    private static Decision<ConsultationEvent> TakeOff(Consultation text, OrganisationId party) =>
-        text.RemoveParty(Editor(Kbt), party, new([], text.Response));
+    private static Decision<ConsultationEvent> TakeOff(Consultation jointText, OrganisationId party) =>
+        jointText.RemoveParty(Editor(Kbt), party, new([], jointText.Response));
 
     private static Decision<ConsultationEvent> Add(Consultation to, OrganisationId party) =>
-        to.Response.AddParty(Work(Editor(Kbt), to.EnforcedTimeLimits), party);
+        to.Response.AddParty(WorkContext(Editor(Kbt), to.EnforcedTimeLimits), party);
 }

@@ -20,10 +20,10 @@ public class CorrectingTheHeadline
         GivenVerdict fromOldPage = new(Verdict.Sign, Except: [], Text: null, Hashes: []) { Reference = read ?? "" };
         Assert.All([false, true], leadFinishes =>
         {
-            var text = Reopened(leadFinishes) with { Profile = Profile with { Reference = read } };
+            var jointText = Reopened(leadFinishes) with { Profile = Profile with { Reference = read } };
 
-            var changed = text.After(
-                text.ChangeAndResumeSignOff(
+            var changed = jointText.After(
+                jointText.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
                     renumbering with
@@ -64,26 +64,26 @@ public class CorrectingTheHeadline
     {
         var abandoned = Late(leadFinishes: true).After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
         var handedOver = Late(leadFinishes: true)
-            .After(it => it.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true));
+            .After(it => it.HandOverLead(WorkContext(Editor(Kbt)), Varres, isCentre: true));
 
         Assert.All([Late(leadFinishes: false), abandoned, handedOver], it =>
             Assert.Equal(
                 "consultation.is_closed",
-                Word(it.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
+                OutcomeCode(it.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
             )
         );
     }
 
     private static Consultation Late(bool leadFinishes)
     {
-        var text = Reopened(leadFinishes);
-        return text.After(text.ApplyDueSteps(dayAfter));
+        var jointText = Reopened(leadFinishes);
+        return jointText.After(jointText.ApplyDueSteps(dayAfter));
     }
 
     private static Consultation Reopened(bool leadFinishes) =>
         Begin(TwoOfThree, leadFinishes: leadFinishes)
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)))
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)))
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Planning.UnlimitedPlan), "Feil sak", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Planning.UnlimitedPlan), "Feil sak", "hash"));
 }

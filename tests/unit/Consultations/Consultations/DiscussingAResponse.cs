@@ -7,9 +7,13 @@ namespace NetworkBackend.Tests.Consultations;
 public class DiscussingAResponse
 {
     private static readonly Consultation discussed = Begun
-        .After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Varres)))
-        .After(it => it.ProposeAmendment(Work(Editor(Bikuben), Begun.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")))
-        .After(it => it.Comment(Work(Editor(Bikuben), Begun.EnforcedTimeLimits), 1, null, "Er vi enige?", "stored"));
+        .After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Varres)))
+        .After(it =>
+            it.ProposeAmendment(WorkContext(Editor(Bikuben), Begun.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored"))
+        )
+        .After(it =>
+            it.Comment(WorkContext(Editor(Bikuben), Begun.EnforcedTimeLimits), 1, null, "Er vi enige?", "stored")
+        );
 
     private static readonly DateTimeOffset stop = discussed.EnforcedTimeLimits.CommentStop;
 
@@ -30,7 +34,7 @@ public class DiscussingAResponse
     ) =>
         Assert.Equal(
             [("propose", says), ("comment", says), ("resolve", says), ("accept", decides), ("reject", decides)],
-            steps.Select(it => (it, Word(Step(discussed, it, Who(who), Noon))))
+            steps.Select(it => (it, OutcomeCode(Step(discussed, it, Who(who), Noon))))
         );
 
     [Theory]
@@ -53,7 +57,10 @@ public class DiscussingAResponse
             Assert.Equal(
                 [("propose", says), ("comment", says), ("resolve", resolves), ("accept", says), ("reject", says)],
                 steps.Select(step =>
-                    (step, Word(Step(consultation, step, Who(state == ResponseState.None ? "public" : who), Noon)))
+                    (
+                        step,
+                        OutcomeCode(Step(consultation, step, Who(state == ResponseState.None ? "public" : who), Noon))
+                    )
                 )
             );
         }
@@ -67,13 +74,16 @@ public class DiscussingAResponse
     {
         var consultation = discussed with { State = state };
         Assert.All(steps, step =>
-            Assert.Equal((step, outcome), (step, Word(Step(consultation, step, Editor(Varres), Noon))))
+            Assert.Equal((step, outcome), (step, OutcomeCode(Step(consultation, step, Editor(Varres), Noon))))
         );
         Assert.All(steps, step =>
-            Assert.Equal((step, "yes"), (step, Word(Step(consultation, step, Caller.System, Noon))))
+            Assert.Equal((step, "yes"), (step, OutcomeCode(Step(consultation, step, Caller.System, Noon))))
         );
         Assert.All(steps, step =>
-            Assert.Equal((step, "response.not_found"), (step, Word(Step(consultation, step, Editor(Sagatun), Noon))))
+            Assert.Equal(
+                (step, "response.not_found"),
+                (step, OutcomeCode(Step(consultation, step, Editor(Sagatun), Noon)))
+            )
         );
     }
 
@@ -87,10 +97,12 @@ public class DiscussingAResponse
         string says
     )
     {
-        Assert.All(steps, step => Assert.Equal((step, "yes"), (step, Word(Step(discussed, step, Who(who), stop)))));
+        Assert.All(steps, step =>
+            Assert.Equal((step, "yes"), (step, OutcomeCode(Step(discussed, step, Who(who), stop))))
+        );
         Assert.Equal(
             [("propose", says), ("comment", says), ("resolve", "yes"), ("accept", "yes"), ("reject", "yes")],
-            steps.Select(step => (step, Word(Step(discussed, step, Who(who), stop.AddMicroseconds(1)))))
+            steps.Select(step => (step, OutcomeCode(Step(discussed, step, Who(who), stop.AddMicroseconds(1)))))
         );
     }
 
@@ -103,9 +115,9 @@ public class DiscussingAResponse
     public void an_amendment_needs_an_existing_section_and_version(int section, int version, string outcome) =>
         Assert.Equal(
             outcome,
-            Word(
+            OutcomeCode(
                 discussed.Response.ProposeAmendment(
-                    Work(Editor(Varres), discussed.EnforcedTimeLimits),
+                    WorkContext(Editor(Varres), discussed.EnforcedTimeLimits),
                     new(0, section, version, 0, 2, "stored")
                 )
             )
@@ -125,9 +137,9 @@ public class DiscussingAResponse
     ) =>
         Assert.Equal(
             outcome,
-            Word(
+            OutcomeCode(
                 discussed.Response.Comment(
-                    Work(Editor(Varres), discussed.EnforcedTimeLimits),
+                    WorkContext(Editor(Varres), discussed.EnforcedTimeLimits),
                     section,
                     thread,
                     text,
@@ -141,7 +153,7 @@ public class DiscussingAResponse
     [InlineData(1, "yes")]
     [InlineData(2, "comment.not_found")]
     public void only_an_existing_comment_can_be_resolved(int comment, string outcome) =>
-        Assert.Equal(outcome, Word(discussed.Response.ResolveThread(Work(Editor(Varres)), comment)));
+        Assert.Equal(outcome, OutcomeCode(discussed.Response.ResolveThread(WorkContext(Editor(Varres)), comment)));
 
     [Theory]
     [InlineData("accept")]
@@ -152,10 +164,10 @@ public class DiscussingAResponse
         Assert.Empty(decided.Response.OpenAmendments);
         foreach (var again in new[] { "accept", "reject" })
         {
-            Assert.Equal("amendment.decided", Word(Step(decided, again, Editor(Varres), Noon)));
+            Assert.Equal("amendment.decided", OutcomeCode(Step(decided, again, Editor(Varres), Noon)));
             Assert.Equal(
                 "amendment.not_found",
-                Word(
+                OutcomeCode(
                     Step(
                         discussed with
                         {
@@ -174,7 +186,7 @@ public class DiscussingAResponse
     public void rejecting_an_amendment_without_a_reason_is_refused() =>
         Assert.Equal(
             "response.no_reason",
-            Word(discussed.Response.RejectAmendment(Work(Editor(Varres)), 1, " ", "hash"))
+            OutcomeCode(discussed.Response.RejectAmendment(WorkContext(Editor(Varres)), 1, " ", "hash"))
         );
 
     [Fact]
@@ -183,15 +195,15 @@ public class DiscussingAResponse
         var carried = Section(1, "Ni støtter forslaget.") with { Title = "En annen" };
         Assert.Equal(
             "section.written_meanwhile",
-            Word(discussed.Response.AcceptAmendment(Work(Editor(Varres)), 1, 1, carried))
+            OutcomeCode(discussed.Response.AcceptAmendment(WorkContext(Editor(Varres)), 1, 1, carried))
         );
-        var accepted = discussed.After(it => it.AcceptAmendment(Work(Editor(Varres)), 1, 2, carried)).Response;
+        var accepted = discussed.After(it => it.AcceptAmendment(WorkContext(Editor(Varres)), 1, 2, carried)).Response;
         Assert.Equal(
             (3, carried.Hash, "Del 1"),
             (accepted.Sections[0].Version, accepted.Sections[0].Hash, accepted.Sections[0].Title)
         );
         Assert.Equal([Varres], accepted.Sections[0].Contributors.AsEnumerable());
-        var already = Assert.Single(discussed.Response.AcceptAmendment(Work(Editor(Varres)), 1, 2, null).Events);
+        var already = Assert.Single(discussed.Response.AcceptAmendment(WorkContext(Editor(Varres)), 1, 2, null).Events);
         Assert.Equal(new AmendmentAccepted(1), already);
     }
 
@@ -222,24 +234,24 @@ public class DiscussingAResponse
         return step switch
         {
             "propose" => consultation.Response.ProposeAmendment(
-                Work(by, consultation.EnforcedTimeLimits, now, notOpen),
+                WorkContext(by, consultation.EnforcedTimeLimits, now, notOpen),
                 new(0, 1, 2, 0, 2, "stored")
             ),
             "comment" => consultation.Response.Comment(
-                Work(by, consultation.EnforcedTimeLimits, now, notOpen),
+                WorkContext(by, consultation.EnforcedTimeLimits, now, notOpen),
                 1,
                 1,
                 "Ja.",
                 "stored"
             ),
-            "resolve" => consultation.Response.ResolveThread(Work(by, notOpen: notOpen), 1),
+            "resolve" => consultation.Response.ResolveThread(WorkContext(by, notOpen: notOpen), 1),
             "accept" => consultation.Response.AcceptAmendment(
-                Work(by, notOpen: notOpen),
+                WorkContext(by, notOpen: notOpen),
                 1,
                 2,
                 Section(1, "Ni støtter forslaget.")
             ),
-            _ => consultation.Response.RejectAmendment(Work(by, notOpen: notOpen), 1, "Nei", "hash"),
+            _ => consultation.Response.RejectAmendment(WorkContext(by, notOpen: notOpen), 1, "Nei", "hash"),
         };
     }
 }

@@ -17,7 +17,7 @@ public class ExtendingTheSignOff
             (ResponseState.Signing, signers),
             (resumed.Response.State, resumed.Response.ValidSignatures.Count())
         );
-        Assert.Equal("yes", Word(resumed.Judge(resumed.Says(Bikuben), now: lastEvening)));
+        Assert.Equal("yes", OutcomeCode(resumed.Judge(resumed.VerdictOf(Bikuben), now: lastEvening)));
     }
 
     [Theory, InlineData(2, ResponseState.Abandoned), InlineData(14, ResponseState.Signing)]
@@ -38,7 +38,7 @@ public class ExtendingTheSignOff
     [Fact]
     public void a_sign_off_that_the_lead_ended_stays_over()
     {
-        var ended = Signing.Signed(Kbt, Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
+        var ended = Signing.Signed(Kbt, Varres).After(it => it.EndSigning(WorkContext(Editor(Kbt))));
 
         Assert.False(Changed(ended, laterStop, lastEvening).Response.AcceptsVerdicts);
     }
@@ -54,9 +54,9 @@ public class ExtendingTheSignOff
         Assert.Equal(ResponseState.Abandoned, Changed(givenUp, laterStop, lastEvening).Response.State);
     }
 
-    private static Consultation Changed(Consultation text, ConsultationChange change, DateTimeOffset now)
+    private static Consultation Changed(Consultation jointText, ConsultationChange change, DateTimeOffset now)
     {
-        var stopped = text.After(text.ApplyDueSteps(now));
+        var stopped = jointText.After(jointText.ApplyDueSteps(now));
         return stopped.After(stopped.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing));
     }
 }

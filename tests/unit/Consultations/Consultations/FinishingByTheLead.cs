@@ -12,13 +12,13 @@ public class FinishingByTheLead
     [Fact]
     public void each_reminder_is_a_new_task_only_for_parties_that_have_not_answered()
     {
-        var text = asked.Signed(Varres);
+        var jointText = asked.Signed(Varres);
         List<ResponseStep> tasks = [];
         foreach (var days in new[] { 8, 7, 2, 1 })
         {
-            text = text.After(text.ApplyDueSteps(Deadline.AddDays(-days)));
-            tasks.Add(TasksOf(Bikuben, text).Single());
-            Assert.Empty(TasksOf(Varres, text));
+            jointText = jointText.After(jointText.ApplyDueSteps(Deadline.AddDays(-days)));
+            tasks.Add(TasksOf(Bikuben, jointText).Single());
+            Assert.Empty(TasksOf(Varres, jointText));
         }
 
         Assert.Distinct(tasks.Select(it => it.Change));
@@ -45,62 +45,62 @@ public class FinishingByTheLead
         bool isNamed
     )
     {
-        var ready = asked.After(asked.Judge(asked.Says(Varres, verdict), words)).Signed(Kbt, Bikuben);
+        var ready = asked.After(asked.Judge(asked.VerdictOf(Varres, verdict), words)).Signed(Kbt, Bikuben);
 
         var corrected = ready.After(ready.Write(Kbt, 1, "Vi støtter forslagene."));
 
         Assert.Equal((ResponseState.Ready, ResponseState.Signing), (ready.Response.State, corrected.Response.State));
         Assert.NotEqual(TasksOf(Varres, asked).Single().Change, TasksOf(Varres, corrected).Single().Change);
         Assert.Equal(isNamed, corrected.Response.Named.Any());
-        Assert.Equal("response.not_ready", Word(corrected.Submit()));
+        Assert.Equal("response.not_ready", OutcomeCode(corrected.Submit()));
     }
 
     [Fact]
     public void an_abstention_without_section_hashes_counts_as_an_answer()
     {
-        var answered = asked.After(asked.Judge(asked.Says(Varres, Verdict.Abstain) with { Read = [] }));
+        var answered = asked.After(asked.Judge(asked.VerdictOf(Varres, Verdict.Abstain) with { Read = [] }));
 
         Assert.DoesNotContain(Varres, answered.Response.PartiesWithPendingVerdict);
     }
 
     [Fact]
     public void a_party_other_than_the_lead_cannot_correct_the_text_during_signing() =>
-        Assert.Equal("response.not_drafting", Word(asked.Write(Varres, 1, "Nei.")));
+        Assert.Equal("response.not_drafting", OutcomeCode(asked.Write(Varres, 1, "Nei.")));
 
     [Fact]
     public void the_text_cannot_be_corrected_after_the_sign_off_was_ended()
     {
-        var ended = asked.Signed(Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
+        var ended = asked.Signed(Varres).After(it => it.EndSigning(WorkContext(Editor(Kbt))));
 
-        Assert.Equal("response.not_drafting", Word(ended.Write(Kbt, 1, "Nei.")));
+        Assert.Equal("response.not_drafting", OutcomeCode(ended.Write(Kbt, 1, "Nei.")));
     }
 
     [Fact]
     public void a_correction_with_personal_data_needs_a_persons_confirmation()
     {
-        var written = Section(1, "Ring 22 33 44 55.");
-        var finding = written.Findings.Single().Id;
+        var writtenSection = Section(1, "Ring 22 33 44 55.");
+        var finding = writtenSection.Findings.Single().Id;
 
         Assert.Equal("response.findings_open", Correct(Person(Kbt)));
         Assert.Equal("finding.person_required", Correct(Editor(Kbt), finding));
         Assert.Equal("yes", Correct(Person(Kbt), finding));
 
         string Correct(Caller by, params FindingId[] confirmed) =>
-            Word(asked.Response.WriteSection(Work(by), 1, written, confirmed: confirmed));
+            OutcomeCode(asked.Response.WriteSection(WorkContext(by), 1, writtenSection, confirmed: confirmed));
     }
 
     [Theory, InlineData(IfMissed.DoNotSubmit, "response.not_ready"), InlineData(IfMissed.SubmitForSigners, "yes")]
     public void the_chosen_quorum_rule_decides_whether_too_few_signatures_allow_submission(
         IfMissed rule,
         string result
-    ) => Assert.Equal(result, Word(Asked(new(2, [], rule)).Signed(Varres).Submit()));
+    ) => Assert.Equal(result, OutcomeCode(Asked(new(2, [], rule)).Signed(Varres).Submit()));
 
     [Theory, InlineData(1, "Høringssvar: NOU 2026: 1"), InlineData(2, "Felles høringssvar: NOU 2026: 1")]
     public void a_submission_is_announced_as_joint_only_with_several_signers(int signers, string title)
     {
         var signed = asked.Signed(new[] { Varres, Bikuben }[..signers]);
 
-        Assert.Equal(title, SubmissionAnnouncement.Compose(signed, signed.Made()).Title);
+        Assert.Equal(title, SubmissionAnnouncement.Compose(signed, signed.BuildSubmission()).Title);
     }
 
     [Fact]
@@ -112,14 +112,14 @@ public class FinishingByTheLead
     [Theory, InlineData("reservation", false), InlineData("earlier words", true)]
     public void reopening_drops_a_signature_whose_reservation_was_erased(string erased, bool isSigned)
     {
-        var verdict = asked.Says(Varres, Verdict.SignExcept) with { TextHash = "reservation" };
+        var verdict = asked.VerdictOf(Varres, Verdict.SignExcept) with { TextHash = "reservation" };
         ResponseRedaction redaction = new(ResponsePart.Verdict, Number: null, Version: null, Varres, "Et navn");
 
         var resumed = asked
             .After(asked.Judge(verdict, "Ikke alt."))
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [erased]))
-            .After(it => it.Reopen(Work(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
 
         Assert.Equal(isSigned, resumed.Response.ValidSignatures.Any());
     }
@@ -135,7 +135,7 @@ public class FinishingByTheLead
             .Signed(Varres)
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [section.Stored]))
-            .After(it => it.Reopen(Work(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
 
         Assert.Empty(resumed.Response.ValidSignatures);
     }
@@ -160,7 +160,7 @@ public class FinishingByTheLead
     {
         var now = isLate ? dayAfter : Noon;
         var signed = asked.Signed(Varres);
-        var text = signed.After(signed.ApplyDueSteps(now));
+        var jointText = signed.After(signed.ApplyDueSteps(now));
         var later = ConsultationChange.None with { Deadline = new(Deadline.AddDays(7), null) };
 
         Assert.True(StaysSigned(later));
@@ -169,7 +169,8 @@ public class FinishingByTheLead
         Assert.False(StaysSigned(later with { Reference = "27/999" }));
 
         bool StaysSigned(ConsultationChange change) =>
-            text.After(text.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing))
+            jointText
+                .After(jointText.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing))
                 .Response.ValidSignatures.Any();
     }
 
@@ -178,7 +179,7 @@ public class FinishingByTheLead
     {
         var signed = Asked(new(3, [], IfMissed.SubmitForSigners)).Signed(Kbt);
 
-        var answered = signed.After(signed.Judge(signed.Says(Varres, verdict), words));
+        var answered = signed.After(signed.Judge(signed.VerdictOf(Varres, verdict), words));
 
         Assert.True(answered.Response.IsForSignersOnly);
         Assert.Equal([Kbt, Varres], answered.Response.Named.Select(it => it.Centre));
@@ -201,8 +202,8 @@ public class FinishingByTheLead
     [Fact]
     public void a_correction_after_the_deadline_asks_only_the_parties_whose_answer_lapses()
     {
-        var text = Corrected(asked.Signed(Bikuben), "Vi avviser forslaget.").Signed(Varres);
-        var late = text.After(text.ApplyDueSteps(dayAfter));
+        var jointText = Corrected(asked.Signed(Bikuben), "Vi avviser forslaget.").Signed(Varres);
+        var late = jointText.After(jointText.ApplyDueSteps(dayAfter));
 
         var corrected = Corrected(late, "Vi avviser alt.");
 
@@ -211,11 +212,13 @@ public class FinishingByTheLead
         Assert.Single(TasksOf(Bikuben, Corrected(late.Signed(Bikuben), "Vi avviser alt.")));
     }
 
-    private static Consultation Corrected(Consultation text, string words) => text.After(text.Write(Kbt, 1, words));
+    private static Consultation Corrected(Consultation jointText, string words) =>
+        jointText.After(jointText.Write(Kbt, 1, words));
 
     private static Consultation Asked(Quorum quorum) =>
-        Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)));
+        Begin(quorum, leadFinishes: true)
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)));
 
-    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, Noon)];
+    private static ResponseStep[] TasksOf(OrganisationId party, Consultation jointText) =>
+        [.. ResponseTasks.ForParty(jointText, party, PartyDiscussion.None, Noon)];
 }

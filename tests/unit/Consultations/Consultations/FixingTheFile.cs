@@ -10,7 +10,7 @@ public class FixingTheFile
     private static readonly Caller lead = Editor(Kbt);
     private static readonly DateTimeOffset nextYear = Deadline.AddYears(1);
     private static readonly Consultation signed = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(Work(lead, Planning.UnlimitedPlan)))
+        .After(it => it.BeginSigning(WorkContext(lead, Planning.UnlimitedPlan)))
         .Signed(Kbt, Varres);
 
     private static readonly Consultation finished = signed.After(signed.FixFile());
@@ -42,7 +42,7 @@ public class FixingTheFile
         Assert.All([none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }], it =>
             Assert.Equal(
                 "response.file_fixed",
-                Word(finished.ChangeAndResumeSignOff(Caller.System, null, it, Noon, NothingMissing))
+                OutcomeCode(finished.ChangeAndResumeSignOff(Caller.System, null, it, Noon, NothingMissing))
             )
         );
 
@@ -54,8 +54,8 @@ public class FixingTheFile
     public void a_year_later_the_lead_still_has_the_sending_task_and_can_confirm_sending(bool leadFinishes)
     {
         var ready = leadFinishes ? signed : Signing.Signed(Kbt, Varres, Bikuben);
-        var text = ready.After(ready.FixFile());
-        var late = text.After(text.ApplyDueSteps(nextYear));
+        var jointText = ready.After(ready.FixFile());
+        var late = jointText.After(jointText.ApplyDueSteps(nextYear));
         Assert.Null(late.Response.Submission);
         Assert.Equal(WaitingTypes.Sending, TasksOf(Kbt, late, nextYear).Single().Type);
 
@@ -63,19 +63,25 @@ public class FixingTheFile
 
         Assert.Equal((nextYear, Noon), (sent.Response.Submission!.At, sent.Response.Submission.FixedAt));
         Assert.Empty(TasksOf(Kbt, sent, nextYear));
-        Assert.Equal("so", Word(sent.ConfirmFileWasSent(lead, sentFile: null, nextYear)));
-        Assert.Equal("response.is_submitted", Word(sent.Response.DiscardFile(lead, nextYear)));
+        Assert.Equal("so", OutcomeCode(sent.ConfirmFileWasSent(lead, sentFile: null, nextYear)));
+        Assert.Equal("response.is_submitted", OutcomeCode(sent.Response.DiscardFile(lead, nextYear)));
     }
 
     [Fact]
     public void only_the_lead_can_confirm_sending_and_only_of_the_current_file()
     {
-        Assert.Equal("response.not_lead", Word(finished.ConfirmFileWasSent(Leader(Varres), sentFile: null, Noon)));
-        Assert.Equal("response.not_lead", Word(finished.Response.DiscardFile(Leader(Varres), Noon)));
-        Assert.Equal("response.not_found", Word(finished.ConfirmFileWasSent(Leader(Sagatun), sentFile: null, Noon)));
+        Assert.Equal(
+            "response.not_lead",
+            OutcomeCode(finished.ConfirmFileWasSent(Leader(Varres), sentFile: null, Noon))
+        );
+        Assert.Equal("response.not_lead", OutcomeCode(finished.Response.DiscardFile(Leader(Varres), Noon)));
+        Assert.Equal(
+            "response.not_found",
+            OutcomeCode(finished.ConfirmFileWasSent(Leader(Sagatun), sentFile: null, Noon))
+        );
         Assert.Equal(
             "submission.file_discarded",
-            Word(finished.ConfirmFileWasSent(lead, new FileHash(new('b', 64)), Noon))
+            OutcomeCode(finished.ConfirmFileWasSent(lead, new FileHash(new('b', 64)), Noon))
         );
     }
 
@@ -87,8 +93,8 @@ public class FixingTheFile
 
         var opened = waiting.After(it => it.DiscardFile(lead, lastHour));
 
-        Assert.Equal("so", Word(opened.ApplyDueSteps(lastHour)));
-        Assert.Equal("so", Word(opened.Response.DiscardFile(lead, lastHour)));
+        Assert.Equal("so", OutcomeCode(opened.ApplyDueSteps(lastHour)));
+        Assert.Equal("so", OutcomeCode(opened.Response.DiscardFile(lead, lastHour)));
         Assert.Empty(TasksOf(Varres, opened, lastHour));
         Assert.All([waiting, opened], it =>
             Assert.Equal(TasksOf(Bikuben, signed, Noon), TasksOf(Bikuben, it, lastHour))
@@ -128,6 +134,6 @@ public class FixingTheFile
     private static bool StaysFixed(Decision<ConsultationEvent> decision) =>
         finished.After(finished.DiscardFileIfOutdated(decision, Stream, Noon)).Response.FixedFile is not null;
 
-    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text, DateTimeOffset now) =>
-        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, now)];
+    private static ResponseStep[] TasksOf(OrganisationId party, Consultation jointText, DateTimeOffset now) =>
+        [.. ResponseTasks.ForParty(jointText, party, PartyDiscussion.None, now)];
 }

@@ -30,43 +30,55 @@ public class LookingForPersonalData
     {
         var signed = Sign(found).Signed(Kbt, Varres, Bikuben);
         Assert.Equal(ResponseState.Signing, signed.Response.State);
-        Assert.Equal("response.findings_open", Word(signed.Submit()));
-        Assert.Equal("finding.person_required", Word(signed.Response.ConfirmFinding(Work(Editor(Kbt)), finding)));
+        Assert.Equal("response.findings_open", OutcomeCode(signed.Submit()));
+        Assert.Equal(
+            "finding.person_required",
+            OutcomeCode(signed.Response.ConfirmFinding(WorkContext(Editor(Kbt)), finding))
+        );
         Assert.Equal(
             "finding.not_found",
-            Word(signed.Response.ConfirmFinding(Work(Person(Kbt)), new("fnd-aaaaaaaaaaaa")))
+            OutcomeCode(signed.Response.ConfirmFinding(WorkContext(Person(Kbt)), new("fnd-aaaaaaaaaaaa")))
         );
-        Assert.Equal("response.not_found", Word(signed.Response.ConfirmFinding(Work(Person(Sagatun)), finding)));
-        var confirmed = signed.After(it => it.ConfirmFinding(Work(Person(Kbt)), finding));
+        Assert.Equal(
+            "response.not_found",
+            OutcomeCode(signed.Response.ConfirmFinding(WorkContext(Person(Sagatun)), finding))
+        );
+        var confirmed = signed.After(it => it.ConfirmFinding(WorkContext(Person(Kbt)), finding));
         Assert.Equal(ResponseState.Ready, confirmed.Response.State);
-        Assert.Equal("so", Word(confirmed.Response.ConfirmFinding(Work(Person(Varres)), finding)));
+        Assert.Equal("so", OutcomeCode(confirmed.Response.ConfirmFinding(WorkContext(Person(Varres)), finding)));
     }
 
     [Fact]
     public void only_the_sections_contributors_and_the_lead_can_confirm_a_finding()
     {
-        var narrow = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)));
+        var narrow = Begun.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, Section(1, Called, Bikuben)));
         var id = narrow.Response.PersonalDataFindings.Single().Finding.Id;
-        Assert.Equal("section.not_contributor", Word(narrow.Response.ConfirmFinding(Work(Person(Varres)), id)));
-        Assert.Equal("yes", Word(narrow.Response.ConfirmFinding(Work(Person(Bikuben)), id)));
-        Assert.Equal("yes", Word(narrow.Response.ConfirmFinding(Work(Person(Kbt)), id)));
+        Assert.Equal(
+            "section.not_contributor",
+            OutcomeCode(narrow.Response.ConfirmFinding(WorkContext(Person(Varres)), id))
+        );
+        Assert.Equal("yes", OutcomeCode(narrow.Response.ConfirmFinding(WorkContext(Person(Bikuben)), id)));
+        Assert.Equal("yes", OutcomeCode(narrow.Response.ConfirmFinding(WorkContext(Person(Kbt)), id)));
     }
 
     [Fact]
     public void a_finding_in_a_dissent_must_be_confirmed_by_the_dissenting_centre()
     {
         var signing = Signing.Signed(Kbt, Varres);
-        var dissent = signing.Says(Bikuben, Verdict.Dissent) with
+        var dissent = signing.VerdictOf(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var answered = signing.After(signing.Judge(dissent, Called));
         var id = answered.Response.PersonalDataFindings.Single().Finding.Id;
         Assert.Equal(ResponseState.Signing, answered.Response.State);
-        Assert.Equal("finding.others_words", Word(answered.Response.ConfirmFinding(Work(Person(Kbt)), id)));
+        Assert.Equal(
+            "finding.others_words",
+            OutcomeCode(answered.Response.ConfirmFinding(WorkContext(Person(Kbt)), id))
+        );
         Assert.Equal(
             ResponseState.Ready,
-            answered.After(it => it.ConfirmFinding(Work(Person(Bikuben)), id)).Response.State
+            answered.After(it => it.ConfirmFinding(WorkContext(Person(Bikuben)), id)).Response.State
         );
     }
 
@@ -74,9 +86,9 @@ public class LookingForPersonalData
     public void a_finding_in_a_hidden_verdict_is_visible_only_to_its_centre()
     {
         var signing = Sign(Begin(TwoOfThree, hides: true));
-        var dissent = signing.Says(Bikuben, Verdict.Dissent) with
+        var dissent = signing.VerdictOf(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var hidden = signing.After(signing.Judge(dissent, Called));
         var placedFinding = hidden.Response.PersonalDataFindings.Single();
@@ -84,7 +96,7 @@ public class LookingForPersonalData
         Assert.Equal([placedFinding], hidden.Response.FindingsShownTo(Editor(Bikuben)));
         Assert.Equal(
             "finding.not_found",
-            Word(hidden.Response.ConfirmFinding(Work(Person(Kbt)), placedFinding.Finding.Id))
+            OutcomeCode(hidden.Response.ConfirmFinding(WorkContext(Person(Kbt)), placedFinding.Finding.Id))
         );
     }
 
@@ -94,10 +106,10 @@ public class LookingForPersonalData
         var signed = Sign(found).Signed(Kbt, Varres);
         var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.Equal((ResponseState.Signing, SignOffOutcome.Met), (over.Response.State, over.Response.SignOff));
-        Assert.Equal("response.findings_open", Word(over.Submit()));
+        Assert.Equal("response.findings_open", OutcomeCode(over.Submit()));
         Assert.Equal(
             ResponseState.Ready,
-            over.After(it => it.ConfirmFinding(Work(Person(Kbt)), finding)).Response.State
+            over.After(it => it.ConfirmFinding(WorkContext(Person(Kbt)), finding)).Response.State
         );
     }
 
@@ -113,9 +125,9 @@ public class LookingForPersonalData
     {
         var begun = Begin(new(atLeast, [], ifMissed));
         var signing = Sign(begun).Signed(Kbt, Varres);
-        var dissent = signing.Says(Bikuben, Verdict.Dissent) with
+        var dissent = signing.VerdictOf(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var over = signing.After(signing.Judge(dissent, Called));
         over = over.After(over.ApplyDueSteps(over.EnforcedTimeLimits.SignOffStop.AddDays(1)));
@@ -126,7 +138,7 @@ public class LookingForPersonalData
             Assert.Equal(
                 ResponseState.Ready,
                 over.After(it =>
-                    it.ConfirmFinding(Work(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
+                    it.ConfirmFinding(WorkContext(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)
                 ).Response.State
             );
         }
@@ -136,7 +148,7 @@ public class LookingForPersonalData
     public void a_section_with_more_than_500_findings_is_refused()
     {
         var many = string.Join('\n', Enumerable.Range(0, 501).Select(it => $"kari{it}@example.org"));
-        Assert.Equal("finding.too_many", Word(Begun.Write(Kbt, 1, many)));
+        Assert.Equal("finding.too_many", OutcomeCode(Begun.Write(Kbt, 1, many)));
     }
 
     [Theory]
@@ -147,14 +159,14 @@ public class LookingForPersonalData
     )
     {
         var before = step == LockingStep.Freeze ? found : found.Frozen();
-        Assert.Equal("response.findings_open", Word(Advance(before, Person(Kbt), step)));
-        Assert.Equal("response.not_lead", Word(Advance(before, Person(Varres), step, finding)));
-        Assert.Equal("finding.person_required", Word(Advance(before, Editor(Kbt), step, finding)));
+        Assert.Equal("response.findings_open", OutcomeCode(Advance(before, Person(Kbt), step)));
+        Assert.Equal("response.not_lead", OutcomeCode(Advance(before, Person(Varres), step, finding)));
+        Assert.Equal("finding.person_required", OutcomeCode(Advance(before, Editor(Kbt), step, finding)));
 
         var after = before.After(Advance(before, Person(Kbt), step, finding, finding, new("fnd-aaaaaaaaaaaa")));
 
         Assert.Equal((reached, finding), (after.Response.State, after.Response.Confirmed.Single()));
-        Assert.Equal("so", Word(Advance(after, Person(Kbt), step, finding)));
+        Assert.Equal("so", OutcomeCode(Advance(after, Person(Kbt), step, finding)));
     }
 
     [Fact]
@@ -163,19 +175,22 @@ public class LookingForPersonalData
         var written = found.After(found.Write(Kbt, 2, Called));
         var after = written.After(Advance(written, Person(Kbt), LockingStep.Freeze, finding));
         Assert.Equal((ResponseState.Drafting, finding), (after.Response.State, after.Response.Confirmed.Single()));
-        Assert.Equal("response.not_frozen", Word(Advance(written, Person(Kbt), LockingStep.BeginSigning, finding)));
+        Assert.Equal(
+            "response.not_frozen",
+            OutcomeCode(Advance(written, Person(Kbt), LockingStep.BeginSigning, finding))
+        );
     }
 
     [Fact]
     public void a_finding_in_another_centres_dissent_does_not_block_freezing_again()
     {
-        var dissent = Signing.Says(Bikuben, Verdict.Dissent) with
+        var dissent = Signing.VerdictOf(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var reopened = Signing
             .After(Signing.Judge(dissent, Called))
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Uenighet", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Uenighet", "hash"));
         Assert.Equal(
             ResponseState.Frozen,
             reopened.After(Advance(reopened, Person(Kbt), LockingStep.Freeze)).Response.State
@@ -187,8 +202,8 @@ public class LookingForPersonalData
         Caller by,
         LockingStep step,
         params FindingId[] confirmed
-    ) => state.Response.ConfirmFindingsAndAdvance(Work(by, state.EnforcedTimeLimits), new(step, [.. confirmed]));
+    ) => state.Response.ConfirmFindingsAndAdvance(WorkContext(by, state.EnforcedTimeLimits), new(step, [.. confirmed]));
 
     private static Consultation Sign(Consultation begun) =>
-        begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits)));
+        begun.Frozen().After(it => it.BeginSigning(WorkContext(Editor(Kbt), begun.EnforcedTimeLimits)));
 }

@@ -54,7 +54,7 @@ public class PlanningBack
     public void a_plan_with_steps_out_of_order_is_refused(int freeze, int comments, int signOff) =>
         Assert.Equal(
             "consultation.plan_out_of_order",
-            Word(
+            OutcomeCode(
                 Consultation.None.Register(
                     Editor(Kbt),
                     Found with
@@ -73,7 +73,7 @@ public class WhatTheClockDoes
     [Fact]
     public void the_draft_is_frozen_at_the_planned_time()
     {
-        Assert.Equal("so", Word(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze.AddMicroseconds(-1))));
+        Assert.Equal("so", OutcomeCode(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze.AddMicroseconds(-1))));
         Assert.Equal(
             ResponseState.Frozen,
             Begun.After(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze)).Response.State
@@ -86,9 +86,9 @@ public class WhatTheClockDoes
         var later = Begun.EnforcedTimeLimits.DraftFreeze.AddDays(1);
         var frozen = Begun.After(Begun.ApplyDueSteps(later));
         var reopened = frozen.After(it =>
-            it.Reopen(Work(Editor(Kbt), frozen.EnforcedTimeLimits, later), "Nytt forslag", "hash")
+            it.Reopen(WorkContext(Editor(Kbt), frozen.EnforcedTimeLimits, later), "Nytt forslag", "hash")
         );
-        Assert.Equal("so", Word(reopened.ApplyDueSteps(later.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(reopened.ApplyDueSteps(later.AddDays(1))));
         Assert.Equal(ResponseState.Drafting, reopened.Response.State);
     }
 
@@ -96,8 +96,11 @@ public class WhatTheClockDoes
     public void verdicts_are_accepted_at_the_sign_off_stop_and_refused_after()
     {
         var stop = Signing.EnforcedTimeLimits.SignOffStop;
-        Assert.Equal("yes", Word(Signing.Judge(Signing.Says(Varres), now: stop)));
-        Assert.Equal("response.sign_off_over", Word(Signing.Judge(Signing.Says(Varres), now: stop.AddMicroseconds(1))));
+        Assert.Equal("yes", OutcomeCode(Signing.Judge(Signing.VerdictOf(Varres), now: stop)));
+        Assert.Equal(
+            "response.sign_off_over",
+            OutcomeCode(Signing.Judge(Signing.VerdictOf(Varres), now: stop.AddMicroseconds(1)))
+        );
         Assert.DoesNotContain(Signing.ApplyDueSteps(stop).Events, it => it is SignOffEnded);
         Assert.Contains(Signing.ApplyDueSteps(stop.AddMicroseconds(1)).Events, it => it is SignOffEnded);
     }
@@ -111,7 +114,7 @@ public class WhatTheClockDoes
             [Kbt, Bikuben],
             Assert.IsType<CentresReminded>(Assert.Single(asked.ApplyDueSteps(first).Events)).Centres.AsEnumerable()
         );
-        Assert.Equal("so", Word(asked.After(asked.ApplyDueSteps(first)).ApplyDueSteps(first.AddHours(1))));
+        Assert.Equal("so", OutcomeCode(asked.After(asked.ApplyDueSteps(first)).ApplyDueSteps(first.AddHours(1))));
     }
 
     /// <summary>
@@ -123,8 +126,8 @@ public class WhatTheClockDoes
         var reminders = Planning.ReminderTimes(Deadline, PlanRule.Usual);
         var late = Begun
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits, reminders[0].AddHours(1))));
-        Assert.Equal("so", Word(late.ApplyDueSteps(reminders[0].AddHours(2))));
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits, reminders[0].AddHours(1))));
+        Assert.Equal("so", OutcomeCode(late.ApplyDueSteps(reminders[0].AddHours(2))));
         var missed = Assert.IsType<CentresReminded>(
             Assert.Single(Signing.ApplyDueSteps(reminders[2].AddHours(1)).Events)
         );
@@ -148,7 +151,7 @@ public class WhatTheClockDoes
         var byHand = Opened.After(Opened.Close(Editor(Kbt)));
         Assert.Equal(
             "consultation.is_closed",
-            Word(
+            OutcomeCode(
                 byHand.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
@@ -165,7 +168,7 @@ public class WhatTheClockDoes
     {
         var later = Noon.AddDays(50);
         var reopened = Signing.After(it =>
-            it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits, later), "Nytt", "hash")
+            it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits, later), "Nytt", "hash")
         );
         var moved = reopened.After(
             reopened.ChangeAndResumeSignOff(
@@ -208,11 +211,11 @@ public class WhatTheClockDoes
         NewResponse response = new(Kbt, [Varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
         Assert.Equal(
             "consultation.deadline_passed",
-            Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline.AddDays(1)))
+            OutcomeCode(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline.AddDays(1)))
         );
         Assert.Equal(
             "response.sign_off_over",
-            Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline))
+            OutcomeCode(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline))
         );
         var brought = Opened.After(it =>
             it.Begin(NetworkBackend.Callers.Caller.System, Opened, response, NothingMissing, [], Deadline.AddDays(1))
@@ -225,11 +228,11 @@ public class WhatTheClockDoes
     {
         var reopened = Signing
             .Signed(Varres, Bikuben)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
         var again = reopened
             .After(reopened.Write(Kbt, 2, "Vi har store innvendinger."))
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Signing.EnforcedTimeLimits)));
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits)));
         var reminder = Planning.ReminderTimes(again.Deadline, again.Rule)[0];
         Assert.Equal(
             [Kbt, Varres, Bikuben],
@@ -240,7 +243,7 @@ public class WhatTheClockDoes
     [Fact]
     public void the_consultation_closes_just_after_its_deadline()
     {
-        Assert.Equal("so", Word(Opened.ApplyDueSteps(Deadline)));
+        Assert.Equal("so", OutcomeCode(Opened.ApplyDueSteps(Deadline)));
         Assert.Equal(ConsultationState.Closed, Opened.After(Opened.ApplyDueSteps(Deadline.AddMicroseconds(1))).State);
     }
 

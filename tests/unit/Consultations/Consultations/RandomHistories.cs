@@ -118,10 +118,12 @@ public class RandomHistories
             _random.Next(25) switch
             {
                 < 5 => Write(),
-                5 => Take("freeze", Response.FreezeDraft(Work(Editor(_lead), notOpen: ClosedRefusal))),
+                5 => Take("freeze", Response.FreezeDraft(WorkContext(Editor(_lead), notOpen: ClosedRefusal))),
                 6 or 7 => Take(
                     "sign",
-                    Response.BeginSigning(Work(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal))
+                    Response.BeginSigning(
+                        WorkContext(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal)
+                    )
                 ),
                 8 or 9 or 10 => Judge(),
                 11 => Take("reopen", _it.Reopen(Editor(_lead), "Nytt", "hash", _now)),
@@ -240,7 +242,7 @@ public class RandomHistories
             return Take(
                 what,
                 Response.WriteSection(
-                    Work(Editor(isNew ? _lead : by), notOpen: ClosedRefusal),
+                    WorkContext(Editor(isNew ? _lead : by), notOpen: ClosedRefusal),
                     basedOn,
                     Section(number, text)
                 ),
@@ -264,7 +266,7 @@ public class RandomHistories
             var verdict = _random.Next(2) == 0 ? Verdict.Sign : (Verdict)_random.Next(1, 6); // or few stories reach a quorum
             var isReservation = leadFinishes && verdict == Verdict.SignExcept;
             int[] except = verdict == Verdict.SignExcept && !isReservation ? [_random.Next(_written.Count) + 1] : [];
-            CentreVerdict given = new(
+            CentreVerdict givenVerdict = new(
                 centre,
                 verdict,
                 [.. except],
@@ -275,8 +277,8 @@ public class RandomHistories
             return Take(
                 "judge",
                 Response.GiveVerdict(
-                    Work(Leader(centre), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
-                    given,
+                    WorkContext(Leader(centre), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
+                    givenVerdict,
                     verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null
                 ),
                 () => _said[centre] = (verdict, except, read)
@@ -291,7 +293,7 @@ public class RandomHistories
                 return Take(
                     "add",
                     Response.AddParty(
-                        Work(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
+                        WorkContext(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
                         centre
                     ),
                     () => _parties.Add(centre)
@@ -300,8 +302,10 @@ public class RandomHistories
 
             if (_random.Next(2) == 0)
             {
-                return Take("hand-over", Response.HandOverLead(Work(Editor(_lead)), centre, isCentre: true), () =>
-                    _lead = centre
+                return Take(
+                    "hand-over",
+                    Response.HandOverLead(WorkContext(Editor(_lead)), centre, isCentre: true),
+                    () => _lead = centre
                 );
             }
 
@@ -352,7 +356,7 @@ public class RandomHistories
             var open = Response.PersonalDataFindings.Where(it => !Response.Confirmed.Contains(it.Finding.Id)).ToArray();
             return open is []
                 ? "nothing found"
-                : Take("confirm", Response.ConfirmFinding(Work(Person(_lead)), open[0].Finding.Id), () =>
+                : Take("confirm", Response.ConfirmFinding(WorkContext(Person(_lead)), open[0].Finding.Id), () =>
                     _confirmed.Add(open[0].SectionNumber!.Value)
                 );
         }
@@ -371,7 +375,7 @@ public class RandomHistories
                 model?.Invoke();
             }
 
-            return $"{what} {Word(decision)}";
+            return $"{what} {OutcomeCode(decision)}";
         }
     }
 }

@@ -21,16 +21,16 @@ public class RefusingWorkOnAJointText
     {
         var untitled = Found with { Profile = Profile with { Title = "" } };
 
-        Refuses(Exists, Discovered.Register(Editor(Varres), untitled, NothingMissing, Noon));
-        Refuses(NotTheOwner, Discover(untitled with { Owner = Varres }));
-        Refuses(notATime, Discover(untitled with { Deadline = skippedHour }));
-        Refuses(notATime, Discover(untitled with { HeldAt = skippedHour }));
-        Refuses(notATime, Discover(untitled with { NotesDue = skippedHour }));
-        Refuses(NoTitle, Discover(untitled with { Deadline = new(Noon, null) }));
-        Refuses(NotOral, Discover(Found with { HeldAt = Found.Deadline }));
-        Refuses(NotOral, Discover(Found with { NotesDue = Found.Deadline }));
-        Refuses(UnknownTopic, Discover(Found with { Profile = Profile with { Topics = ["ukjent"] } }));
-        Refuses(RemindersOutOfReach, Discover(Found with { Rule = PlanRule.Usual with { ReminderDays = [0] } }));
+        AssertRefused(Exists, Discovered.Register(Editor(Varres), untitled, NothingMissing, Noon));
+        AssertRefused(NotTheOwner, Discover(untitled with { Owner = Varres }));
+        AssertRefused(notATime, Discover(untitled with { Deadline = skippedHour }));
+        AssertRefused(notATime, Discover(untitled with { HeldAt = skippedHour }));
+        AssertRefused(notATime, Discover(untitled with { NotesDue = skippedHour }));
+        AssertRefused(NoTitle, Discover(untitled with { Deadline = new(Noon, null) }));
+        AssertRefused(NotOral, Discover(Found with { HeldAt = Found.Deadline }));
+        AssertRefused(NotOral, Discover(Found with { NotesDue = Found.Deadline }));
+        AssertRefused(UnknownTopic, Discover(Found with { Profile = Profile with { Topics = ["ukjent"] } }));
+        AssertRefused(RemindersOutOfReach, Discover(Found with { Rule = PlanRule.Usual with { ReminderDays = [0] } }));
 
         static Decision<ConsultationEvent> Discover(NewConsultation request) =>
             Consultation.None.Register(lead, request, NothingMissing, Noon);
@@ -42,7 +42,7 @@ public class RefusingWorkOnAJointText
         var closedByHand = submitted.After(submitted.Close(lead));
         var late = Deadline.AddDays(1);
 
-        Refuses(
+        AssertRefused(
             NotTheOwner,
             Signing.ChangeAndResumeSignOff(
                 Editor(Varres),
@@ -55,7 +55,7 @@ public class RefusingWorkOnAJointText
                 NothingMissing
             )
         );
-        Refuses(
+        AssertRefused(
             notATime,
             Signing.ChangeAndResumeSignOff(
                 lead,
@@ -69,33 +69,36 @@ public class RefusingWorkOnAJointText
                 NothingMissing
             )
         );
-        Refuses(
+        AssertRefused(
             notATime,
             Signing.ChangeAndResumeSignOff(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing)
         );
-        Refuses(
+        AssertRefused(
             notATime,
             Signing.ChangeAndResumeSignOff(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing)
         );
-        Refuses(
+        AssertRefused(
             NoIssuer,
             Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing)
         );
-        Refuses(
+        AssertRefused(
             DeadlinePast,
             Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
         );
-        Refuses(
+        AssertRefused(
             StaleRevision(Signing.Revision),
             Signing.ChangeAndResumeSignOff(lead, 99, ConsultationChange.None, Noon, NothingMissing)
         );
-        Refuses(IsClosed, closedByHand.ChangeAndResumeSignOff(lead, null, renaming, Noon, NothingMissing));
-        Refuses(IsSubmitted, closedByHand.ChangeAndResumeSignOff(Caller.System, null, renaming, Noon, NothingMissing));
-        Refuses(
+        AssertRefused(IsClosed, closedByHand.ChangeAndResumeSignOff(lead, null, renaming, Noon, NothingMissing));
+        AssertRefused(
+            IsSubmitted,
+            closedByHand.ChangeAndResumeSignOff(Caller.System, null, renaming, Noon, NothingMissing)
+        );
+        AssertRefused(
             BeingSigned,
             ready.After(ready.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing)
         );
-        Refuses(
+        AssertRefused(
             IsClosed,
             Opened.After(Opened.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing)
         );
@@ -106,15 +109,15 @@ public class RefusingWorkOnAJointText
     {
         NewResponse valid = new(Kbt, [Varres], "nb", TwoOfThree, HidesVerdicts: false, Sections: []);
         var german = valid with { Language = "de", Quorum = TwoOfThree with { AtLeast = 9 } };
-        var tooMany = Enumerable.Repeat(Section(1, "Ja."), JointResponse.MostSections + 1).ToImmutableArray();
+        var tooMany = Enumerable.Repeat(Section(1, "Ja."), JointResponse.MaxSections + 1).ToImmutableArray();
 
-        Refuses(ResponseExists, Begun.Response.Begin(lead, Begun, german, NothingMissing, [], Noon));
-        Refuses(SignOffOver, Opened.Response.Begin(lead, Opened, german, NothingMissing, [], Deadline));
-        Refuses(NotCentres("varres"), Opened.Response.Begin(lead, Opened, german, new([Varres]), [], Noon));
-        Refuses(UnknownLanguage, Start(german, tooMany));
-        Refuses(QuorumOutOfReach, Start(german with { Language = "nn" }, tooMany));
-        Refuses(ContributorNotThere, Start(valid, tooMany.Add(Section(1, "Ja.", Sagatun))));
-        Refuses(TooManySections, Start(valid, tooMany));
+        AssertRefused(ResponseExists, Begun.Response.Begin(lead, Begun, german, NothingMissing, [], Noon));
+        AssertRefused(SignOffOver, Opened.Response.Begin(lead, Opened, german, NothingMissing, [], Deadline));
+        AssertRefused(NotCentres("varres"), Opened.Response.Begin(lead, Opened, german, new([Varres]), [], Noon));
+        AssertRefused(UnknownLanguage, Start(german, tooMany));
+        AssertRefused(QuorumOutOfReach, Start(german with { Language = "nn" }, tooMany));
+        AssertRefused(ContributorNotThere, Start(valid, tooMany.Add(Section(1, "Ja.", Sagatun))));
+        AssertRefused(TooManySections, Start(valid, tooMany));
 
         static Decision<ConsultationEvent> Start(NewResponse request, ImmutableArray<Section> sections) =>
             Opened.Response.Begin(lead, Opened, request, NothingMissing, sections, Noon);
@@ -124,42 +127,48 @@ public class RefusingWorkOnAJointText
     public void a_section_is_checked_for_its_writer_content_number_and_version()
     {
         var text = Begun.Response;
-        var full = text with { Sections = [.. Enumerable.Repeat(text.Sections[0], JointResponse.MostSections)] };
+        var full = text with { Sections = [.. Enumerable.Repeat(text.Sections[0], JointResponse.MaxSections)] };
 
-        Refuses(IsClosed, Signing.Response.WriteSection(Work(lead, notOpen: IsClosed), 1, Section(1, "Ja.")));
-        Refuses(NotTheLead, text.WriteSection(Work(Editor(Varres)), 0, Section(3, "Ja.", Sagatun)));
-        Refuses(ContributorsAreTheLeads, text.WriteSection(Work(Editor(Varres)), 9, Section(1, "Ja.", Sagatun)));
-        Refuses(ContributorNotThere, text.WriteSection(Work(lead), 9, Section(1, "Ja.", Sagatun)));
-        Refuses(NoSection, text.WriteSection(Work(lead), 1, Section(9, "Ja.")));
-        Refuses(NotTheNextSection(201), full.WriteSection(Work(lead), 0, Section(202, "Ja.")));
-        Refuses(TooManySections, full.WriteSection(Work(lead), 0, Section(201, "Ja.")));
-        Refuses(CommonRefusals.AlreadyExists(1), text.WriteSection(Work(lead), 0, text.Sections[0]));
+        AssertRefused(
+            IsClosed,
+            Signing.Response.WriteSection(WorkContext(lead, notOpen: IsClosed), 1, Section(1, "Ja."))
+        );
+        AssertRefused(NotTheLead, text.WriteSection(WorkContext(Editor(Varres)), 0, Section(3, "Ja.", Sagatun)));
+        AssertRefused(
+            ContributorsAreTheLeads,
+            text.WriteSection(WorkContext(Editor(Varres)), 9, Section(1, "Ja.", Sagatun))
+        );
+        AssertRefused(ContributorNotThere, text.WriteSection(WorkContext(lead), 9, Section(1, "Ja.", Sagatun)));
+        AssertRefused(NoSection, text.WriteSection(WorkContext(lead), 1, Section(9, "Ja.")));
+        AssertRefused(NotTheNextSection(201), full.WriteSection(WorkContext(lead), 0, Section(202, "Ja.")));
+        AssertRefused(TooManySections, full.WriteSection(WorkContext(lead), 0, Section(201, "Ja.")));
+        AssertRefused(CommonRefusals.AlreadyExists(1), text.WriteSection(WorkContext(lead), 0, text.Sections[0]));
     }
 
     [Fact]
     public void a_verdict_is_checked_for_its_signer_time_and_content()
     {
         var finding = Section(1, "Ring 22 33 44 55.").Findings[0];
-        var given = Signing.Says(Varres) with
+        var givenVerdict = Signing.VerdictOf(Varres) with
         {
             Findings = [.. Enumerable.Repeat(finding, ResponseFindings.MaxPerText + 1)],
         };
 
-        Refuses(NoResponse, WhileClosed(Leader(Sagatun), given));
-        Refuses(NotTakingPart, WhileClosed(lead, given with { Centre = Sagatun }));
-        Refuses(NotYourCentre, WhileClosed(lead, given));
-        Refuses(NotALeader, WhileClosed(Editor(Varres), given));
-        Refuses(IsClosed, WhileClosed(Leader(Varres), given));
-        Refuses(IsSubmitted, submitted.Judge(given, now: Deadline));
-        Refuses(NotSigning, Begun.Judge(given, now: Deadline));
-        Refuses(SignOffOver, Signing.Judge(given, "Ord", Deadline));
-        Refuses(WordsOfNothing, Signing.Judge(given with { Read = [] }, "Ord"));
-        Refuses(SectionHashesMissing("1, 2"), Signing.Judge(given with { Read = [] }));
-        Refuses(TooManyFindings, Signing.Judge(given));
+        AssertRefused(NoResponse, WhileClosed(Leader(Sagatun), givenVerdict));
+        AssertRefused(NotTakingPart, WhileClosed(lead, givenVerdict with { Centre = Sagatun }));
+        AssertRefused(NotYourCentre, WhileClosed(lead, givenVerdict));
+        AssertRefused(NotALeader, WhileClosed(Editor(Varres), givenVerdict));
+        AssertRefused(IsClosed, WhileClosed(Leader(Varres), givenVerdict));
+        AssertRefused(IsSubmitted, submitted.Judge(givenVerdict, now: Deadline));
+        AssertRefused(NotSigning, Begun.Judge(givenVerdict, now: Deadline));
+        AssertRefused(SignOffOver, Signing.Judge(givenVerdict, "Ord", Deadline));
+        AssertRefused(WordsOfNothing, Signing.Judge(givenVerdict with { Read = [] }, "Ord"));
+        AssertRefused(SectionHashesMissing("1, 2"), Signing.Judge(givenVerdict with { Read = [] }));
+        AssertRefused(TooManyFindings, Signing.Judge(givenVerdict));
 
         static Decision<ConsultationEvent> WhileClosed(Caller by, CentreVerdict verdict) =>
             submitted.Response.GiveVerdict(
-                Work(by, submitted.EnforcedTimeLimits, notOpen: IsClosed),
+                WorkContext(by, submitted.EnforcedTimeLimits, notOpen: IsClosed),
                 verdict,
                 text: null
             );
@@ -170,23 +179,29 @@ public class RefusingWorkOnAJointText
     {
         var amended = Signing.Response with { OpenAmendments = [new(2, 1, 1, 0, 1, "hash")], Amendments = 2 };
 
-        Assert.Equal(IsClosed, amended.CheckCanDecideAmendment(Work(lead, notOpen: IsClosed), 3));
-        Assert.Equal(NoAmendment, amended.CheckCanDecideAmendment(Work(lead), 0));
-        Assert.Equal(AmendmentDecided, amended.CheckCanDecideAmendment(Work(lead), 1));
-        Assert.Equal(NotDiscussed, amended.CheckCanDecideAmendment(Work(lead), 2));
+        Assert.Equal(IsClosed, amended.CheckCanDecideAmendment(WorkContext(lead, notOpen: IsClosed), 3));
+        Assert.Equal(NoAmendment, amended.CheckCanDecideAmendment(WorkContext(lead), 0));
+        Assert.Equal(AmendmentDecided, amended.CheckCanDecideAmendment(WorkContext(lead), 1));
+        Assert.Equal(NotDiscussed, amended.CheckCanDecideAmendment(WorkContext(lead), 2));
         Assert.Equal(
             NotTheLead,
-            (amended with { LeadFinishes = true }).CheckCanDecideAmendment(Work(Editor(Varres)), 2)
+            (amended with { LeadFinishes = true }).CheckCanDecideAmendment(WorkContext(Editor(Varres)), 2)
         );
-        Refuses(IsClosed, submitted.Response.ResolveThread(Work(lead, notOpen: IsClosed), 1));
-        Refuses(NotUnderWay, submitted.Response.ResolveThread(Work(lead), 1));
-        Refuses(NoThread, Begun.Response.ResolveThread(Work(lead), 0));
-        Refuses(NotDiscussed, Comment(Signing, Deadline));
-        Refuses(CommentsOver, Comment(Begun, Deadline));
-        Refuses(NoSection, Comment(Begun, Noon));
+        AssertRefused(IsClosed, submitted.Response.ResolveThread(WorkContext(lead, notOpen: IsClosed), 1));
+        AssertRefused(NotUnderWay, submitted.Response.ResolveThread(WorkContext(lead), 1));
+        AssertRefused(NoThread, Begun.Response.ResolveThread(WorkContext(lead), 0));
+        AssertRefused(NotDiscussed, Comment(Signing, Deadline));
+        AssertRefused(CommentsOver, Comment(Begun, Deadline));
+        AssertRefused(NoSection, Comment(Begun, Noon));
 
-        static Decision<ConsultationEvent> Comment(Consultation text, DateTimeOffset now) =>
-            text.Response.Comment(Work(lead, text.EnforcedTimeLimits, now), section: 9, thread: null, "Ord", "hash");
+        static Decision<ConsultationEvent> Comment(Consultation jointText, DateTimeOffset now) =>
+            jointText.Response.Comment(
+                WorkContext(lead, jointText.EnforcedTimeLimits, now),
+                section: 9,
+                thread: null,
+                "Ord",
+                "hash"
+            );
     }
 
     [Fact]
@@ -196,11 +211,11 @@ public class RefusingWorkOnAJointText
         var finding = section.Findings[0].Id;
         var abandoned = Begun.Response with { Sections = [section], State = ResponseState.Abandoned };
 
-        Refuses(IsClosed, Begun.Response.ConfirmFinding(Work(lead, notOpen: IsClosed), finding));
-        Refuses(NoFinding, Begun.Response.ConfirmFinding(Work(lead), finding));
-        Refuses(FindingNeedsAPerson, abandoned.ConfirmFinding(Work(Editor(Varres)), finding));
-        Refuses(NotAContributor, abandoned.ConfirmFinding(Work(Person(Varres)), finding));
-        Refuses(NotUnderWay, abandoned.ConfirmFinding(Work(Person(Kbt)), finding));
+        AssertRefused(IsClosed, Begun.Response.ConfirmFinding(WorkContext(lead, notOpen: IsClosed), finding));
+        AssertRefused(NoFinding, Begun.Response.ConfirmFinding(WorkContext(lead), finding));
+        AssertRefused(FindingNeedsAPerson, abandoned.ConfirmFinding(WorkContext(Editor(Varres)), finding));
+        AssertRefused(NotAContributor, abandoned.ConfirmFinding(WorkContext(Person(Varres)), finding));
+        AssertRefused(NotUnderWay, abandoned.ConfirmFinding(WorkContext(Person(Kbt)), finding));
     }
 
     [Fact]
@@ -209,15 +224,18 @@ public class RefusingWorkOnAJointText
         var wrong = Sent with { Channel = "To\nlinjer", PublishedUrl = "ingen", IsUnsent = true };
         var opEd = ready.Response with { Kind = JointTextKind.OpEd };
 
-        Assert.Equal(NotTheLead, submitted.Response.CheckCanSubmit(Work(Editor(Varres), notOpen: IsClosed), wrong));
-        Assert.Equal(IsSubmitted, submitted.Response.CheckCanSubmit(Work(lead, notOpen: IsClosed), wrong));
-        Assert.Equal(IsClosed, Signing.Response.CheckCanSubmit(Work(lead, notOpen: IsClosed), wrong));
-        Assert.Equal(NotReady, Signing.Response.CheckCanSubmit(Work(lead), wrong));
-        Assert.Equal(NotOneLine, opEd.CheckCanSubmit(Work(lead), wrong));
-        Assert.Equal(PublishedNotAnAddress, opEd.CheckCanSubmit(Work(lead), wrong with { Channel = "Post" }));
-        Assert.Equal(NotPrinted, opEd.CheckCanSubmit(Work(lead), Sent with { IsUnsent = true }));
-        Assert.NotNull(opEd.CheckCanSubmit(Work(lead), Sent with { Contact = new(new('a', 201), null, null) }));
-        Assert.NotNull(opEd.CheckCanSubmit(Work(lead), Sent with { Channel = new('a', 301) }));
+        Assert.Equal(
+            NotTheLead,
+            submitted.Response.CheckCanSubmit(WorkContext(Editor(Varres), notOpen: IsClosed), wrong)
+        );
+        Assert.Equal(IsSubmitted, submitted.Response.CheckCanSubmit(WorkContext(lead, notOpen: IsClosed), wrong));
+        Assert.Equal(IsClosed, Signing.Response.CheckCanSubmit(WorkContext(lead, notOpen: IsClosed), wrong));
+        Assert.Equal(NotReady, Signing.Response.CheckCanSubmit(WorkContext(lead), wrong));
+        Assert.Equal(NotOneLine, opEd.CheckCanSubmit(WorkContext(lead), wrong));
+        Assert.Equal(PublishedNotAnAddress, opEd.CheckCanSubmit(WorkContext(lead), wrong with { Channel = "Post" }));
+        Assert.Equal(NotPrinted, opEd.CheckCanSubmit(WorkContext(lead), Sent with { IsUnsent = true }));
+        Assert.NotNull(opEd.CheckCanSubmit(WorkContext(lead), Sent with { Contact = new(new('a', 201), null, null) }));
+        Assert.NotNull(opEd.CheckCanSubmit(WorkContext(lead), Sent with { Channel = new('a', 301) }));
     }
 
     [Fact]
@@ -231,18 +249,18 @@ public class RefusingWorkOnAJointText
         BothRefuse(NotSubmitted, ready, lead);
         BothRefuse(NotTheLead, submitted, Editor(Sagatun));
         BothRefuse(CommonRefusals.NotAnEditor, submitted, Reader(Kbt));
-        Refuses(NotOneLine, submitted.Response.ChangeSubmission(lead, 1, 2, wrong, wrong));
-        Refuses(NoOutcome, submitted.Response.RecordOutcome(lead, 1, 2, [undecided]));
-        Refuses(StaleRevision(2), submitted.Response.ChangeSubmission(lead, 1, 2, valid, valid));
-        Refuses(StaleRevision(2), submitted.Response.RecordOutcome(lead, 1, 2, []));
+        AssertRefused(NotOneLine, submitted.Response.ChangeSubmission(lead, 1, 2, wrong, wrong));
+        AssertRefused(NoOutcome, submitted.Response.RecordOutcome(lead, 1, 2, [undecided]));
+        AssertRefused(StaleRevision(2), submitted.Response.ChangeSubmission(lead, 1, 2, valid, valid));
+        AssertRefused(StaleRevision(2), submitted.Response.RecordOutcome(lead, 1, 2, []));
 
-        void BothRefuse(Refusal expected, Consultation text, Caller by)
+        void BothRefuse(Refusal expected, Consultation jointText, Caller by)
         {
-            Refuses(expected, text.Response.ChangeSubmission(by, 1, 2, wrong, wrong));
-            Refuses(expected, text.Response.RecordOutcome(by, 1, 2, [undecided]));
+            AssertRefused(expected, jointText.Response.ChangeSubmission(by, 1, 2, wrong, wrong));
+            AssertRefused(expected, jointText.Response.RecordOutcome(by, 1, 2, [undecided]));
         }
     }
 
-    private static void Refuses(Refusal expected, Decision<ConsultationEvent> decision) =>
-        Assert.Equal(expected.Code, Word(decision));
+    private static void AssertRefused(Refusal expected, Decision<ConsultationEvent> decision) =>
+        Assert.Equal(expected.Code, OutcomeCode(decision));
 }

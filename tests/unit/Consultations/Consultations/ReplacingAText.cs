@@ -8,8 +8,8 @@ namespace NetworkBackend.Tests.Consultations;
 public class ReplacingAText
 {
     private static readonly Consultation replaced = Begun
-        .After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi sier ja.", Varres)))
-        .After(it => it.WriteSection(Work(Editor(Kbt)), 2, Section(1, "Vi sier nei."), Varres));
+        .After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, Section(1, "Vi sier ja.", Varres)))
+        .After(it => it.WriteSection(WorkContext(Editor(Kbt)), 2, Section(1, "Vi sier nei."), Varres));
 
     private static IEnumerable<ResponseStep> Steps(Consultation of) =>
         of
@@ -27,14 +27,17 @@ public class ReplacingAText
     public void an_organisation_replacing_its_own_text_gets_no_task() =>
         Assert.Empty(
             Begun
-                .After(it => it.WriteSection(Work(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres))
+                .After(it => it.WriteSection(WorkContext(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres))
                 .Response.Replaced
         );
 
     [Fact]
     public void the_task_ends_only_when_an_editor_of_the_replaced_organisation_marks_it_as_seen()
     {
-        Assert.Equal("role.editor_required", Word(replaced.Response.AcknowledgeReplacedText(Editor(Kbt), Varres, 1)));
+        Assert.Equal(
+            "role.editor_required",
+            OutcomeCode(replaced.Response.AcknowledgeReplacedText(Editor(Kbt), Varres, 1))
+        );
         var seen = replaced.After(it => it.AcknowledgeReplacedText(Editor(Varres), Varres, 1));
         Assert.Empty(Steps(seen));
         Assert.Empty(seen.Response.AcknowledgeReplacedText(Editor(Varres), Varres, 1).Events);
@@ -43,12 +46,14 @@ public class ReplacingAText
     [Fact]
     public void the_task_ends_when_the_organisation_writes_the_section_again() =>
         Assert.Empty(
-            Steps(replaced.After(it => it.WriteSection(Work(Editor(Varres)), 3, Section(1, "Vi sier kanskje."))))
+            Steps(replaced.After(it => it.WriteSection(WorkContext(Editor(Varres)), 3, Section(1, "Vi sier kanskje."))))
         );
 
     [Fact]
     public void a_second_replacement_adds_no_second_task() =>
         Assert.Single(
-            Steps(replaced.After(it => it.WriteSection(Work(Editor(Kbt)), 3, Section(1, "Vi sier aldri."), Varres)))
+            Steps(
+                replaced.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 3, Section(1, "Vi sier aldri."), Varres))
+            )
         );
 }

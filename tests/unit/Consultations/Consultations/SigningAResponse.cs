@@ -8,20 +8,24 @@ public class SigningAResponse
     [Fact]
     public void only_a_leader_of_a_party_can_sign_for_that_party()
     {
-        var verdict = Signing.Says(Varres);
+        var verdict = Signing.VerdictOf(Varres);
         Assert.Equal(
             "role.leader_required",
-            Word(Signing.Response.GiveVerdict(Work(Editor(Varres), Signing.EnforcedTimeLimits), verdict, null))
+            OutcomeCode(
+                Signing.Response.GiveVerdict(WorkContext(Editor(Varres), Signing.EnforcedTimeLimits), verdict, null)
+            )
         );
         Assert.Equal(
             "verdict.not_your_centre",
-            Word(Signing.Response.GiveVerdict(Work(Leader(Kbt), Signing.EnforcedTimeLimits), verdict, null))
+            OutcomeCode(
+                Signing.Response.GiveVerdict(WorkContext(Leader(Kbt), Signing.EnforcedTimeLimits), verdict, null)
+            )
         );
         Assert.Equal(
             "response.not_found",
-            Word(
+            OutcomeCode(
                 Signing.Response.GiveVerdict(
-                    Work(Leader(Sagatun), Signing.EnforcedTimeLimits),
+                    WorkContext(Leader(Sagatun), Signing.EnforcedTimeLimits),
                     verdict with
                     {
                         Centre = Sagatun,
@@ -32,9 +36,9 @@ public class SigningAResponse
         );
         Assert.Equal(
             "verdict.not_taking_part",
-            Word(
+            OutcomeCode(
                 Signing.Response.GiveVerdict(
-                    Work(Caller.System, Signing.EnforcedTimeLimits),
+                    WorkContext(Caller.System, Signing.EnforcedTimeLimits),
                     verdict with
                     {
                         Centre = Sagatun,
@@ -43,21 +47,23 @@ public class SigningAResponse
                 )
             )
         );
-        Assert.Equal("yes", Word(Signing.Judge(verdict)));
+        Assert.Equal("yes", OutcomeCode(Signing.Judge(verdict)));
     }
 
     [Fact]
     public void a_signature_must_name_the_current_hash_of_every_signed_section()
     {
-        var verdict = Signing.Says(Varres);
-        Assert.Equal("verdict.not_read", Word(Signing.Judge(verdict with { Read = [verdict.Read[0]] })));
+        var verdict = Signing.VerdictOf(Varres);
+        Assert.Equal("verdict.not_read", OutcomeCode(Signing.Judge(verdict with { Read = [verdict.Read[0]] })));
         Assert.Equal(
             "verdict.text_changed",
-            Word(Signing.Judge(verdict with { Read = [verdict.Read[0], new(2, 1, new string('0', 64))] }))
+            OutcomeCode(Signing.Judge(verdict with { Read = [verdict.Read[0], new(2, 1, new string('0', 64))] }))
         );
         Assert.Equal(
             "yes",
-            Word(Signing.Judge(verdict with { Verdict = Verdict.SignExcept, Except = [2], Read = [verdict.Read[0]] }))
+            OutcomeCode(
+                Signing.Judge(verdict with { Verdict = Verdict.SignExcept, Except = [2], Read = [verdict.Read[0]] })
+            )
         );
     }
 
@@ -75,21 +81,23 @@ public class SigningAResponse
         int[] except,
         string? text,
         string outcome
-    ) => Assert.Equal(outcome, Word(Signing.Judge(Signing.Says(Varres, verdict, [.. except]), text)));
+    ) => Assert.Equal(outcome, OutcomeCode(Signing.Judge(Signing.VerdictOf(Varres, verdict, [.. except]), text)));
 
     [Fact]
     public void a_verdict_before_signing_begins_is_refused() =>
-        Assert.Equal("response.not_signing", Word(Begun.Judge(Begun.Says(Varres))));
+        Assert.Equal("response.not_signing", OutcomeCode(Begun.Judge(Begun.VerdictOf(Varres))));
 
     [Fact]
     public void repeating_the_same_verdict_changes_nothing() =>
-        Assert.Equal("so", Word(Signing.Signed(Varres).Judge(Signing.Says(Varres))));
+        Assert.Equal("so", OutcomeCode(Signing.Signed(Varres).Judge(Signing.VerdictOf(Varres))));
 
     [Fact]
     public void a_signature_lapses_only_on_the_section_that_changed()
     {
-        var signed = Signing.Signed(Varres).After(Signing.Judge(Signing.Says(Bikuben, Verdict.SignExcept, 2)));
-        var reopened = signed.After(it => it.Reopen(Work(Editor(Kbt), signed.EnforcedTimeLimits), "Feil tall", "hash"));
+        var signed = Signing.Signed(Varres).After(Signing.Judge(Signing.VerdictOf(Bikuben, Verdict.SignExcept, 2)));
+        var reopened = signed.After(it =>
+            it.Reopen(WorkContext(Editor(Kbt), signed.EnforcedTimeLimits), "Feil tall", "hash")
+        );
         Assert.All(reopened.Response.Verdicts, it => Assert.Empty(it.LapsedSections(reopened.Response.Sections)));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Vi har store innvendinger."));
         Assert.Equal(
@@ -115,7 +123,10 @@ public class SigningAResponse
     public void a_section_title_that_is_not_one_line_is_refused(string title)
     {
         var (section, _, _) = ResponseTexts.PrepareSection(1, new(title, "Tekst.", null));
-        Assert.Equal("section.no_title", Word(Begun.Response.WriteSection(Work(Editor(Kbt)), 1, section!)));
+        Assert.Equal(
+            "section.no_title",
+            OutcomeCode(Begun.Response.WriteSection(WorkContext(Editor(Kbt)), 1, section!))
+        );
     }
 
     [Fact]
@@ -135,10 +146,10 @@ public class SigningAResponse
         Assert.Equal(ResponseState.Ready, over.Response.State);
         Assert.Equal(
             "response.sign_off_over",
-            Word(
+            OutcomeCode(
                 over.Response.GiveVerdict(
-                    Work(Caller.System, over.EnforcedTimeLimits),
-                    over.Says(Varres, Verdict.NoComment),
+                    WorkContext(Caller.System, over.EnforcedTimeLimits),
+                    over.VerdictOf(Varres, Verdict.NoComment),
                     null
                 )
             )
@@ -150,12 +161,12 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tittel", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tittel", "hash"));
         var (renamed, _, _) = ResponseTexts.PrepareSection(
             2,
             new("Helt andre innvendinger", "Vi har innvendinger.", null)
         );
-        var changed = reopened.After(it => it.WriteSection(Work(Editor(Kbt)), 1, renamed!));
+        var changed = reopened.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, renamed!));
         Assert.Equal([2], changed.Response.Verdicts[0].LapsedSections(changed.Response.Sections).AsEnumerable());
     }
 
@@ -164,7 +175,7 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Noe annet."));
         Assert.NotEmpty(changed.Response.Verdicts[0].LapsedSections(changed.Response.Sections));
         var back = changed.After(changed.Write(Kbt, 2, "Vi har innvendinger."));
@@ -177,8 +188,8 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Mer å si", "hash"));
-        var longer = reopened.After(it => it.WriteSection(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")));
+            .After(it => it.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), "Mer å si", "hash"));
+        var longer = reopened.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 0, Section(3, "Og en ting til.")));
         Assert.Equal([3], longer.Response.Verdicts[0].LapsedSections(longer.Response.Sections).AsEnumerable());
     }
 }
@@ -195,7 +206,7 @@ public class TheQuorum
     [Fact]
     public void signing_continues_after_a_dissent()
     {
-        var no = Signing.After(Signing.Judge(Signing.Says(Bikuben, Verdict.Dissent), "Vi er uenige."));
+        var no = Signing.After(Signing.Judge(Signing.VerdictOf(Bikuben, Verdict.Dissent), "Vi er uenige."));
         Assert.Equal(ResponseState.Signing, no.Response.State);
         Assert.Equal(ResponseState.Ready, no.Signed(Kbt, Varres).Response.State);
     }
@@ -203,11 +214,11 @@ public class TheQuorum
     [Fact]
     public void withdrawing_a_needed_signature_returns_a_ready_response_to_signing()
     {
-        var ready = Signing.After(Signing.Judge(Signing.Says(Bikuben, Verdict.Abstain))).Signed(Kbt, Varres);
+        var ready = Signing.After(Signing.Judge(Signing.VerdictOf(Bikuben, Verdict.Abstain))).Signed(Kbt, Varres);
         Assert.Equal(ResponseState.Ready, ready.Response.State);
         Assert.Equal(
             ResponseState.Signing,
-            ready.After(ready.Judge(ready.Says(Varres, Verdict.NoComment))).Response.State
+            ready.After(ready.Judge(ready.VerdictOf(Varres, Verdict.NoComment))).Response.State
         );
     }
 
@@ -225,7 +236,7 @@ public class TheQuorum
     {
         var begun = Begin(TwoOfThree with { IfMissed = ifMissed })
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits)));
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits)));
         var signed = begun.Signed([.. signers.Select(it => new NetworkBackend.Members.OrganisationId(it))]);
         var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.Equal((outcome, state), (over.Response.SignOff.ToString(), over.Response.State));
@@ -236,7 +247,7 @@ public class TheQuorum
     {
         var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit))
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits)));
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Begun.EnforcedTimeLimits)));
         var without = must.Signed(Kbt, Bikuben);
         Assert.Equal(
             ResponseState.Abandoned,
@@ -269,6 +280,6 @@ public class TheQuorum
             false,
             []
         );
-        Assert.Equal(code, Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon)));
+        Assert.Equal(code, OutcomeCode(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon)));
     }
 }

@@ -11,36 +11,50 @@ public class SubmittingAResponse
     [Fact]
     public void a_response_can_be_submitted_only_when_ready()
     {
-        Assert.Equal("response.not_ready", Word(Begun.Submit()));
-        Assert.Equal("response.not_ready", Word(Signing.Signed(Kbt, Varres).Submit()));
-        Assert.Equal("yes", Word(ready.Submit()));
+        Assert.Equal("response.not_ready", OutcomeCode(Begun.Submit()));
+        Assert.Equal("response.not_ready", OutcomeCode(Signing.Signed(Kbt, Varres).Submit()));
+        Assert.Equal("yes", OutcomeCode(ready.Submit()));
         Assert.Equal(ResponseState.Submitted, submitted.Response.State);
     }
 
     [Fact]
     public void only_the_lead_can_submit_and_only_until_the_deadline()
     {
-        Assert.Equal("response.not_lead", Word(ready.Submit(Editor(Varres), Sent, ready, ready.Made(), Noon)));
-        Assert.Equal("response.not_found", Word(ready.Submit(Editor(Sagatun), Sent, ready, ready.Made(), Noon)));
-        Assert.Equal("role.editor_required", Word(ready.Submit(Reader(Kbt), Sent, ready, ready.Made(), Noon)));
-        Assert.Equal("yes", Word(ready.Submit(Deadline)));
-        Assert.Equal("consultation.deadline_passed", Word(ready.Submit(Deadline.AddTicks(10))));
+        Assert.Equal(
+            "response.not_lead",
+            OutcomeCode(ready.Submit(Editor(Varres), Sent, ready, ready.BuildSubmission(), Noon))
+        );
+        Assert.Equal(
+            "response.not_found",
+            OutcomeCode(ready.Submit(Editor(Sagatun), Sent, ready, ready.BuildSubmission(), Noon))
+        );
+        Assert.Equal(
+            "role.editor_required",
+            OutcomeCode(ready.Submit(Reader(Kbt), Sent, ready, ready.BuildSubmission(), Noon))
+        );
+        Assert.Equal("yes", OutcomeCode(ready.Submit(Deadline)));
+        Assert.Equal("consultation.deadline_passed", OutcomeCode(ready.Submit(Deadline.AddTicks(10))));
     }
 
     [Fact]
     public void a_submitted_response_cannot_be_submitted_again_reopened_or_changed()
     {
-        Assert.Equal("response.is_submitted", Word(submitted.Submit()));
+        Assert.Equal("response.is_submitted", OutcomeCode(submitted.Submit()));
         Assert.Equal(
             "response.is_submitted",
-            Word(submitted.Response.Reopen(Work(Editor(Kbt), submitted.EnforcedTimeLimits), "Nytt", "hash"))
+            OutcomeCode(
+                submitted.Response.Reopen(WorkContext(Editor(Kbt), submitted.EnforcedTimeLimits), "Nytt", "hash")
+            )
         );
-        Assert.Equal("response.is_submitted", Word(submitted.Judge(submitted.Says(Varres, Verdict.Abstain))));
-        Assert.Equal("response.is_submitted", Word(submitted.Response.Abandon(Editor(Kbt), "Angrer", "hash")));
-        Assert.Equal("response.not_drafting", Word(submitted.Write(Kbt, 1, "Noe annet.")));
         Assert.Equal(
             "response.is_submitted",
-            Word(
+            OutcomeCode(submitted.Judge(submitted.VerdictOf(Varres, Verdict.Abstain)))
+        );
+        Assert.Equal("response.is_submitted", OutcomeCode(submitted.Response.Abandon(Editor(Kbt), "Angrer", "hash")));
+        Assert.Equal("response.not_drafting", OutcomeCode(submitted.Write(Kbt, 1, "Noe annet.")));
+        Assert.Equal(
+            "response.is_submitted",
+            OutcomeCode(
                 submitted.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
@@ -58,7 +72,7 @@ public class SubmittingAResponse
     {
         Assert.Equal(
             "consultation.being_signed",
-            Word(
+            OutcomeCode(
                 ready.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
@@ -77,8 +91,11 @@ public class SubmittingAResponse
                 NothingMissing
             )
         );
-        Assert.Equal("submission.changed_meanwhile", Word(other.Submit(Editor(Kbt), Sent, ready, ready.Made(), Noon)));
-        Assert.Equal("submission.changed_meanwhile", Word(ready.Submit(Editor(Kbt), Sent, ready, null, Noon)));
+        Assert.Equal(
+            "submission.changed_meanwhile",
+            OutcomeCode(other.Submit(Editor(Kbt), Sent, ready, ready.BuildSubmission(), Noon))
+        );
+        Assert.Equal("submission.changed_meanwhile", OutcomeCode(ready.Submit(Editor(Kbt), Sent, ready, null, Noon)));
     }
 
     [Theory]
@@ -95,7 +112,7 @@ public class SubmittingAResponse
     {
         Assert.Equal(
             outcome,
-            Word(
+            OutcomeCode(
                 ready.Submit(
                     Editor(Kbt),
                     Sent with
@@ -104,14 +121,14 @@ public class SubmittingAResponse
                         PublishedUrl = url,
                     },
                     ready,
-                    ready.Made(),
+                    ready.BuildSubmission(),
                     Noon
                 )
             )
         );
         Assert.Equal(
             outcome,
-            Word(
+            OutcomeCode(
                 submitted.Response.ChangeSubmission(
                     Editor(Kbt),
                     null,
@@ -129,15 +146,17 @@ public class SubmittingAResponse
         SubmissionChange receipt = new(null, "Mottatt", null, null);
         Assert.Equal(
             "submission.not_found",
-            Word(ready.Response.ChangeSubmission(Editor(Kbt), null, ready.Revision, receipt, receipt))
+            OutcomeCode(ready.Response.ChangeSubmission(Editor(Kbt), null, ready.Revision, receipt, receipt))
         );
         Assert.Equal(
             "response.not_lead",
-            Word(submitted.Response.ChangeSubmission(Editor(Sagatun), null, submitted.Revision, receipt, receipt))
+            OutcomeCode(
+                submitted.Response.ChangeSubmission(Editor(Sagatun), null, submitted.Revision, receipt, receipt)
+            )
         );
         Assert.Equal(
             "precondition.failed",
-            Word(
+            OutcomeCode(
                 submitted.Response.ChangeSubmission(
                     Editor(Kbt),
                     submitted.Revision - 1,
@@ -156,7 +175,7 @@ public class SubmittingAResponse
         );
         Assert.Equal(
             "so",
-            Word(changed.Response.ChangeSubmission(Editor(Kbt), null, changed.Revision, receipt, receipt))
+            OutcomeCode(changed.Response.ChangeSubmission(Editor(Kbt), null, changed.Revision, receipt, receipt))
         );
     }
 
@@ -166,7 +185,7 @@ public class SubmittingAResponse
         StoredOutcomePoint point = new("asked", OutcomeOfPoint.Partly, null);
         Assert.Equal(
             "submission.no_outcome",
-            Word(
+            OutcomeCode(
                 submitted.Response.RecordOutcome(
                     Editor(Kbt),
                     null,
@@ -177,14 +196,14 @@ public class SubmittingAResponse
         );
         Assert.Equal(
             "response.not_lead",
-            Word(submitted.Response.RecordOutcome(Editor(Varres), null, submitted.Revision, [point]))
+            OutcomeCode(submitted.Response.RecordOutcome(Editor(Varres), null, submitted.Revision, [point]))
         );
         var told = submitted.After(submitted.Response.RecordOutcome(Editor(Kbt), null, submitted.Revision, [point]));
         Assert.Equal([point], told.Response.Submission!.Outcome.AsEnumerable());
-        Assert.Equal("so", Word(told.Response.RecordOutcome(Editor(Kbt), null, told.Revision, [point])));
+        Assert.Equal("so", OutcomeCode(told.Response.RecordOutcome(Editor(Kbt), null, told.Revision, [point])));
         Assert.Equal(
             "precondition.failed",
-            Word(told.Response.RecordOutcome(Editor(Kbt), submitted.Revision, told.Revision, []))
+            OutcomeCode(told.Response.RecordOutcome(Editor(Kbt), submitted.Revision, told.Revision, []))
         );
     }
 
@@ -193,14 +212,14 @@ public class SubmittingAResponse
     {
         var all = Signing
             .Signed(Kbt)
-            .After(Signing.Signed(Kbt).Judge(Signing.Says(Bikuben, Verdict.Dissent), "Vi er uenige."));
+            .After(Signing.Signed(Kbt).Judge(Signing.VerdictOf(Bikuben, Verdict.Dissent), "Vi er uenige."));
         Assert.Equal([Kbt, Bikuben], all.Response.Named.Select(it => it.Centre));
 
         var begun = Begin(new(2, [], IfMissed.SubmitForSigners));
-        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits)));
+        var signing = begun.Frozen().After(it => it.BeginSigning(WorkContext(Editor(Kbt), begun.EnforcedTimeLimits)));
         var dissented = signing
             .Signed(Varres)
-            .After(signing.Signed(Varres).Judge(signing.Says(Bikuben, Verdict.Dissent), "Vi er uenige."));
+            .After(signing.Signed(Varres).Judge(signing.VerdictOf(Bikuben, Verdict.Dissent), "Vi er uenige."));
         var over = dissented.After(dissented.ApplyDueSteps(dissented.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.True(over.Response.IsForSignersOnly);
         Assert.Equal([Varres], over.Response.Named.Select(it => it.Centre));

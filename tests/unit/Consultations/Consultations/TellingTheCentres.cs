@@ -19,15 +19,15 @@ public partial class TellingTheCentres
             .Signed(Kbt)
             .After(response =>
                 response.GiveVerdict(
-                    Work(Leader(Varres), Signing.EnforcedTimeLimits),
-                    Signing.Says(Varres, Verdict.SignExcept, 2),
+                    WorkContext(Leader(Varres), Signing.EnforcedTimeLimits),
+                    Signing.VerdictOf(Varres, Verdict.SignExcept, 2),
                     "Ikke den andre."
                 )
             )
             .After(response =>
                 response.GiveVerdict(
-                    Work(Leader(Bikuben), Signing.EnforcedTimeLimits),
-                    Signing.Says(Bikuben, Verdict.Dissent),
+                    WorkContext(Leader(Bikuben), Signing.EnforcedTimeLimits),
+                    Signing.VerdictOf(Bikuben, Verdict.Dissent),
                     "Vi er uenige."
                 )
             )
@@ -35,13 +35,13 @@ public partial class TellingTheCentres
 
     private static readonly Consultation lapsed = reopened.After(reopened.Write(Kbt, 2, "Vi har store innvendinger."));
     private static readonly Consultation ready = Signing
-        .After(Signing.Judge(Signing.Says(Bikuben, Verdict.Abstain)))
+        .After(Signing.Judge(Signing.VerdictOf(Bikuben, Verdict.Abstain)))
         .Signed(Kbt, Varres);
     private static readonly Consultation submitted = ready.After(ready.Submit());
 
     /// <summary>A telephone number stands in the section of bikuben.</summary>
     private static readonly Consultation found = Sign(
-            Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)))
+            Begun.After(it => it.WriteSection(WorkContext(Editor(Kbt)), 1, Section(1, Called, Bikuben)))
         )
         .Signed(Kbt, Varres);
     private static readonly Consultation heldUp = found.Signed(Bikuben);
@@ -63,17 +63,27 @@ public partial class TellingTheCentres
         new(
             "comments",
             Begun,
-            it => it.Response.Comment(Work(Editor(Varres), it.EnforcedTimeLimits), 1, null, "Er vi enige?", "stored"),
+            it =>
+                it.Response.Comment(
+                    WorkContext(Editor(Varres), it.EnforcedTimeLimits),
+                    1,
+                    null,
+                    "Er vi enige?",
+                    "stored"
+                ),
             ""
         ),
         new(
             "proposes",
             Begun,
             it =>
-                it.Response.ProposeAmendment(Work(Editor(Varres), it.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")),
+                it.Response.ProposeAmendment(
+                    WorkContext(Editor(Varres), it.EnforcedTimeLimits),
+                    new(0, 1, 1, 0, 2, "stored")
+                ),
             ""
         ),
-        new("freezes", Begun, it => it.Response.FreezeDraft(Work(Editor(Kbt))), $"response.frozen: {All}"),
+        new("freezes", Begun, it => it.Response.FreezeDraft(WorkContext(Editor(Kbt))), $"response.frozen: {All}"),
         new(
             "freezes as planned",
             Begun,
@@ -88,20 +98,25 @@ public partial class TellingTheCentres
             $"response.signing: {All}; response.findings_open: kbt bikuben"
         ),
         new("reminds", Signing.Signed(Varres), it => it.ApplyDueSteps(reminder), "response.reminder: kbt bikuben"),
-        new("signs", Signing, it => it.Judge(it.Says(Kbt)), ""),
+        new("signs", Signing, it => it.Judge(it.VerdictOf(Kbt)), ""),
         new(
             "signs as the last",
             Signing.Signed(Kbt, Varres),
-            it => it.Judge(it.Says(Bikuben)),
+            it => it.Judge(it.VerdictOf(Bikuben)),
             $"response.ready: {All}"
         ),
         new(
             "signs as the last what nobody has looked at",
             found,
-            it => it.Judge(it.Says(Bikuben)),
+            it => it.Judge(it.VerdictOf(Bikuben)),
             "response.findings_open: kbt bikuben"
         ),
-        new("answers anew what nobody has looked at", heldUp, it => it.Judge(it.Says(Varres, Verdict.NoComment)), ""),
+        new(
+            "answers anew what nobody has looked at",
+            heldUp,
+            it => it.Judge(it.VerdictOf(Varres, Verdict.NoComment)),
+            ""
+        ),
         new(
             "says no in words that nobody has looked at",
             Signing.Signed(Kbt, Varres),
@@ -111,13 +126,17 @@ public partial class TellingTheCentres
         new(
             "looks",
             heldUp,
-            it => it.Response.ConfirmFinding(Work(Person(Kbt)), it.Response.PersonalDataFindings.Single().Finding.Id),
+            it =>
+                it.Response.ConfirmFinding(
+                    WorkContext(Person(Kbt)),
+                    it.Response.PersonalDataFindings.Single().Finding.Id
+                ),
             $"response.ready: {All}"
         ),
         new(
             "takes a signature back",
             ready,
-            it => it.Judge(it.Says(Varres, Verdict.NoComment)),
+            it => it.Judge(it.VerdictOf(Varres, Verdict.NoComment)),
             $"response.not_ready: {All}"
         ),
         new(
@@ -141,20 +160,20 @@ public partial class TellingTheCentres
         new(
             "adds a party",
             Begun,
-            it => it.Response.AddParty(Work(Editor(Kbt), it.EnforcedTimeLimits), Sagatun),
+            it => it.Response.AddParty(WorkContext(Editor(Kbt), it.EnforcedTimeLimits), Sagatun),
             $"response.party_added: {All} sagatun"
         ),
         new("leaves", Begun, it => it.Leave(Leader(Varres), Varres), $"response.party_left: {All}"),
         new(
             "hands over",
             Begun,
-            it => it.Response.HandOverLead(Work(Editor(Kbt)), Varres, isCentre: true),
+            it => it.Response.HandOverLead(WorkContext(Editor(Kbt)), Varres, isCentre: true),
             "response.lead_changed: varres kbt bikuben"
         ),
         new(
             "reopens",
             Signing,
-            it => it.Response.Reopen(Work(Editor(Kbt), it.EnforcedTimeLimits), "Feil tall", "hash"),
+            it => it.Response.Reopen(WorkContext(Editor(Kbt), it.EnforcedTimeLimits), "Feil tall", "hash"),
             $"response.reopened: {All}"
         ),
         new("writes what nobody has signed", Begun, it => it.Write(Kbt, 1, "Nytt."), ""),
@@ -173,7 +192,7 @@ public partial class TellingTheCentres
         new(
             "writes one more",
             reopened,
-            it => it.Response.WriteSection(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")),
+            it => it.Response.WriteSection(WorkContext(Editor(Kbt)), 0, Section(3, "Og en ting til.")),
             "response.signature_lapsed: kbt varres [3]"
         ),
         new("writes again what lapsed", lapsed, it => it.Write(Kbt, 2, "Vi har få innvendinger."), ""),
@@ -270,11 +289,11 @@ public partial class TellingTheCentres
     private static Consultation Sign(Consultation consultation) =>
         consultation
             .Frozen()
-            .After(response => response.BeginSigning(Work(Editor(Kbt), consultation.EnforcedTimeLimits)));
+            .After(response => response.BeginSigning(WorkContext(Editor(Kbt), consultation.EnforcedTimeLimits)));
 
     private static Consultation Reopened(Consultation consultation) =>
         consultation.After(response =>
-            response.Reopen(Work(Editor(Kbt), consultation.EnforcedTimeLimits), "Feil tall", "hash")
+            response.Reopen(WorkContext(Editor(Kbt), consultation.EnforcedTimeLimits), "Feil tall", "hash")
         );
 
     private static Decision<ConsultationEvent> Begin(Consultation consultation) =>
@@ -288,7 +307,7 @@ public partial class TellingTheCentres
         );
 
     private static Decision<ConsultationEvent> BeginSigning(Consultation consultation) =>
-        consultation.Response.BeginSigning(Work(Editor(Kbt), consultation.EnforcedTimeLimits));
+        consultation.Response.BeginSigning(WorkContext(Editor(Kbt), consultation.EnforcedTimeLimits));
 
     private static Decision<ConsultationEvent> Change(Consultation consultation, Changed to) =>
         consultation.ChangeAndResumeSignOff(
@@ -301,9 +320,9 @@ public partial class TellingTheCentres
 
     private static Decision<ConsultationEvent> Dissent(Consultation consultation) =>
         consultation.Judge(
-            consultation.Says(Bikuben, Verdict.Dissent) with
+            consultation.VerdictOf(Bikuben, Verdict.Dissent) with
             {
-                Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+                Findings = KnownFindings(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
             },
             Called
         );

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Consultations;
 public class TellingTheLead
 {
     private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)));
+        .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)));
 
     [Theory]
     [InlineData(Verdict.Dissent, "Nei.", TaskEventKind.Declined)]
@@ -20,7 +20,7 @@ public class TellingTheLead
         TaskEventKind? kind
     )
     {
-        var answered = asked.After(asked.Judge(asked.Says(Varres, verdict), words));
+        var answered = asked.After(asked.Judge(asked.VerdictOf(Varres, verdict), words));
         var late = answered.After(answered.ApplyDueSteps(Deadline.AddDays(1)));
 
         Assert.All([answered, late], it => Assert.Equal(kind, AnswersToLead(it).SingleOrDefault()?.Kind));
@@ -29,7 +29,7 @@ public class TellingTheLead
     [Fact]
     public void a_no_without_words_is_a_notice_also_under_a_plan()
     {
-        var answered = Signing.After(Signing.Judge(Signing.Says(Varres, Verdict.Abstain)));
+        var answered = Signing.After(Signing.Judge(Signing.VerdictOf(Varres, Verdict.Abstain)));
 
         Assert.Equal(new TaskEvent(TaskEventKind.Declined, Varres, 1), AnswersToLead(answered).Single());
     }
@@ -44,7 +44,7 @@ public class TellingTheLead
         var answered = answer switch
         {
             "no" => Declined(signed, Varres),
-            "reservation" => signed.After(signed.Judge(signed.Says(Varres, Verdict.SignExcept), "Ikke alt.")),
+            "reservation" => signed.After(signed.Judge(signed.VerdictOf(Varres, Verdict.SignExcept), "Ikke alt.")),
             _ => signed.After(it => it.Leave(Leader(Varres), Varres)),
         };
 
@@ -73,7 +73,9 @@ public class TellingTheLead
         ];
 
         Assert.Contains(StepsOf(Kbt, left), it => it.Type == WaitingTypes.Parties);
-        Assert.All(ended, text => Assert.DoesNotContain(StepsOf(Kbt, text), it => it.Type == WaitingTypes.Parties));
+        Assert.All(ended, jointText =>
+            Assert.DoesNotContain(StepsOf(Kbt, jointText), it => it.Type == WaitingTypes.Parties)
+        );
     }
 
     [Fact]
@@ -144,12 +146,12 @@ public class TellingTheLead
         Assert.Equal(origin, since.WithCauseOfStep(new ResponseStep(type, Deadline)).Origin);
     }
 
-    private static Consultation Declined(Consultation text, OrganisationId party) =>
-        text.After(text.Judge(text.Says(party, Verdict.Dissent), "Nei."));
+    private static Consultation Declined(Consultation jointText, OrganisationId party) =>
+        jointText.After(jointText.Judge(jointText.VerdictOf(party, Verdict.Dissent), "Nei."));
 
-    private static IEnumerable<TaskEvent> AnswersToLead(Consultation text) =>
-        StepsOf(Kbt, text).SelectMany(it => it.Events);
+    private static IEnumerable<TaskEvent> AnswersToLead(Consultation jointText) =>
+        StepsOf(Kbt, jointText).SelectMany(it => it.Events);
 
-    private static ResponseStep[] StepsOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, Noon)];
+    private static ResponseStep[] StepsOf(OrganisationId party, Consultation jointText) =>
+        [.. ResponseTasks.ForParty(jointText, party, PartyDiscussion.None, Noon)];
 }

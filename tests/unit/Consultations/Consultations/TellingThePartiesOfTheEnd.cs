@@ -9,7 +9,7 @@ public class TellingThePartiesOfTheEnd
     private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
 
     private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)))
+        .After(it => it.BeginSigning(WorkContext(Editor(Kbt), Planning.UnlimitedPlan)))
         .Signed(Kbt, Varres);
 
     [Theory]
@@ -21,9 +21,9 @@ public class TellingThePartiesOfTheEnd
     )
     {
         var now = isLate ? dayAfter : Noon;
-        var text = asked.After(asked.ApplyDueSteps(now));
+        var jointText = asked.After(asked.ApplyDueSteps(now));
 
-        var ended = type == WaitingTypes.Sent ? text.After(text.Submit(now)) : GivenUp(text);
+        var ended = type == WaitingTypes.Sent ? jointText.After(jointText.Submit(now)) : GivenUp(jointText);
 
         Assert.All([Varres, Bikuben], party => Assert.Equal(type, TasksOf(party, ended).Single().Type));
         Assert.Equal(Kbt, TasksOf(Varres, ended).Single().By);
@@ -35,14 +35,14 @@ public class TellingThePartiesOfTheEnd
     [Fact]
     public void a_submission_or_abandonment_stored_by_an_earlier_release_notifies_nobody()
     {
-        Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseSubmitted(asked.Made()))));
+        Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseSubmitted(asked.BuildSubmission()))));
         Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseAbandoned("hash"))));
     }
 
     [Theory, InlineData(true, 1), InlineData(false, 0)]
     public void an_unsent_submission_notifies_nobody_until_sending_is_confirmed(bool tellsParties, int notices)
     {
-        var file = asked.Made();
+        var file = asked.BuildSubmission();
         var unsent = file.Facts with { IsUnsent = true };
         var waiting = asked
             .With(new ResponseSubmitted(file with { Facts = unsent }) { TellsParties = tellsParties })
@@ -76,16 +76,16 @@ public class TellingThePartiesOfTheEnd
         OrganisationId party = new(id);
         var late = asked.After(asked.ApplyDueSteps(dayAfter)).After(it => it.Leave(Leader(Bikuben), Bikuben));
 
-        var joined = late.After(it => it.AddParty(Work(Editor(Kbt), late.EnforcedTimeLimits, dayAfter), party));
+        var joined = late.After(it => it.AddParty(WorkContext(Editor(Kbt), late.EnforcedTimeLimits, dayAfter), party));
 
         var task = TasksOf(party, joined).Single();
         Assert.Equal((WaitingTypes.Signature, Kbt), (task.Type, task.By));
         Assert.Empty(TasksOf(party, joined.Signed(party)));
     }
 
-    private static Consultation GivenUp(Consultation text) =>
-        text.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
+    private static Consultation GivenUp(Consultation jointText) =>
+        jointText.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
 
-    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.ForParty(text, party, PartyDiscussion.None, Noon)];
+    private static ResponseStep[] TasksOf(OrganisationId party, Consultation jointText) =>
+        [.. ResponseTasks.ForParty(jointText, party, PartyDiscussion.None, Noon)];
 }

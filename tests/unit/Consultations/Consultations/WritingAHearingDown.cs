@@ -42,10 +42,10 @@ public class WritingAHearingDown
             "a deadline that has passed" => Found with { Deadline = new(Noon, null) },
             _ => Found with { Deadline = new(Noon.AddMicroseconds(1), null) },
         };
-        Assert.Equal(outcome, Word(Consultation.None.Register(Editor(Kbt), consultation, NothingMissing, Noon)));
+        Assert.Equal(outcome, OutcomeCode(Consultation.None.Register(Editor(Kbt), consultation, NothingMissing, Noon)));
         Assert.Equal(
             outcome,
-            Word(
+            OutcomeCode(
                 Discovered.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
@@ -69,16 +69,16 @@ public class WritingAHearingDown
     public void the_operator_can_record_a_consultation_whose_deadline_has_passed() =>
         Assert.Equal(
             "yes",
-            Word(Consultation.None.Register(Caller.System, Found, NothingMissing, Deadline.AddYears(1)))
+            OutcomeCode(Consultation.None.Register(Caller.System, Found, NothingMissing, Deadline.AddYears(1)))
         );
 
     [Fact]
     public void a_duplicate_consultation_or_an_owner_that_is_not_a_centre_is_refused()
     {
-        Assert.Equal("consultation.exists", Word(Discovered.Register(Editor(Kbt), Found, NothingMissing, Noon)));
+        Assert.Equal("consultation.exists", OutcomeCode(Discovered.Register(Editor(Kbt), Found, NothingMissing, Noon)));
         Assert.Equal(
             "consultation.not_a_centre",
-            Word(Consultation.None.Register(Editor(Kbt), Found, new([Kbt]), Noon))
+            OutcomeCode(Consultation.None.Register(Editor(Kbt), Found, new([Kbt]), Noon))
         );
     }
 
@@ -97,7 +97,7 @@ public class WritingAHearingDown
                 Consultation.None.Open(Caller.System, Noon, NothingMissing),
                 Consultation.None.Close(Editor(Kbt)),
             ],
-            it => Assert.Equal("consultation.not_found", Word(it))
+            it => Assert.Equal("consultation.not_found", OutcomeCode(it))
         );
         Assert.Equal("consultation.not_found", Consultation.None.CheckOpenForWork(Caller.System, Noon)?.Code);
     }
@@ -114,7 +114,7 @@ public class WritingAHearingDown
     public void a_consultation_cannot_be_closed_while_its_response_is_under_way(ResponseState state, string outcome) =>
         Assert.Equal(
             outcome,
-            Word((Begun with { Response = Begun.Response with { State = state } }).Close(Editor(Kbt)))
+            OutcomeCode((Begun with { Response = Begun.Response with { State = state } }).Close(Editor(Kbt)))
         );
 
     [Theory]
@@ -137,7 +137,7 @@ public class WritingAHearingDown
         NewResponse response = new(Kbt, [new("trondheim")], "nb", TwoOfThree, false, []);
         Assert.Equal(
             "consultation.not_a_centre",
-            Word(Opened.Response.Begin(Editor(Kbt), Opened, response, new([new("trondheim")]), [], Noon))
+            OutcomeCode(Opened.Response.Begin(Editor(Kbt), Opened, response, new([new("trondheim")]), [], Noon))
         );
     }
 
@@ -146,22 +146,22 @@ public class WritingAHearingDown
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, false, []);
         var empty = Opened.After(it => it.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon));
-        Assert.Equal("response.nothing_written", Word(empty.Response.FreezeDraft(Work(Editor(Kbt)))));
+        Assert.Equal("response.nothing_written", OutcomeCode(empty.Response.FreezeDraft(WorkContext(Editor(Kbt)))));
         var planned = empty.After(empty.ApplyDueSteps(empty.EnforcedTimeLimits.DraftFreeze));
         Assert.Equal(
             "response.nothing_written",
-            Word(planned.Response.BeginSigning(Work(Editor(Kbt), planned.EnforcedTimeLimits)))
+            OutcomeCode(planned.Response.BeginSigning(WorkContext(Editor(Kbt), planned.EnforcedTimeLimits)))
         );
     }
 
     [Fact]
     public void a_verdict_of_none_is_refused() =>
-        Assert.Equal("verdict.none", Word(Signing.Judge(Signing.Says(Varres, Verdict.None))));
+        Assert.Equal("verdict.none", OutcomeCode(Signing.Judge(Signing.VerdictOf(Varres, Verdict.None))));
 
     private static string Answered(Consultation consultation, string language)
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], language, TwoOfThree, false, []);
-        return Word(
+        return OutcomeCode(
             consultation.Response.Begin(
                 Editor(Kbt),
                 consultation,

@@ -22,14 +22,14 @@ public class WritingOtherKinds
         var signing = SigningOf(opEd);
 
         Assert.Null(signing.NextDueAt);
-        Assert.Equal("yes", Word(signing.Judge(signing.Says(Kbt), now: late)));
-        Assert.Equal("yes", Word(signing.Signed(Kbt, Varres).Submit(late)));
+        Assert.Equal("yes", OutcomeCode(signing.Judge(signing.VerdictOf(Kbt), now: late)));
+        Assert.Equal("yes", OutcomeCode(signing.Signed(Kbt, Varres).Submit(late)));
     }
 
     [Fact]
     public void a_printed_op_ed_passes_to_a_signer_when_the_owner_did_not_sign()
     {
-        var ready = SigningOf(opEd).Signed(Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
+        var ready = SigningOf(opEd).Signed(Varres).After(it => it.EndSigning(WorkContext(Editor(Kbt))));
         var printed = ready.After(ready.Submit());
 
         Assert.Equal((Varres, ConsultationState.Closed), (printed.Owner, printed.State));
@@ -67,7 +67,9 @@ public class WritingOtherKinds
         );
         Assert.Equal(
             "response.is_submitted",
-            Word(finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing))
+            OutcomeCode(
+                finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing)
+            )
         );
     }
 
@@ -79,7 +81,9 @@ public class WritingOtherKinds
 
         Assert.Equal(
             "yes",
-            Word(ready.After(ready.Submit()).ChangeAndResumeSignOff(Editor(Kbt), null, moved, Noon, NothingMissing))
+            OutcomeCode(
+                ready.After(ready.Submit()).ChangeAndResumeSignOff(Editor(Kbt), null, moved, Noon, NothingMissing)
+            )
         );
     }
 
@@ -103,8 +107,8 @@ public class WritingOtherKinds
         var reminded = signing.After(signing.ApplyDueSteps(late));
 
         Assert.Equal(Deadline.AddDays(3), signing.NextDueAt);
-        Assert.Equal("yes", Word(reminded.Judge(reminded.Says(Kbt), now: late)));
-        Assert.Equal("consultation.not_oral", Word(Discover(Found with { NotesDue = oral.Deadline })));
+        Assert.Equal("yes", OutcomeCode(reminded.Judge(reminded.VerdictOf(Kbt), now: late)));
+        Assert.Equal("consultation.not_oral", OutcomeCode(Discover(Found with { NotesDue = oral.Deadline })));
     }
 
     [Fact]
@@ -113,7 +117,7 @@ public class WritingOtherKinds
         var late = Deadline.AddDays(31);
         var ready = SigningOf(oral).Signed(Kbt, Varres);
 
-        Assert.Equal("yes", Word(ready.After(ready.ApplyDueSteps(late)).Submit(late)));
+        Assert.Equal("yes", OutcomeCode(ready.After(ready.ApplyDueSteps(late)).Submit(late)));
     }
 
     [Fact]
@@ -129,11 +133,13 @@ public class WritingOtherKinds
     public void a_new_op_ed_headline_or_newspaper_asks_all_parties_again(string? title, string? issuer, int asked)
     {
         var signed = SigningOf(opEd).Signed(Kbt);
-        var reopened = Reopened(signed.After(signed.Judge(signed.Says(Varres, Verdict.Abstain))));
+        var reopened = Reopened(signed.After(signed.Judge(signed.VerdictOf(Varres, Verdict.Abstain))));
         var change = ConsultationChange.None with { Title = title, Issuer = issuer, Topics = ["hope"] };
 
         var changed = reopened.After(reopened.ChangeAndResumeSignOff(Editor(Kbt), null, change, Noon, NothingMissing));
-        var signing = changed.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), changed.EnforcedTimeLimits)));
+        var signing = changed
+            .Frozen()
+            .After(it => it.BeginSigning(WorkContext(Editor(Kbt), changed.EnforcedTimeLimits)));
 
         Assert.Equal(asked, signing.Response.PartiesWithPendingVerdict.Count());
         Assert.Equal(ResponseState.Ready, signing.Signed(Kbt, Varres).Response.State);
@@ -143,8 +149,8 @@ public class WritingOtherKinds
     public void a_new_consultation_title_clears_signatures_but_a_change_stored_by_an_earlier_release_does_not()
     {
         var stored = Reopened(SigningOf(opEd).Signed(Kbt));
-        var hearing = Reopened(SigningOf(Found).Signed(Kbt));
-        var renamed = hearing.ChangeAndResumeSignOff(
+        var consultation = Reopened(SigningOf(Found).Signed(Kbt));
+        var renamed = consultation.ChangeAndResumeSignOff(
             Editor(Kbt),
             null,
             ConsultationChange.None with
@@ -157,7 +163,7 @@ public class WritingOtherKinds
         ConsultationChanged released = new(stored.Profile with { Title = "Ny" }, Deadline, stored.Rule);
 
         Assert.Single(stored.With(released).Response.ValidSignatures);
-        Assert.Empty(hearing.After(renamed).Response.ValidSignatures);
+        Assert.Empty(consultation.After(renamed).Response.ValidSignatures);
     }
 
     [Fact]
@@ -170,7 +176,7 @@ public class WritingOtherKinds
         var erased = printed.After(erasure);
 
         Assert.Equal(2, erased.Response.ValidSignatures.Count());
-        Assert.Equal("so", Word(erased.RedactResponseTextOrTitle(Editor(Kbt), title, ["stored"])));
+        Assert.Equal("so", OutcomeCode(erased.RedactResponseTextOrTitle(Editor(Kbt), title, ["stored"])));
         Assert.Equal(
             ConsultationRefusals.NotTheLead,
             printed.RedactResponseTextOrTitle(Editor(Varres), title, []).Refusal
@@ -200,7 +206,7 @@ public class WritingOtherKinds
     {
         var chosen = SigningOf(oral).After(it => it.ChooseSpeakers(Editor(Kbt), [Varres])).Signed(Kbt);
         var answered = chosen.After(
-            chosen.Judge(chosen.Says(Varres, verdict), verdict == Verdict.Dissent ? "Nei" : null)
+            chosen.Judge(chosen.VerdictOf(Varres, verdict), verdict == Verdict.Dissent ? "Nei" : null)
         );
 
         Assert.Empty(chosen.Response.NamedSpeakers);
@@ -214,8 +220,8 @@ public class WritingOtherKinds
         var cancelled = signing.After(signing.SetCancelled(Editor(Kbt), isCancelled: true));
         var reinstated = cancelled.After(cancelled.SetCancelled(Editor(Kbt), isCancelled: false));
 
-        Assert.Equal("so", Word(cancelled.ApplyDueSteps(cancelled.ResponseReadyBy)));
-        Assert.Equal("so", Word(cancelled.SetCancelled(Editor(Kbt), isCancelled: true)));
+        Assert.Equal("so", OutcomeCode(cancelled.ApplyDueSteps(cancelled.ResponseReadyBy)));
+        Assert.Equal("so", OutcomeCode(cancelled.SetCancelled(Editor(Kbt), isCancelled: true)));
         Assert.Equal(signing.NextDueAt, reinstated.NextDueAt);
         Assert.Equal(PartyChangeKind.HearingReinstated, Assert.Single(reinstated.Response.ChangesUnseenBy(Kbt)).Kind);
     }
@@ -223,12 +229,12 @@ public class WritingOtherKinds
     [Theory, InlineData(WaitingTypes.HearingMoved), InlineData(WaitingTypes.HearingCancelled)]
     public void an_owner_that_changes_the_hearing_is_named_to_the_lead_and_is_not_mailed(string type)
     {
-        var hearing = SigningOf(oral).With(new LeadChanged(Varres, Kbt));
+        var consultation = SigningOf(oral).With(new LeadChanged(Varres, Kbt));
 
         var changed =
             type == WaitingTypes.HearingMoved
-                ? Moved(hearing, days: 31)
-                : hearing.After(hearing.SetCancelled(Editor(Kbt), isCancelled: true));
+                ? Moved(consultation, days: 31)
+                : consultation.After(consultation.SetCancelled(Editor(Kbt), isCancelled: true));
 
         Assert.Equal((Kbt, TaskOrigin.Elsewhere), (NoticeTo(Varres).By, NoticeTo(Varres).Origin));
         Assert.Equal((null, TaskOrigin.OwnStep), (NoticeTo(Kbt).By, NoticeTo(Kbt).Origin));
@@ -240,25 +246,25 @@ public class WritingOtherKinds
     [Fact]
     public void fields_that_do_not_fit_the_kind_of_joint_text_and_unknown_topics_are_refused()
     {
-        Assert.Equal("consultation.not_oral", Word(Discover(Found with { HeldAt = oral.HeldAt })));
-        Assert.Equal("consultation.not_oral", Word(Begun.Response.ChooseSpeakers(Editor(Kbt), [Kbt])));
+        Assert.Equal("consultation.not_oral", OutcomeCode(Discover(Found with { HeldAt = oral.HeldAt })));
+        Assert.Equal("consultation.not_oral", OutcomeCode(Begun.Response.ChooseSpeakers(Editor(Kbt), [Kbt])));
         Assert.Equal(
             "consultation.deadline_after_hearing",
-            Word(Discover(oral with { HeldAt = new(Deadline.AddDays(-2), null) }))
+            OutcomeCode(Discover(oral with { HeldAt = new(Deadline.AddDays(-2), null) }))
         );
-        Assert.Equal("consultation.no_schedule", Word(Discover(opEd with { Rule = new(3, 2, 1, []) })));
+        Assert.Equal("consultation.no_schedule", OutcomeCode(Discover(opEd with { Rule = new(3, 2, 1, []) })));
         Assert.Equal(
             "consultation.unknown_topic",
-            Word(Discover(Found with { Profile = Profile with { Topics = ["fisk"] } }))
+            OutcomeCode(Discover(Found with { Profile = Profile with { Topics = ["fisk"] } }))
         );
     }
 
-    private static Consultation Reopened(Consultation text) =>
-        text.After(text.Reopen(Editor(Kbt), "Retting", "hash", Noon));
+    private static Consultation Reopened(Consultation jointText) =>
+        jointText.After(jointText.Reopen(Editor(Kbt), "Retting", "hash", Noon));
 
-    private static Consultation Moved(Consultation hearing, int days) =>
-        hearing.After(
-            hearing.ChangeAndResumeSignOff(
+    private static Consultation Moved(Consultation consultation, int days) =>
+        consultation.After(
+            consultation.ChangeAndResumeSignOff(
                 Editor(Kbt),
                 null,
                 ConsultationChange.None with
@@ -283,6 +289,6 @@ public class WritingOtherKinds
         var begun = found.After(
             found.BeginResponse(Editor(Kbt), response, NothingMissing, [Section(1, "Gi håp.")], Noon)
         );
-        return begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits)));
+        return begun.Frozen().After(it => it.BeginSigning(WorkContext(Editor(Kbt), begun.EnforcedTimeLimits)));
     }
 }

@@ -10,34 +10,46 @@ public class WritingTogether
     {
         var once = Begun.After(Begun.Write(Varres, 1, "Vi støtter det meste."));
         Assert.Equal(2, once.Response.Sections[0].Version);
-        var stale = once.Response.WriteSection(Work(Editor(Bikuben)), 1, Section(1, "Vi støtter lite.")).Refusal;
+        var stale = once.Response.WriteSection(WorkContext(Editor(Bikuben)), 1, Section(1, "Vi støtter lite.")).Refusal;
         Assert.Equal((RefusalKind.Stale, 2L), (stale!.Kind, stale.CurrentVersion!.Value));
-        Assert.Equal("precondition.exists", Word(once.Response.WriteSection(Work(Editor(Kbt)), 0, Section(1, "Nytt"))));
-        Assert.Equal("section.not_found", Word(once.Response.WriteSection(Work(Editor(Kbt)), 1, Section(3, "Nytt"))));
-        Assert.Equal("section.not_next", Word(once.Response.WriteSection(Work(Editor(Kbt)), 0, Section(4, "Nytt"))));
+        Assert.Equal(
+            "precondition.exists",
+            OutcomeCode(once.Response.WriteSection(WorkContext(Editor(Kbt)), 0, Section(1, "Nytt")))
+        );
+        Assert.Equal(
+            "section.not_found",
+            OutcomeCode(once.Response.WriteSection(WorkContext(Editor(Kbt)), 1, Section(3, "Nytt")))
+        );
+        Assert.Equal(
+            "section.not_next",
+            OutcomeCode(once.Response.WriteSection(WorkContext(Editor(Kbt)), 0, Section(4, "Nytt")))
+        );
     }
 
     [Fact]
     public void writing_the_same_text_again_changes_nothing() =>
-        Assert.Equal("so", Word(Begun.Write(Varres, 1, "Vi støtter forslaget.\r\n")));
+        Assert.Equal("so", OutcomeCode(Begun.Write(Varres, 1, "Vi støtter forslaget.\r\n")));
 
     [Fact]
     public void only_contributors_write_a_section_and_only_the_lead_adds_sections_or_contributors()
     {
         var mine = Begun.After(it =>
-            it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres))
+            it.WriteSection(WorkContext(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres))
         );
-        Assert.Equal("yes", Word(mine.Write(Varres, 1, "Ja.")));
-        Assert.Equal("section.not_contributor", Word(mine.Write(Bikuben, 1, "Nei.")));
+        Assert.Equal("yes", OutcomeCode(mine.Write(Varres, 1, "Ja.")));
+        Assert.Equal("section.not_contributor", OutcomeCode(mine.Write(Bikuben, 1, "Nei.")));
         Assert.Equal(
             "section.contributors",
-            Word(mine.Response.WriteSection(Work(Editor(Varres)), 2, Section(1, "Ja.", Varres)))
+            OutcomeCode(mine.Response.WriteSection(WorkContext(Editor(Varres)), 2, Section(1, "Ja.", Varres)))
         );
         Assert.Equal(
             "section.contributor_not_there",
-            Word(mine.Response.WriteSection(Work(Editor(Kbt)), 2, Section(1, "Ja.", Sagatun)))
+            OutcomeCode(mine.Response.WriteSection(WorkContext(Editor(Kbt)), 2, Section(1, "Ja.", Sagatun)))
         );
-        Assert.Equal("response.not_lead", Word(mine.Response.WriteSection(Work(Editor(Varres)), 0, Section(3, "Ny."))));
+        Assert.Equal(
+            "response.not_lead",
+            OutcomeCode(mine.Response.WriteSection(WorkContext(Editor(Varres)), 0, Section(3, "Ny.")))
+        );
     }
 
     [Theory]
@@ -56,29 +68,35 @@ public class WritingTogether
             "editor" => Editor(Varres),
             _ => Caller.System,
         };
-        Assert.Equal(outcome, Word(Begun.Response.WriteSection(Work(by), 1, Section(1, "Nytt."))));
+        Assert.Equal(outcome, OutcomeCode(Begun.Response.WriteSection(WorkContext(by), 1, Section(1, "Nytt."))));
     }
 
     [Fact]
     public void writing_is_refused_once_the_draft_is_frozen()
     {
-        Assert.Equal("response.not_drafting", Word(Begun.Frozen().Write(Kbt, 1, "For sent.")));
-        Assert.Equal("response.not_drafting", Word(Signing.Write(Kbt, 1, "For sent.")));
+        Assert.Equal("response.not_drafting", OutcomeCode(Begun.Frozen().Write(Kbt, 1, "For sent.")));
+        Assert.Equal("response.not_drafting", OutcomeCode(Signing.Write(Kbt, 1, "For sent.")));
     }
 
     [Fact]
     public void a_section_above_the_size_limit_or_the_section_count_limit_is_refused()
     {
-        Assert.Equal("yes", Word(Begun.Write(Kbt, 1, new string('a', JointResponse.MostBytes - 1))));
-        Assert.Equal("section.too_long", Word(Begun.Write(Kbt, 1, new string('å', JointResponse.MostBytes / 2))));
+        Assert.Equal("yes", OutcomeCode(Begun.Write(Kbt, 1, new string('a', JointResponse.MaxBytes - 1))));
+        Assert.Equal("section.too_long", OutcomeCode(Begun.Write(Kbt, 1, new string('å', JointResponse.MaxBytes / 2))));
         var full = Enumerable
-            .Range(3, JointResponse.MostSections - 2)
+            .Range(3, JointResponse.MaxSections - 2)
             .Aggregate(Begun, (it, number) =>
-                it.After(one => one.WriteSection(Work(Editor(Kbt)), 0, Section(number, "Tekst.")))
+                it.After(one => one.WriteSection(WorkContext(Editor(Kbt)), 0, Section(number, "Tekst.")))
             );
         Assert.Equal(
             "section.too_many",
-            Word(full.Response.WriteSection(Work(Editor(Kbt)), 0, Section(JointResponse.MostSections + 1, "Tekst.")))
+            OutcomeCode(
+                full.Response.WriteSection(
+                    WorkContext(Editor(Kbt)),
+                    0,
+                    Section(JointResponse.MaxSections + 1, "Tekst.")
+                )
+            )
         );
     }
 }
@@ -117,16 +135,16 @@ public class TheStatesOfAResponse
             "ready" => Signing.Signed(Kbt, Varres, Bikuben),
             _ => Begun.After(response => response.Abandon(Editor(Kbt), "Ble for sent", "hash")),
         };
-        Assert.Equal(outcome, Word(Step(consultation, step, Editor(Kbt))));
-        Assert.Equal("response.not_lead", Word(Step(consultation, step, Editor(Varres))));
-        Assert.Equal("response.not_found", Word(Step(consultation, step, Leader(Sagatun))));
+        Assert.Equal(outcome, OutcomeCode(Step(consultation, step, Editor(Kbt))));
+        Assert.Equal("response.not_lead", OutcomeCode(Step(consultation, step, Editor(Varres))));
+        Assert.Equal("response.not_found", OutcomeCode(Step(consultation, step, Leader(Sagatun))));
     }
 
     [Fact]
     public void reopening_without_a_reason_is_refused() =>
         Assert.Equal(
             "response.no_reason",
-            Word(Signing.Response.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), " ", "hash"))
+            OutcomeCode(Signing.Response.Reopen(WorkContext(Editor(Kbt), Signing.EnforcedTimeLimits), " ", "hash"))
         );
 
     [Theory]
@@ -142,11 +160,11 @@ public class TheStatesOfAResponse
         var consultation = Opened with { State = state };
         Assert.Equal(
             outcome,
-            Word(consultation.Response.Begin(Editor(Kbt), consultation, response, NothingMissing, [], Noon))
+            OutcomeCode(consultation.Response.Begin(Editor(Kbt), consultation, response, NothingMissing, [], Noon))
         );
         Assert.Equal(
             "yes",
-            Word(
+            OutcomeCode(
                 consultation.Response.Begin(
                     Caller.System,
                     consultation,
@@ -166,12 +184,15 @@ public class TheStatesOfAResponse
         NewResponse response = new(Varres, [Kbt], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
         Assert.Equal(
             "consultation.not_owner",
-            Word(Opened.Response.Begin(Leader(Varres), Opened, response, NothingMissing, [], Noon))
+            OutcomeCode(Opened.Response.Begin(Leader(Varres), Opened, response, NothingMissing, [], Noon))
         );
-        Assert.Equal("yes", Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon)));
+        Assert.Equal(
+            "yes",
+            OutcomeCode(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon))
+        );
         Assert.Equal(
             "consultation.not_owner",
-            Word(Begun.Response.Begin(Leader(Sagatun), Begun, response, NothingMissing, [], Noon))
+            OutcomeCode(Begun.Response.Begin(Leader(Sagatun), Begun, response, NothingMissing, [], Noon))
         );
     }
 
@@ -192,9 +213,13 @@ public class TheStatesOfAResponse
     ) =>
         step switch
         {
-            "freeze" => consultation.Response.FreezeDraft(Work(by)),
-            "sign" => consultation.Response.BeginSigning(Work(by, consultation.EnforcedTimeLimits)),
-            "reopen" => consultation.Response.Reopen(Work(by, consultation.EnforcedTimeLimits), "Ny kunnskap", "hash"),
+            "freeze" => consultation.Response.FreezeDraft(WorkContext(by)),
+            "sign" => consultation.Response.BeginSigning(WorkContext(by, consultation.EnforcedTimeLimits)),
+            "reopen" => consultation.Response.Reopen(
+                WorkContext(by, consultation.EnforcedTimeLimits),
+                "Ny kunnskap",
+                "hash"
+            ),
             _ => consultation.Response.Abandon(by, "Ble for sent", "hash"),
         };
 }

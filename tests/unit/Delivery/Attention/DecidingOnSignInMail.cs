@@ -45,8 +45,8 @@ public class DecidingOnSignInMail
     [InlineData("a@fyret.example\nBcc: b@fyret.example", "mail.no_address")]
     public void a_public_shared_taken_or_invalid_sign_in_address_is_refused(string typed, string? refusal)
     {
-        var own = mailbox with { State = SignInAddressState.Confirmed };
-        var colleagues = own with { Person = new("per-ola"), Address = "ola@fyret.example" };
+        var ownMailbox = mailbox with { State = SignInAddressState.Confirmed };
+        var colleagues = ownMailbox with { Person = new("per-ola"), Address = "ola@fyret.example" };
         var pending = mailbox with { Address = SignInMailbox.NormaliseAddress(typed) };
 
         Assert.Equal(
@@ -54,7 +54,7 @@ public class DecidingOnSignInMail
             pending
                 .CheckPendingAddress(
                     kari,
-                    [own, colleagues],
+                    [ownMailbox, colleagues],
                     new(["Post@Fyret.example."], ["Felles+ola@Fyret.example"]),
                     noon
                 )

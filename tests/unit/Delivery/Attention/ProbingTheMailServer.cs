@@ -10,9 +10,9 @@ public class ProbingTheMailServer
     [Fact]
     public void the_probe_retries_with_backoff_and_stops_after_a_success()
     {
-        RecordingPost post = new() { IsDown = true };
+        RecordingPost mailRecorder = new() { IsDown = true };
         SetClock clock = new(TestClock.Now);
-        MailServerProbe probe = new(post, clock, NullLogger<MailServerProbe>.Instance);
+        MailServerProbe probe = new(mailRecorder, clock, NullLogger<MailServerProbe>.Instance);
         Assert.False(probe.HasLastConnectionSucceeded);
 
         Assert.Equal(1, ProbesAfter(minutes: 0));
@@ -21,7 +21,7 @@ public class ProbingTheMailServer
         Assert.Equal(3, ProbesAfter(minutes: -600));
         Assert.Equal("down", probe.ConnectionTrouble?.Reason);
 
-        post.IsDown = false;
+        mailRecorder.IsDown = false;
         Assert.Equal(4, ProbesAfter(minutes: 15));
         Assert.Equal(4, ProbesAfter(minutes: 60));
         Assert.True(probe.HasLastConnectionSucceeded);
@@ -31,7 +31,7 @@ public class ProbingTheMailServer
         {
             clock.Now += TimeSpan.FromMinutes(minutes);
             probe.RunIfDue();
-            return post.Probes;
+            return mailRecorder.Probes;
         }
     }
 }

@@ -143,9 +143,9 @@ public class WritingMailAboutTasks
         Assert.Equal(hasTelephone, text.Contains($"Ring {sender} på", StringComparison.Ordinal));
     }
 
-    private static (string Subject, string Text) Write(TaskMailRecipient to, params WaitingTask[] tasks) =>
+    private static (string Subject, string Text) Write(TaskMailRecipient recipient, params WaitingTask[] tasks) =>
         new MailText(
-            to,
+            recipient,
             it => it.Value,
             it => it.Value == "varden" ? "40 00 00 00" : null,
             "https://network.example",

@@ -8,7 +8,7 @@ public class PlanningToBeTold
 {
     private static readonly DateTimeOffset now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly SourceId source = new("src-aaaaaaaaaaaa");
-    private static readonly AdvertisedHub offer = new("https://hub.example.org/", "https://example.org/feed");
+    private static readonly AdvertisedHub advertisedHub = new("https://hub.example.org/", "https://example.org/feed");
     private static readonly PushPlan plan = Plan(new("https://us.example.org/"));
 
     [Fact]
@@ -16,14 +16,14 @@ public class PlanningToBeTold
     {
         Assert.Null(plan.SubscriptionForNextRequest(null, null, source, now));
         Assert.Null(plan.SubscriptionForNextRequest(Asked(), null, source, now));
-        Assert.Null(Plan(null).SubscriptionForNextRequest(null, offer, source, now));
+        Assert.Null(Plan(null).SubscriptionForNextRequest(null, advertisedHub, source, now));
     }
 
     [Fact]
     public void a_subscription_has_an_unguessable_secret_and_callback_url()
     {
         var (one, two) = (Asked(), Asked());
-        Assert.Equal((offer, now), (one.Offer, one.Asked));
+        Assert.Equal((advertisedHub, now), (one.Offer, one.Asked));
         Assert.StartsWith(
             $"https://us.example.org/websub/callbacks/{source}/",
             plan.CallbackUrlOf(source, one),
@@ -43,24 +43,24 @@ public class PlanningToBeTold
     [Fact]
     public void a_new_hub_or_topic_gets_a_new_subscription_with_a_new_callback_url()
     {
-        var asked = Asked();
+        var askedRecord = Asked();
         foreach (
             var other in new[]
             {
-                offer with
+                advertisedHub with
                 {
                     Hub = "https://other.example.org/",
                 },
-                offer with
+                advertisedHub with
                 {
                     Topic = "https://example.org/other",
                 },
             }
         )
         {
-            var next = plan.SubscriptionForNextRequest(asked, other, source, now.AddMinutes(1))!;
+            var next = plan.SubscriptionForNextRequest(askedRecord, other, source, now.AddMinutes(1))!;
             Assert.Equal((other, now.AddMinutes(1)), (next.Offer, next.Asked));
-            Assert.NotEqual(asked.Token, next.Token);
+            Assert.NotEqual(askedRecord.Token, next.Token);
         }
     }
 
@@ -68,46 +68,54 @@ public class PlanningToBeTold
     public void a_subscription_is_renewed_after_four_fifths_of_its_lease()
     {
         var told = PushPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
-        Assert.Equal(told, plan.SubscriptionForNextRequest(told, offer, source, now.AddDays(8).AddSeconds(-1)));
-        var renewed = plan.SubscriptionForNextRequest(told, offer, source, now.AddDays(8))!;
+        Assert.Equal(told, plan.SubscriptionForNextRequest(told, advertisedHub, source, now.AddDays(8).AddSeconds(-1)));
+        var renewed = plan.SubscriptionForNextRequest(told, advertisedHub, source, now.AddDays(8))!;
         Assert.Equal(
             (told.Token, told.Secret, now.AddDays(8), now.AddDays(10)),
             (renewed.Token, renewed.Secret, renewed.Asked, renewed.Until)
         );
-        Assert.Null(plan.SubscriptionForNextRequest(told, offer, source, now.AddDays(11))!.Until);
+        Assert.Null(plan.SubscriptionForNextRequest(told, advertisedHub, source, now.AddDays(11))!.Until);
     }
 
     [Fact]
     public void a_subscription_is_retried_an_hour_after_no_answer_and_a_day_after_a_denial()
     {
-        Assert.Equal(now, plan.SubscriptionForNextRequest(Asked(), offer, source, now.AddMinutes(59))!.Asked);
-        Assert.Equal(now.AddHours(1), plan.SubscriptionForNextRequest(Asked(), offer, source, now.AddHours(1))!.Asked);
+        Assert.Equal(now, plan.SubscriptionForNextRequest(Asked(), advertisedHub, source, now.AddMinutes(59))!.Asked);
+        Assert.Equal(
+            now.AddHours(1),
+            plan.SubscriptionForNextRequest(Asked(), advertisedHub, source, now.AddHours(1))!.Asked
+        );
         var denied = PushPlan.SubscriptionAfterDenial(
             PushPlan.SubscriptionAfterConfirmation(Asked(), TimeSpan.FromDays(10), now),
             now
         );
         Assert.Null(denied.Until);
-        Assert.Equal(now, plan.SubscriptionForNextRequest(denied, offer, source, now.AddHours(23))!.Asked);
-        Assert.Equal(now.AddDays(1), plan.SubscriptionForNextRequest(denied, offer, source, now.AddDays(1))!.Asked);
+        Assert.Equal(now, plan.SubscriptionForNextRequest(denied, advertisedHub, source, now.AddHours(23))!.Asked);
+        Assert.Equal(
+            now.AddDays(1),
+            plan.SubscriptionForNextRequest(denied, advertisedHub, source, now.AddDays(1))!.Asked
+        );
     }
 
     [Fact]
     public void a_secret_that_cannot_be_decrypted_is_replaced_in_a_new_subscription()
     {
-        var asked = Asked() with { Secret = "AAAA" };
-        Assert.Null(plan.DecryptSecret(source, asked));
-        var next = plan.SubscriptionForNextRequest(asked, offer, source, now)!;
-        Assert.NotEqual(asked.Token, next.Token);
+        var askedRecord = Asked() with { Secret = "AAAA" };
+        Assert.Null(plan.DecryptSecret(source, askedRecord));
+        var next = plan.SubscriptionForNextRequest(askedRecord, advertisedHub, source, now)!;
+        Assert.NotEqual(askedRecord.Token, next.Token);
         Assert.NotNull(plan.DecryptSecret(source, next));
     }
 
     [Fact]
     public void a_hub_verification_is_accepted_only_for_the_requested_token_topic_and_mode()
     {
-        var asked = Asked();
-        HubQuestion question = new(TokenOf(asked), "subscribe", offer.Topic, TimeSpan.FromDays(1));
-        Assert.Equal(now.AddDays(1), plan.SubscriptionAfterHubCallback(source, asked, question, now)!.Until);
-        Assert.Null(plan.SubscriptionAfterHubCallback(source, asked, question with { Mode = "denied" }, now)!.Until);
+        var askedRecord = Asked();
+        HubQuestion question = new(TokenOf(askedRecord), "subscribe", advertisedHub.Topic, TimeSpan.FromDays(1));
+        Assert.Equal(now.AddDays(1), plan.SubscriptionAfterHubCallback(source, askedRecord, question, now)!.Until);
+        Assert.Null(
+            plan.SubscriptionAfterHubCallback(source, askedRecord, question with { Mode = "denied" }, now)!.Until
+        );
         foreach (
             var other in new[]
             {
@@ -130,7 +138,7 @@ public class PlanningToBeTold
             }
         )
         {
-            Assert.Null(plan.SubscriptionAfterHubCallback(source, asked, other, now));
+            Assert.Null(plan.SubscriptionAfterHubCallback(source, askedRecord, other, now));
         }
 
         Assert.Null(plan.SubscriptionAfterHubCallback(source, null, question, now));
@@ -157,9 +165,10 @@ public class PlanningToBeTold
         Assert.Equal(now.AddDays(2), PushPlan.NextPollTime(now.AddDays(2), told, now.AddDays(1))); // it has ended
     }
 
-    private static string TokenOf(HubSubscriptionRecord push) => plan.CallbackUrlOf(source, push).Split('/')[^1];
+    private static string TokenOf(HubSubscriptionRecord subscription) =>
+        plan.CallbackUrlOf(source, subscription).Split('/')[^1];
 
-    private static HubSubscriptionRecord Asked() => plan.SubscriptionForNextRequest(null, offer, source, now)!;
+    private static HubSubscriptionRecord Asked() => plan.SubscriptionForNextRequest(null, advertisedHub, source, now)!;
 
     private static PushPlan Plan(Uri? address) =>
         new(new(new Key()), new OutboundOptions { InstallationUrl = address });

@@ -5,15 +5,15 @@ namespace NetworkBackend.Tests.Gateway.Tokens;
 
 public sealed class NamingIssuers : IDisposable
 {
-    private readonly string file = Path.GetTempFileName();
+    private readonly string _file = Path.GetTempFileName();
 
-    public void Dispose() => File.Delete(file);
+    public void Dispose() => File.Delete(_file);
 
     [Fact]
     public void issuers_are_read_from_the_file_with_their_metadata_urls()
     {
         File.WriteAllText(
-            file,
+            _file,
             """
             [
               { "name": "maskinporten", "issuer": "https://maskinporten.no/", "about": "organisations", "scopePrefix": "network" }, // machines
@@ -21,7 +21,7 @@ public sealed class NamingIssuers : IDisposable
             ]
             """
         );
-        var issuers = IssuersFile.Read(file);
+        var issuers = IssuersFile.Read(_file);
         Assert.Equal(
             [
                 "https://maskinporten.no/.well-known/oauth-authorization-server",
@@ -72,10 +72,10 @@ public sealed class NamingIssuers : IDisposable
     [InlineData("""{ "name": "a", "about": "persons", "audience": "x" }""", "is unreadable or invalid")]
     public void an_invalid_issuer_is_refused_with_the_cause(string issuer, string says)
     {
-        File.WriteAllText(file, $"[{issuer}]");
+        File.WriteAllText(_file, $"[{issuer}]");
         Assert.Contains(
             says,
-            Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(file)).Message,
+            Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(_file)).Message,
             StringComparison.Ordinal
         );
     }
@@ -84,10 +84,10 @@ public sealed class NamingIssuers : IDisposable
     public void two_entries_with_the_same_issuer_are_refused()
     {
         const string one = """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x" }""";
-        File.WriteAllText(file, $"[{one}, {one.Replace("\"a\"", "\"b\"", StringComparison.Ordinal)}]");
+        File.WriteAllText(_file, $"[{one}, {one.Replace("\"a\"", "\"b\"", StringComparison.Ordinal)}]");
         Assert.Contains(
             "another one",
-            Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(file)).Message,
+            Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(_file)).Message,
             StringComparison.Ordinal
         );
     }

@@ -39,8 +39,8 @@ public class ShowingAFile
     private static PictureAudience AudienceOfFile(UpdateState state, Audience audience)
     {
         ImmutableArray<FileId> files = [report];
-        var said = Update.None.Hashes with { Audience = audience, Files = files };
-        var after = Update.None with { State = state, HadFiles = true, Hashes = said };
+        var hashes = Update.None.Hashes with { Audience = audience, Files = files };
+        var after = Update.None with { State = state, HadFiles = true, Hashes = hashes };
         var rows = UpdateMedia.FileUseStatements(
             new AppliedEvent<Update, UpdateEvent>("upd-1", new UpdatePublished(now), Update.None, after, 1, now)
         );

@@ -24,7 +24,7 @@ public class PinningAnEntry
     );
     private static readonly Feed pinned = Feed.Empty.With(new EntryPinned(update, noon.AddDays(1)));
 
-    private static Refusal? Pin(PinContext who) => Feed.Empty.Pin(who, update, there, tomorrow, noon).Refusal;
+    private static Refusal? Pin(PinContext context) => Feed.Empty.Pin(context, update, there, tomorrow, noon).Refusal;
 
     [Fact]
     public void a_pin_lasts_until_the_given_time() =>
@@ -184,22 +184,26 @@ public class PinningAnEntry
     [Fact]
     public void a_pin_in_a_centres_feed_appears_in_that_centres_history()
     {
-        FeedDefinition concept = new();
+        FeedDefinition definition = new();
         Assert.Equal(
             [kbt],
-            concept.AffectedOrganisations(
+            definition.AffectedOrganisations(
                 new(centre.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon)
             )
         );
         Assert.Equal(
             [kbt],
-            concept.AffectedOrganisations(new(centre.Value, new EntryUnpinned(update), Feed.Empty, Feed.Empty, 7, noon))
+            definition.AffectedOrganisations(
+                new(centre.Value, new EntryUnpinned(update), Feed.Empty, Feed.Empty, 7, noon)
+            )
         );
         Assert.Empty(
-            concept.AffectedOrganisations(new(centre.Value, new EntryLeft(update, 2), Feed.Empty, Feed.Empty, 7, noon))
+            definition.AffectedOrganisations(
+                new(centre.Value, new EntryLeft(update, 2), Feed.Empty, Feed.Empty, 7, noon)
+            )
         );
         Assert.Empty(
-            concept.AffectedOrganisations(
+            definition.AffectedOrganisations(
                 new(network.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon)
             )
         );

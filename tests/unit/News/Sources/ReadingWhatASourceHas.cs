@@ -43,14 +43,14 @@ public class ReadingWhatASourceHas
     [Fact]
     public void an_atom_entry_without_a_publication_date_uses_its_updated_date()
     {
-        var reading = Read(
+        var result = Read(
             $"<feed xmlns=\"http://www.w3.org/2005/Atom\">{Entry("1", "2026-10-01T08:00:00Z")}{Entry("2", "2026-10-08T08:00:00Z")}{Entry("3", "2026-10-15T08:00:00Z")}</feed>"
         );
         Assert.Equal(
             [At("2026-10-01T08:00:00Z"), At("2026-10-08T08:00:00Z"), At("2026-10-15T08:00:00Z")],
-            reading.NewOrChangedItems.Select(it => it.Published!.Value)
+            result.NewOrChangedItems.Select(it => it.Published!.Value)
         );
-        Assert.Equal(At("2026-10-15T08:00:00Z"), reading.NextPollRecord.Times[0]);
+        Assert.Equal(At("2026-10-15T08:00:00Z"), result.NextPollRecord.Times[0]);
     }
 
     [Fact]

@@ -18,16 +18,13 @@ public class ReadingWhatChanged
     [Fact]
     public void items_with_the_same_link_and_text_but_different_ids_are_all_reported()
     {
-        var reading = Read(
+        var result = Read(
             PollRecord.None,
             Item("1", "Yoga", "/nytt") + Item("2", "Kor", "/nytt") + Item("3", "Yoga", "/nytt")
         );
         Assert.Equal(
             (3, 0),
-            (
-                reading.NewOrChangedItems.Select(it => it.Keys[0]).Distinct().Count(),
-                reading.NextPollRecord.Dropped.Length
-            )
+            (result.NewOrChangedItems.Select(it => it.Keys[0]).Distinct().Count(), result.NextPollRecord.Dropped.Length)
         );
     }
 
@@ -45,9 +42,9 @@ public class ReadingWhatChanged
     [Fact]
     public void an_item_listed_twice_is_reported_once_and_recorded_as_repeated()
     {
-        var reading = Read(PollRecord.None, Item("1", "Yoga") + Item("1", "Yoga"));
-        Assert.Single(reading.NewOrChangedItems);
-        Assert.Equal([DropCodes.Repeated], reading.NextPollRecord.Dropped.Select(it => it.Code));
+        var result = Read(PollRecord.None, Item("1", "Yoga") + Item("1", "Yoga"));
+        Assert.Single(result.NewOrChangedItems);
+        Assert.Equal([DropCodes.Repeated], result.NextPollRecord.Dropped.Select(it => it.Code));
     }
 
     [Fact]

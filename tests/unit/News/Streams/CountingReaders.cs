@@ -17,38 +17,40 @@ public class CountingReaders
     [Fact]
     public void the_stream_limit_applies_to_each_client_separately()
     {
-        StreamLimiter readers = Of(new() { StreamsPerClient = 2 });
+        StreamLimiter limiter = Of(new() { StreamsPerClient = 2 });
         var one = From("192.0.2.1");
         var other = From("192.0.2.2");
-        Assert.True(readers.TryReserveStream(one) && readers.TryReserveStream(one));
-        Assert.False(readers.TryReserveStream(one));
-        Assert.True(readers.TryReserveStream(other));
-        readers.ReleaseStream(one);
-        Assert.True(readers.TryReserveStream(one));
-        Assert.False(readers.TryReserveStream(one));
+        Assert.True(limiter.TryReserveStream(one) && limiter.TryReserveStream(one));
+        Assert.False(limiter.TryReserveStream(one));
+        Assert.True(limiter.TryReserveStream(other));
+        limiter.ReleaseStream(one);
+        Assert.True(limiter.TryReserveStream(one));
+        Assert.False(limiter.TryReserveStream(one));
     }
 
     [Fact]
     public void a_limit_of_zero_allows_any_number_of_streams()
     {
-        StreamLimiter readers = Of(new() { StreamsPerClient = 0 });
-        Assert.All(Enumerable.Range(0, 1000), _ => Assert.True(readers.TryReserveStream(From("192.0.2.1"))));
+        StreamLimiter limiter = Of(new() { StreamsPerClient = 0 });
+        Assert.All(Enumerable.Range(0, 1000), _ => Assert.True(limiter.TryReserveStream(From("192.0.2.1"))));
     }
 
     /// <summary>Two pages of a list are all that there is here, and nothing comes back by itself.</summary>
     [Fact]
     public async Task a_clients_lookups_wait_at_its_read_rate_limit_without_delaying_others()
     {
-        var readers = Of(new() { ReadsPerMinute = 2 * RequestCosts.Page });
+        var limiter = Of(new() { ReadsPerMinute = 2 * RequestCosts.Page });
         var one = From("192.0.2.1");
         var other = From("192.0.2.2");
-        using CancellationTokenSource over = new();
-        await readers.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, over.Token);
-        await readers.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, over.Token);
-        var third = readers.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, over.Token);
-        Assert.True(readers.AcquireHistoryQuotaAndSlot(other, TestClock.Provider, over.Token).IsCompletedSuccessfully);
+        using CancellationTokenSource stopping = new();
+        await limiter.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, stopping.Token);
+        await limiter.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, stopping.Token);
+        var third = limiter.AcquireHistoryQuotaAndSlot(one, TestClock.Provider, stopping.Token);
+        Assert.True(
+            limiter.AcquireHistoryQuotaAndSlot(other, TestClock.Provider, stopping.Token).IsCompletedSuccessfully
+        );
         Assert.False(third.IsCompleted);
-        await over.CancelAsync();
+        await stopping.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => third);
     }
 

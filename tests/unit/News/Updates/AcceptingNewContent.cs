@@ -7,16 +7,16 @@ namespace NetworkBackend.Tests.Updates;
 /// <summary>No centre's name stands under new content that it did not accept.</summary>
 public class AcceptingNewContent
 {
-    private static readonly Update New = Accepted.Written("Det motsatte.", UpdateChangeKind.NewContent);
+    private static readonly Update withNewContent = Accepted.Written("Det motsatte.", UpdateChangeKind.NewContent);
 
     [Fact]
     public void new_content_removes_a_co_publisher_until_the_centre_accepts_again()
     {
-        Assert.Equal([new(Varres, ConsentState.Invited) { IsAskedAgain = true }], New.Others.ToArray());
-        Assert.DoesNotContain(FeedId.OfCentre(Varres), New.Feeds);
-        Assert.Contains(FeedId.OfCentre(Kbt), New.Feeds);
+        Assert.Equal([new(Varres, ConsentState.Invited) { IsAskedAgain = true }], withNewContent.Others.ToArray());
+        Assert.DoesNotContain(FeedId.OfCentre(Varres), withNewContent.Feeds);
+        Assert.Contains(FeedId.OfCentre(Kbt), withNewContent.Feeds);
 
-        var accepted = New.Answered(ConsentAnswer.Accept);
+        var accepted = withNewContent.Answered(ConsentAnswer.Accept);
 
         Assert.Equal([new(Varres, ConsentState.Accepted)], accepted.Others.ToArray());
         Assert.Contains(FeedId.OfCentre(Varres), accepted.Feeds);
@@ -34,7 +34,7 @@ public class AcceptingNewContent
     [Fact]
     public void a_later_correction_does_not_restore_the_acceptance()
     {
-        var corrected = New.Written("Det motsatte!", UpdateChangeKind.Correction);
+        var corrected = withNewContent.Written("Det motsatte!", UpdateChangeKind.Correction);
         Assert.Empty(corrected.AcceptedCentres);
         Assert.Equal(1, Assert.Single(corrected.Unconfirmed).Writing);
     }
@@ -54,14 +54,14 @@ public class AcceptingNewContent
     {
         Assert.Equal(
             UpdateRefusals.HasNewContent,
-            New.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
+            withNewContent.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
         );
         var firstAsked = Published.Written("Det motsatte.", UpdateChangeKind.NewContent);
         Assert.Equal(
             UpdateRefusals.HasNewContent,
             firstAsked.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
         );
-        Assert.Equal("yes", Word(New.Answer(Editor(Varres), Varres, ConsentAnswer.Decline, read: 1)));
+        Assert.Equal("yes", OutcomeCode(withNewContent.Answer(Editor(Varres), Varres, ConsentAnswer.Decline, read: 1)));
     }
 
     [Fact]
@@ -79,8 +79,8 @@ public class AcceptingNewContent
     [Fact]
     public void a_centre_that_is_asked_again_can_decline_or_withdraw()
     {
-        Assert.Equal(ConsentState.Declined, New.Answered(ConsentAnswer.Decline).Others[0].Consent);
-        Assert.Equal(ConsentState.Withdrawn, New.Answered(ConsentAnswer.Withdraw).Others[0].Consent);
+        Assert.Equal(ConsentState.Declined, withNewContent.Answered(ConsentAnswer.Decline).Others[0].Consent);
+        Assert.Equal(ConsentState.Withdrawn, withNewContent.Answered(ConsentAnswer.Withdraw).Others[0].Consent);
     }
 
     [Fact]
@@ -122,7 +122,7 @@ public class AcceptingNewContent
         var read = answered.After(answered.Read(Editor(Kbt), Kbt));
 
         Assert.Empty(read.CentresWithUnreadChanges);
-        Assert.Equal("so", Word(read.Read(Editor(Kbt), Kbt)));
+        Assert.Equal("so", OutcomeCode(read.Read(Editor(Kbt), Kbt)));
     }
 
     [Fact]
@@ -164,7 +164,7 @@ public class AcceptingNewContent
     {
         var taken = Inviting.After(Inviting.TakeBack(Editor(Kbt), Varres));
         Assert.Equal((UpdateState.Draft, 0), (taken.State, taken.Others.Length));
-        Assert.Equal("so", Word(taken.TakeBack(Editor(Kbt), Varres)));
+        Assert.Equal("so", OutcomeCode(taken.TakeBack(Editor(Kbt), Varres)));
         Assert.Equal(UpdateRefusals.HasAnswered, Accepted.TakeBack(Editor(Kbt), Varres).Refusal);
         Assert.Equal(UpdateRefusals.NotTheOwner, Published.TakeBack(Editor(Varres), Varres).Refusal);
         Assert.Equal(UpdateState.Published, Published.After(Published.TakeBack(Editor(Kbt), Varres)).State);

@@ -6,10 +6,10 @@ namespace NetworkBackend.Tests.Updates;
 
 public class AnsweringAnInvitation
 {
-    private static readonly Update Declined = Published.After(
+    private static readonly Update declined = Published.After(
         Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline)
     );
-    private static readonly Update NameTaken = Accepted.After(
+    private static readonly Update nameTaken = Accepted.After(
         Accepted.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)
     );
 
@@ -25,12 +25,12 @@ public class AnsweringAnInvitation
         {
             "invited" => Published,
             "accepted" => Accepted,
-            "declined" => Declined,
-            _ => NameTaken,
+            "declined" => declined,
+            _ => nameTaken,
         };
         Assert.Equal(
             expected,
-            Enum.GetValues<ConsentAnswer>().Select(it => Word(update.Answer(Editor(Varres), Varres, it)))
+            Enum.GetValues<ConsentAnswer>().Select(it => OutcomeCode(update.Answer(Editor(Varres), Varres, it)))
         );
     }
 
@@ -40,7 +40,7 @@ public class AnsweringAnInvitation
     public void giving_the_same_answer_twice_changes_nothing(ConsentAnswer answer)
     {
         var once = Published.After(Published.Answer(Editor(Varres), Varres, answer));
-        Assert.Equal("so", Word(once.Answer(Editor(Varres), Varres, answer)));
+        Assert.Equal("so", OutcomeCode(once.Answer(Editor(Varres), Varres, answer)));
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public class AnsweringAnInvitation
         Assert.Contains(FeedId.OfCentre(Varres), changed.Feeds);
         var confirmed = changed.After(changed.Answer(Editor(Varres), Varres, ConsentAnswer.Accept));
         Assert.Empty(confirmed.Unconfirmed);
-        Assert.Equal("so", Word(confirmed.Answer(Editor(Varres), Varres, ConsentAnswer.Accept)));
+        Assert.Equal("so", OutcomeCode(confirmed.Answer(Editor(Varres), Varres, ConsentAnswer.Accept)));
         Assert.Empty(changed.After(changed.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)).Unconfirmed);
     }
 
@@ -63,19 +63,19 @@ public class AnsweringAnInvitation
 
     [Fact]
     public void declining_keeps_the_update_out_of_the_centres_feed() =>
-        Assert.DoesNotContain(FeedId.OfCentre(Varres), Declined.Feeds);
+        Assert.DoesNotContain(FeedId.OfCentre(Varres), declined.Feeds);
 
     [Fact]
     public void withdrawing_consent_removes_the_update_from_the_centres_feed() =>
-        Assert.DoesNotContain(FeedId.OfCentre(Varres), NameTaken.Feeds);
+        Assert.DoesNotContain(FeedId.OfCentre(Varres), nameTaken.Feeds);
 
     [Fact]
     public void withdrawing_consent_leaves_the_update_published() =>
-        Assert.Equal((UpdateState.Published, true), (NameTaken.State, NameTaken.Feeds.Contains(FeedId.OfCentre(Kbt))));
+        Assert.Equal((UpdateState.Published, true), (nameTaken.State, nameTaken.Feeds.Contains(FeedId.OfCentre(Kbt))));
 
     [Fact]
     public void withdrawing_the_last_consent_removes_the_update_from_the_joint_feed() =>
-        Assert.DoesNotContain(FeedId.Joint, NameTaken.Feeds);
+        Assert.DoesNotContain(FeedId.Joint, nameTaken.Feeds);
 
     [Fact]
     public void one_centres_answer_leaves_the_other_consents_unchanged()

@@ -59,7 +59,7 @@ public class AskingAgain
             Rewritten(declined).ReinviteDeclined(Editor(Varres), [Varres]).Refusal
         );
 
-    private static string Asking(Update update) => Word(update.ReinviteDeclined(Editor(Kbt), [Varres]));
+    private static string Asking(Update update) => OutcomeCode(update.ReinviteDeclined(Editor(Kbt), [Varres]));
 
     private static Update Asked(Update update) => update.After(update.ReinviteDeclined(Editor(Kbt), [Varres]));
 

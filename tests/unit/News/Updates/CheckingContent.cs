@@ -59,14 +59,14 @@ public class CheckingContent
         );
 
     private static string Decide(UpdateContent content, UpdateContext? context = null) =>
-        Word(
+        OutcomeCode(
             Update.None.Draft(
                 Editor(Kbt),
                 Written with
                 {
                     Content = content,
                 },
-                SaidIn(content),
+                HashesOf(content),
                 context ?? NothingMissing,
                 Noon
             )

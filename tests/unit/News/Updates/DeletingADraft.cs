@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Updates;
 
 public class DeletingADraft
 {
-    private static readonly Update Deleted = Inviting.After(Inviting.Delete(Editor(Kbt), Noon));
+    private static readonly Update deletedDraft = Inviting.After(Inviting.Delete(Editor(Kbt), Noon));
 
     [Theory]
     [InlineData("owner's editor", "yes", "yes")]
@@ -16,8 +16,8 @@ public class DeletingADraft
     [InlineData("operator", "yes", "yes")]
     public void only_the_owner_or_operator_can_delete_or_restore_a_draft(string caller, string deletes, string restores)
     {
-        Assert.Equal(deletes, Word(Inviting.Delete(As(caller), Noon)));
-        Assert.Equal(restores, Word(Deleted.Restore(As(caller))));
+        Assert.Equal(deletes, OutcomeCode(Inviting.Delete(As(caller), Noon)));
+        Assert.Equal(restores, OutcomeCode(deletedDraft.Restore(As(caller))));
     }
 
     [Theory]
@@ -25,23 +25,23 @@ public class DeletingADraft
     [InlineData("withdrawn", "update.is_withdrawn")]
     [InlineData("unknown", "update.not_found")]
     public void a_published_withdrawn_or_unknown_update_cannot_be_deleted(string state, string word) =>
-        Assert.Equal(word, Word(In(state).Delete(Editor(Kbt), Noon)));
+        Assert.Equal(word, OutcomeCode(In(state).Delete(Editor(Kbt), Noon)));
 
     [Fact]
     public void deleting_or_restoring_twice_changes_nothing()
     {
-        Assert.Equal("so", Word(Deleted.Delete(Editor(Kbt), Noon.AddDays(1))));
-        Assert.Equal("so", Word(Inviting.Restore(Editor(Kbt))));
+        Assert.Equal("so", OutcomeCode(deletedDraft.Delete(Editor(Kbt), Noon.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(Inviting.Restore(Editor(Kbt))));
     }
 
     [Fact]
     public void a_deleted_draft_cannot_be_read_published_or_revised()
     {
-        Assert.Equal("update.deleted", Word(Deleted.CheckVisible(Editor(Kbt))));
-        Assert.Equal("update.deleted", Word(Deleted.CheckVisible(Editor(Varres))));
-        Assert.Equal("update.not_found", Word(Deleted.CheckVisible(Editor(Bikuben))));
-        Assert.Equal("update.deleted", Word(Deleted.Publish(Editor(Kbt), NothingMissing, Noon)));
-        Assert.Equal("update.deleted", Word(Deleted.Revise(Editor(Kbt), NoChange)));
+        Assert.Equal("update.deleted", OutcomeCode(deletedDraft.CheckVisible(Editor(Kbt))));
+        Assert.Equal("update.deleted", OutcomeCode(deletedDraft.CheckVisible(Editor(Varres))));
+        Assert.Equal("update.not_found", OutcomeCode(deletedDraft.CheckVisible(Editor(Bikuben))));
+        Assert.Equal("update.deleted", OutcomeCode(deletedDraft.Publish(Editor(Kbt), NothingMissing, Noon)));
+        Assert.Equal("update.deleted", OutcomeCode(deletedDraft.Revise(Editor(Kbt), NoChange)));
     }
 
     [Fact]
@@ -57,19 +57,23 @@ public class DeletingADraft
     [Fact]
     public void a_deleted_draft_is_discarded_after_thirty_days_unless_restored()
     {
-        Assert.Equal(Noon.AddDays(30), Deleted.NextDeadline);
-        Assert.Equal("so", Word(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(29))));
-        Assert.Equal("yes", Word(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30))));
+        Assert.Equal(Noon.AddDays(30), deletedDraft.NextDeadline);
+        Assert.Equal("so", OutcomeCode(deletedDraft.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(29))));
+        Assert.Equal("yes", OutcomeCode(deletedDraft.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30))));
         Assert.Equal(
             "so",
-            Word(Deleted.After(Deleted.Restore(Editor(Kbt))).WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30)))
+            OutcomeCode(
+                deletedDraft
+                    .After(deletedDraft.Restore(Editor(Kbt)))
+                    .WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30))
+            )
         );
     }
 
     [Fact]
     public void a_discarded_draft_stays_due_until_its_texts_are_erased()
     {
-        var withdrawn = Deleted.After(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30)));
+        var withdrawn = deletedDraft.After(deletedDraft.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30)));
         Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.NextDeadline));
 
         var erased = withdrawn.After(

@@ -5,8 +5,8 @@ namespace NetworkBackend.Tests.Updates;
 
 public class DraftingAnUpdate
 {
-    private static Decision<UpdateEvent> Decide(UpdateDraft draft, Caller? by = null, UpdateContext? facts = null) =>
-        Update.None.Draft(by ?? Editor(Kbt), draft, SaidIn(draft.Content), facts ?? NothingMissing, Noon);
+    private static Decision<UpdateEvent> Decide(UpdateDraft draft, Caller? by = null, UpdateContext? context = null) =>
+        Update.None.Draft(by ?? Editor(Kbt), draft, HashesOf(draft.Content), context ?? NothingMissing, Noon);
 
     [Fact]
     public void a_new_update_starts_as_a_draft() => Assert.Equal(UpdateState.Draft, Draft.State);
@@ -19,7 +19,7 @@ public class DraftingAnUpdate
     public void a_new_update_starts_at_revision_one() => Assert.Equal(1, Draft.Revision);
 
     [Fact]
-    public void a_draft_holds_the_submitted_content() => Assert.Equal(SaidIn(Content), Draft.Hashes);
+    public void a_draft_holds_the_submitted_content() => Assert.Equal(HashesOf(Content), Draft.Hashes);
 
     [Fact]
     public void the_draft_event_does_not_contain_the_text() =>
@@ -46,7 +46,7 @@ public class DraftingAnUpdate
     [Fact]
     public void a_second_draft_with_the_same_id_is_refused()
     {
-        var again = Draft.Draft(Editor(Kbt), Written, SaidIn(Content), NothingMissing, Noon);
+        var again = Draft.Draft(Editor(Kbt), Written, HashesOf(Content), NothingMissing, Noon);
         Assert.Equal((UpdateRefusals.Exists, true), (again.Refusal, again.Events.IsEmpty));
     }
 
@@ -138,7 +138,7 @@ public class DraftingAnUpdate
     public void a_draft_whose_owner_is_not_a_centre_is_refused() =>
         Assert.Equal(
             UpdateRefusals.OwnerCannotPublish,
-            Decide(Written, facts: NothingMissing with { NonCentres = [Kbt] }).Refusal
+            Decide(Written, context: NothingMissing with { NonCentres = [Kbt] }).Refusal
         );
 
     [Fact]
@@ -150,7 +150,7 @@ public class DraftingAnUpdate
                 {
                     Invite = [Varres],
                 },
-                facts: NothingMissing with
+                context: NothingMissing with
                 {
                     NonCentres = [new("ks"), new("napha")],
                 }
@@ -172,7 +172,7 @@ public class DraftingAnUpdate
             "update.not_a_member",
             Decide(
                 Written,
-                facts: NothingMissing with
+                context: NothingMissing with
                 {
                     NetworksOwnerHasNotJoined = [new("knutepunkt")],
                 }
@@ -183,14 +183,14 @@ public class DraftingAnUpdate
     public void a_draft_for_a_closed_network_is_refused() =>
         Assert.Equal(
             "network.closed",
-            Decide(Written, facts: NothingMissing with { ClosedNetworks = [new("knutepunkt")] }).Refusal?.Code
+            Decide(Written, context: NothingMissing with { ClosedNetworks = [new("knutepunkt")] }).Refusal?.Code
         );
 
     [Fact]
     public void a_draft_for_an_unknown_network_is_refused() =>
         Assert.Equal(
             UpdateRefusals.UnknownNetworks("nowhere"),
-            Decide(Written, facts: NothingMissing with { UnknownNetworks = [new("nowhere")] }).Refusal
+            Decide(Written, context: NothingMissing with { UnknownNetworks = [new("nowhere")] }).Refusal
         );
 
     [Fact]

@@ -30,10 +30,10 @@ internal static class Example
     );
 
     public static readonly Update Draft = Update.None.After(
-        Update.None.Draft(Editor(Kbt), Written, SaidIn(Content), NothingMissing, Noon)
+        Update.None.Draft(Editor(Kbt), Written, HashesOf(Content), NothingMissing, Noon)
     );
     public static readonly Update Inviting = Update.None.After(
-        Update.None.Draft(Editor(Kbt), Written with { Invite = [Varres] }, SaidIn(Content), NothingMissing, Noon)
+        Update.None.Draft(Editor(Kbt), Written with { Invite = [Varres] }, HashesOf(Content), NothingMissing, Noon)
     );
     public static readonly Update Published = Inviting.After(Inviting.Publish(Editor(Kbt), NothingMissing, Noon));
     public static readonly Update Accepted = Published.After(
@@ -48,13 +48,13 @@ internal static class Example
         Inviting.Withdraw(Editor(Kbt), "Ble ikke noe av", "hash", Noon)
     );
 
-    public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
+    public static Caller Reader(OrganisationId organisation) => TestCaller.Reader(organisation);
 
-    public static Caller Editor(OrganisationId of) => TestCaller.Editor(of);
+    public static Caller Editor(OrganisationId organisation) => TestCaller.Editor(organisation);
 
-    public static Caller Leader(OrganisationId of) => TestCaller.Leader(of);
+    public static Caller Leader(OrganisationId organisation) => TestCaller.Leader(organisation);
 
-    public static ContentHashes SaidIn(UpdateContent content) => UpdateTexts.ToHashesAndTexts(content).Said;
+    public static ContentHashes HashesOf(UpdateContent content) => UpdateTexts.ToHashesAndTexts(content).Said;
 
     public static Update After(this Update update, Decision<UpdateEvent> decision) =>
         decision.Refusal is { } refusal
@@ -140,8 +140,8 @@ internal static class Example
     /// What came of a decision, as it stands in a table: the refusal's code, <c>so</c> for nothing to do, or
     /// <c>yes</c>.
     /// </summary>
-    public static string Word(Decision<UpdateEvent> decision) =>
+    public static string OutcomeCode(Decision<UpdateEvent> decision) =>
         decision.Refusal?.Code ?? (decision.Events.IsEmpty ? "so" : "yes");
 
-    public static string Word(Refusal? hidden) => hidden?.Code ?? "yes";
+    public static string OutcomeCode(Refusal? refusal) => refusal?.Code ?? "yes";
 }

@@ -33,8 +33,8 @@ public class FollowingAMirror
         var history = PostHistory.FromEvents([("", new UpdateDrafted(Kbt, labelled, Noon, Noon, Imported: source))]);
         PostRevision first = new(history, Content with { Media = [sound] }, PostWriter.Mirror);
 
-        var stored = Content with { Media = [sound with { Url = "https://senteret.example/2.mp3" }, sound] };
-        PostRevision second = new(first.History, stored, PostWriter.Mirror);
+        var storedContent = Content with { Media = [sound with { Url = "https://senteret.example/2.mp3" }, sound] };
+        PostRevision second = new(first.History, storedContent, PostWriter.Mirror);
 
         Assert.Equal(sound, Assert.Single(second.MergeWithOtherWritersParts(bare with { Media = [] }).Media!.Value));
     }

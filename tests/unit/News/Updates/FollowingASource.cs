@@ -120,13 +120,13 @@ public class FollowingASource
         );
     }
 
-    private static TextHash HashOf(Announcement wanted) =>
-        new("nb", StoredTextFactory.Hash(wanted.Text.Title, wanted.Text.Body));
+    private static TextHash HashOf(Announcement wantedAnnouncement) =>
+        new("nb", StoredTextFactory.Hash(wantedAnnouncement.Text.Title, wantedAnnouncement.Text.Body));
 
     /// <summary>Also checks that a repetition changes nothing.</summary>
-    private static Update Follow(Update update, Announcement wanted)
+    private static Update Follow(Update update, Announcement wantedAnnouncement)
     {
-        AnnouncementDecision decision = new(wanted, [HashOf(invitation)], now);
+        AnnouncementDecision decision = new(wantedAnnouncement, [HashOf(invitation)], now);
         var after = update.With(decision.Decide(update));
         Assert.Empty(decision.Decide(after));
         return after;

@@ -11,13 +11,13 @@ namespace NetworkBackend.Tests.Updates;
 /// </summary>
 public class ImportingAnUpdate
 {
-    private static readonly ContentHashes first = SaidIn(
+    private static readonly ContentHashes first = HashesOf(
         Written.Content with
         {
             Texts = [new("nb", "Kafé", "Vi har åpent.")],
         }
     );
-    private static readonly ContentHashes second = SaidIn(
+    private static readonly ContentHashes second = HashesOf(
         Written.Content with
         {
             Texts = [new("nb", "Kafé", "Vi har stengt.")],
@@ -119,7 +119,7 @@ public class ImportingAnUpdate
         var corrected = imported.After(Import(imported, second));
         var erased = corrected.After(corrected.Redact(Editor(Kbt), new(1, [], "navn"), first.Texts, "hash", Noon));
         UpdateText excerpt = new("nb", "Kafé", "Vi har åpent. […]");
-        var marked = SaidIn(Written.Content with { Texts = [excerpt] });
+        var marked = HashesOf(Written.Content with { Texts = [excerpt] });
         var news = News() with { Text = excerpt };
 
         Assert.NotEmpty(corrected.Import(news, From(marked), marked, Noon).Events);
@@ -192,29 +192,29 @@ public class ImportingAnUpdate
     public void only_the_owners_editors_can_merge_an_import(string who) =>
         Assert.NotNull(imported.Merge(As(who), new("upd-own"), true, Noon).Refusal);
 
-    private static Decision<UpdateEvent> Import(Update update, ContentHashes said, bool isHeld = false) =>
-        update.Import(News(isHeld), From(said), said, Noon);
+    private static Decision<UpdateEvent> Import(Update update, ContentHashes hashes, bool isHeld = false) =>
+        update.Import(News(isHeld), From(hashes), hashes, Noon);
 
-    private static Decision<UpdateEvent> ImportFromB(Update update, ContentHashes said, SourceId? inPlaceOf = null) =>
+    private static Decision<UpdateEvent> ImportFromB(Update update, ContentHashes hashes, SourceId? inPlaceOf = null) =>
         update.Import(
             News() with
             {
                 Source = sourceB,
                 InPlaceOf = inPlaceOf,
             },
-            From(said) with
+            From(hashes) with
             {
                 Source = sourceB,
                 LinkHash = "link-b",
             },
-            said,
+            hashes,
             Noon
         );
 
     private static ImportedNews News(bool isHeld = false) =>
         new(Kbt, sourceA, new("nb", "", ""), null, Noon.AddDays(-3), isHeld);
 
-    private static ImportedFrom From(ContentHashes said) => new(sourceA, "link", said.Texts[0]);
+    private static ImportedFrom From(ContentHashes hashes) => new(sourceA, "link", hashes.Texts[0]);
 
     private static (int Revision, System.Collections.Immutable.ImmutableArray<TextHash> Texts) Of(Update update) =>
         (update.Revision, update.Hashes.Texts);

@@ -19,7 +19,7 @@ public class MergingAChange
     private static readonly UpdatePicture house = new(new("pic-a"), "Huset");
     private static readonly UpdatePicture garden = new(new("pic-b"), "Hagen");
 
-    private static readonly UpdateContent stored = Content.WithPictures([house, garden]) with
+    private static readonly UpdateContent storedContent = Content.WithPictures([house, garden]) with
     {
         Files = [report],
         Media = [new(MediaKind.Film, "https://example.org/film")],
@@ -28,7 +28,7 @@ public class MergingAChange
         OriginalDate = Noon.AddDays(-1),
     };
 
-    private static readonly ContentHashes hashes = SaidIn(stored);
+    private static readonly ContentHashes hashes = HashesOf(storedContent);
 
     private static readonly Dictionary<string, UpdateChange> changes = new()
     {
@@ -51,16 +51,16 @@ public class MergingAChange
         var text = Assert.Single(merged.TextsToStore, it => it.Hash == merged.ApplyChangeToHashes(hashes).Attached);
         var attachments = Attachments.Of(text.Body);
 
-        Assert.Equal(("Styret", stored.OriginalUrl), (attachments.Byline, attachments.OriginalUrl));
+        Assert.Equal(("Styret", storedContent.OriginalUrl), (attachments.Byline, attachments.OriginalUrl));
         Assert.Equal(report, Assert.Single(attachments.Files));
-        Assert.Equal(stored.Media[0], Assert.Single(attachments.Media));
+        Assert.Equal(storedContent.Media[0], Assert.Single(attachments.Media));
     }
 
     [Fact]
     public void empty_values_remove_their_fields()
     {
         var change = NoChange with { Byline = "", OriginalUrl = "", Media = [], Files = [], HasNoOriginalDate = true };
-        var after = new MergedContent(stored, hashes, change, files: []).ApplyChangeToHashes(hashes);
+        var after = new MergedContent(storedContent, hashes, change, files: []).ApplyChangeToHashes(hashes);
         Assert.Equal(hashes with { Attached = null, Files = null, OriginalDate = null }, after);
     }
 
@@ -107,7 +107,7 @@ public class MergingAChange
         var current = before.With(new UpdateEdited(Merge(changes[first]).ApplyChangeToHashes(hashes)));
         RevisionDecision revision = new(before, Merge(changes[second]), NothingMissing);
 
-        Assert.Equal(outcome, Word(revision.Decide(current, Editor(Kbt), Noon)));
+        Assert.Equal(outcome, OutcomeCode(revision.Decide(current, Editor(Kbt), Noon)));
     }
 
     [Fact]
@@ -124,5 +124,5 @@ public class MergingAChange
         Assert.Equal(UpdateRefusals.WrittenMeanwhile, revision.Decide(edited, Editor(Kbt), Noon).Refusal);
     }
 
-    private static MergedContent Merge(UpdateChange change) => new(stored, hashes, change, files: null);
+    private static MergedContent Merge(UpdateChange change) => new(storedContent, hashes, change, files: null);
 }

@@ -18,7 +18,7 @@ public class NamingChangedFields
         };
         var changed = Published with
         {
-            Hashes = SaidIn(content.WithPictures([new(new("pic-a"), "Huset")])),
+            Hashes = HashesOf(content.WithPictures([new(new("pic-a"), "Huset")])),
             PublishAt = Noon,
         };
 

@@ -26,7 +26,7 @@ public class PublishingAnUpdate
 
     [Fact]
     public void publishing_twice_changes_nothing() =>
-        Assert.Equal("so", Word(Published.Publish(Editor(Kbt), NothingMissing, Noon.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(Published.Publish(Editor(Kbt), NothingMissing, Noon.AddDays(1))));
 
     [Fact]
     public void a_withdrawn_update_cannot_be_published() =>
@@ -97,7 +97,7 @@ public class WithdrawingAnUpdate
 
     [Fact]
     public void withdrawing_twice_changes_nothing() =>
-        Assert.Equal("so", Word(Withdrawn.Withdraw(Editor(Kbt), "Feil", "hash", Noon.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(Withdrawn.Withdraw(Editor(Kbt), "Feil", "hash", Noon.AddDays(1))));
 
     [Theory]
     [InlineData("")]

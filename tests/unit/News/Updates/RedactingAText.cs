@@ -7,10 +7,10 @@ namespace NetworkBackend.Tests.Updates;
 public class RedactingAText
 {
     private static readonly UpdateText newText = new("nb", "Åpen dag flyttes", "Ny dato.");
-    private static readonly Update Revised = Published.After(
+    private static readonly Update revised = Published.After(
         Published.Revise(Editor(Kbt), NoChange with { Texts = ImmutableArray.Create(newText) }, Noon.AddHours(1))
     );
-    private static readonly ImmutableArray<TextHash> First = Published.Hashes.Texts;
+    private static readonly ImmutableArray<TextHash> first = Published.Hashes.Texts;
 
     [Theory]
     [InlineData("owner's editor", "yes")]
@@ -21,65 +21,71 @@ public class RedactingAText
     [InlineData("public", "update.not_owner")]
     [InlineData("operator", "yes")]
     public void only_the_owner_or_operator_can_redact_a_text(string caller, string word) =>
-        Assert.Equal(word, Word(Revised.Redact(As(caller), new(1, [], "navn"), First, "hash", Noon)));
+        Assert.Equal(word, OutcomeCode(revised.Redact(As(caller), new(1, [], "navn"), first, "hash", Noon)));
 
     [Fact]
     public void redacting_without_a_reason_is_refused() =>
-        Assert.Equal("update.no_reason", Word(Revised.Redact(Editor(Kbt), new(1, [], " "), First, "hash", Noon)));
+        Assert.Equal(
+            "update.no_reason",
+            OutcomeCode(revised.Redact(Editor(Kbt), new(1, [], " "), first, "hash", Noon))
+        );
 
     [Theory, InlineData(0), InlineData(3)]
     public void redacting_an_unknown_revision_is_refused(int revision) =>
         Assert.Equal(
             "update.no_revision",
-            Word(Revised.Redact(Editor(Kbt), new(revision, [], "navn"), First, "hash", Noon))
+            OutcomeCode(revised.Redact(Editor(Kbt), new(revision, [], "navn"), first, "hash", Noon))
         );
 
     [Fact]
     public void redacting_a_language_that_the_revision_lacks_is_refused() =>
         Assert.Equal(
             "update.no_such_text",
-            Word(Revised.Redact(Editor(Kbt), new(1, ["en"], "navn"), [], "hash", Noon))
+            OutcomeCode(revised.Redact(Editor(Kbt), new(1, ["en"], "navn"), [], "hash", Noon))
         );
 
     [Fact]
     public void redacting_twice_changes_nothing()
     {
-        var redacted = Revised.After(Revised.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon));
-        Assert.Equal("so", Word(redacted.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon.AddDays(1))));
+        var redacted = revised.After(revised.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon));
+        Assert.Equal(
+            "so",
+            OutcomeCode(redacted.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon.AddDays(1)))
+        );
     }
 
     [Fact]
     public void redacting_an_earlier_text_that_is_still_current_is_refused() =>
         Assert.Equal(
             "update.text_still_stands",
-            Word(Revised.Redact(Editor(Kbt), new(1, [], "navn"), Revised.Hashes.Texts, "hash", Noon))
+            OutcomeCode(revised.Redact(Editor(Kbt), new(1, [], "navn"), revised.Hashes.Texts, "hash", Noon))
         );
 
     [Fact]
     public void the_texts_of_a_withdrawn_update_can_be_redacted()
     {
-        var redacted = Withdrawn.After(Withdrawn.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon));
+        var redacted = Withdrawn.After(Withdrawn.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon));
         Assert.True(redacted.UnredactedTexts.IsEmpty);
     }
 
     [Fact]
     public void an_update_with_all_texts_redacted_is_in_no_feed() =>
-        Assert.Empty(Published.After(Published.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon)).Feeds);
+        Assert.Empty(Published.After(Published.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon)).Feeds);
 
     [Fact]
     public void a_redacted_draft_cannot_be_published()
     {
         var redacted = Draft.After(Draft.Redact(Editor(Kbt), new(1, [], "navn"), Draft.Hashes.Texts, "hash", Noon));
-        Assert.Equal("update.no_text", Word(redacted.Publish(Editor(Kbt), NothingMissing, Noon)));
+        Assert.Equal("update.no_text", OutcomeCode(redacted.Publish(Editor(Kbt), NothingMissing, Noon)));
     }
 
     [Fact]
     public void a_redacted_text_cannot_be_written_again()
     {
-        var redacted = Revised.After(Revised.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon));
+        var redacted = revised.After(revised.Redact(Editor(Kbt), new(1, [], "navn"), first, "hash", Noon));
         Assert.Equal(
             "update.text_redacted",
-            Word(redacted.Revise(Editor(Kbt), NoChange with { Texts = Content.Texts }))
+            OutcomeCode(redacted.Revise(Editor(Kbt), NoChange with { Texts = Content.Texts }))
         );
     }
 }

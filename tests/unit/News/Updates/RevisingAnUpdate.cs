@@ -9,14 +9,14 @@ public class RevisingAnUpdate
     {
         Texts = ImmutableArray.Create(new UpdateText("nb", "Åpen dag flyttes", "Ny dato.")),
     };
-    private static readonly Update Revised = Published.After(Published.Revise(Editor(Kbt), newText, Noon.AddHours(1)));
+    private static readonly Update revised = Published.After(Published.Revise(Editor(Kbt), newText, Noon.AddHours(1)));
 
     [Fact]
     public void a_members_only_audience_is_refused_if_the_networks_were_removed_meanwhile()
     {
         var without = Draft.After(Draft.Revise(Editor(Kbt), NoChange with { Networks = [] }));
         var forMembers = NoChange with { Audience = Audience.Members };
-        var (said, readBefore) = (
+        var (hashes, readBefore) = (
             UpdateTexts.ApplyChange(without.Hashes, forMembers),
             Content with
             {
@@ -25,7 +25,7 @@ public class RevisingAnUpdate
         );
         Assert.Equal(
             UpdateRefusals.MembersOfNothing,
-            without.Revise(Editor(Kbt), forMembers, said, readBefore, NothingMissing, Noon).Refusal
+            without.Revise(Editor(Kbt), forMembers, hashes, readBefore, NothingMissing, Noon).Refusal
         );
     }
 
@@ -35,17 +35,17 @@ public class RevisingAnUpdate
 
     [Fact]
     public void editing_a_published_update_creates_a_new_revision() =>
-        Assert.Equal((2, Noon.AddHours(1)), (Revised.Revision, Revised.Revised));
+        Assert.Equal((2, Noon.AddHours(1)), (revised.Revision, revised.Revised));
 
     [Fact]
-    public void a_revision_keeps_the_publication_time() => Assert.Equal(Published.Published, Revised.Published);
+    public void a_revision_keeps_the_publication_time() => Assert.Equal(Published.Published, revised.Published);
 
     [Fact]
-    public void a_new_text_keeps_the_update_in_its_feeds() => Assert.True(Revised.Feeds.SetEquals(Published.Feeds));
+    public void a_new_text_keeps_the_update_in_its_feeds() => Assert.True(revised.Feeds.SetEquals(Published.Feeds));
 
     [Fact]
     public void fields_omitted_from_a_change_are_kept() =>
-        Assert.Equal(Published.Hashes with { Texts = Revised.Hashes.Texts }, Revised.Hashes);
+        Assert.Equal(Published.Hashes with { Texts = revised.Hashes.Texts }, revised.Hashes);
 
     [Fact]
     public void revising_a_published_or_scheduled_update_needs_the_publish_scope()
@@ -56,16 +56,17 @@ public class RevisingAnUpdate
         Assert.All([Published, scheduled], it =>
             Assert.Equal(UpdateRefusals.PublishOutOfScope, it.Revise(writer, newText).Refusal)
         );
-        Assert.Equal("so", Word(Published.Revise(writer, NoChange)));
+        Assert.Equal("so", OutcomeCode(Published.Revise(writer, NoChange)));
         Assert.Null(Published.Revise(writer with { Scopes = ["updates.write", "updates.publish"] }, newText).Refusal);
     }
 
     [Fact]
     public void repeating_the_current_text_changes_nothing() =>
-        Assert.Equal("so", Word(Revised.Revise(Editor(Kbt), newText, Noon.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(revised.Revise(Editor(Kbt), newText, Noon.AddDays(1))));
 
     [Fact]
-    public void an_empty_change_records_no_event() => Assert.Equal("so", Word(Published.Revise(Editor(Kbt), NoChange)));
+    public void an_empty_change_records_no_event() =>
+        Assert.Equal("so", OutcomeCode(Published.Revise(Editor(Kbt), NoChange)));
 
     [Fact]
     public void a_tag_alone_is_a_new_revision() =>
@@ -99,13 +100,13 @@ public class RevisingAnUpdate
 
     [Fact]
     public void inviting_a_centre_that_already_accepted_changes_nothing() =>
-        Assert.Equal("so", Word(Accepted.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })));
+        Assert.Equal("so", OutcomeCode(Accepted.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })));
 
     [Fact]
     public void inviting_a_centre_that_declined_changes_nothing()
     {
         var declined = Published.After(Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline));
-        Assert.Equal("so", Word(declined.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })));
+        Assert.Equal("so", OutcomeCode(declined.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })));
     }
 
     [Fact]

@@ -6,8 +6,8 @@ namespace NetworkBackend.Tests.Updates;
 
 public class SchedulingAnUpdate
 {
-    private static readonly Moment Evening = new(Noon.AddHours(6), null);
-    private static readonly Update Scheduled = Draft.After(Draft.Schedule(Editor(Kbt), Evening, NothingMissing, Noon));
+    private static readonly Moment evening = new(Noon.AddHours(6), null);
+    private static readonly Update scheduled = Draft.After(Draft.Schedule(Editor(Kbt), evening, NothingMissing, Noon));
 
     [Theory]
     [InlineData("owner's editor", "yes")]
@@ -18,10 +18,12 @@ public class SchedulingAnUpdate
     [InlineData("operator", "yes")]
     public void only_the_owner_or_operator_can_schedule_or_unschedule_an_update(string caller, string word)
     {
-        Assert.Equal(word, Word(Inviting.Schedule(As(caller), Evening, NothingMissing, Noon)));
+        Assert.Equal(word, OutcomeCode(Inviting.Schedule(As(caller), evening, NothingMissing, Noon)));
         Assert.Equal(
             word,
-            Word(Inviting.After(Inviting.Schedule(Editor(Kbt), Evening, NothingMissing, Noon)).Unschedule(As(caller)))
+            OutcomeCode(
+                Inviting.After(Inviting.Schedule(Editor(Kbt), evening, NothingMissing, Noon)).Unschedule(As(caller))
+            )
         );
     }
 
@@ -30,40 +32,43 @@ public class SchedulingAnUpdate
     [InlineData("withdrawn", "update.is_withdrawn")]
     [InlineData("unknown", "update.not_found")]
     public void a_published_withdrawn_or_unknown_update_cannot_be_scheduled(string state, string word) =>
-        Assert.Equal(word, Word(In(state).Schedule(Editor(Kbt), Evening, NothingMissing, Noon)));
+        Assert.Equal(word, OutcomeCode(In(state).Schedule(Editor(Kbt), evening, NothingMissing, Noon)));
 
     [Fact]
     public void scheduling_the_same_time_twice_changes_nothing() =>
-        Assert.Equal("so", Word(Scheduled.Schedule(Editor(Kbt), Evening, NothingMissing, Noon)));
+        Assert.Equal("so", OutcomeCode(scheduled.Schedule(Editor(Kbt), evening, NothingMissing, Noon)));
 
     [Fact]
     public void scheduling_again_replaces_the_time() =>
         Assert.Equal(
             Noon.AddDays(1),
-            Scheduled.After(Scheduled.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon)).PublishAt
+            scheduled.After(scheduled.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon)).PublishAt
         );
 
     [Fact]
     public void unscheduling_clears_the_scheduled_time() =>
-        Assert.Null(Scheduled.After(Scheduled.Unschedule(Editor(Kbt))).PublishAt);
+        Assert.Null(scheduled.After(scheduled.Unschedule(Editor(Kbt))).PublishAt);
 
     [Fact]
     public void withdrawing_clears_the_scheduled_time() =>
-        Assert.Null(Scheduled.After(Scheduled.Withdraw(Editor(Kbt), "Feil", "hash", Noon)).PublishAt);
+        Assert.Null(scheduled.After(scheduled.Withdraw(Editor(Kbt), "Feil", "hash", Noon)).PublishAt);
 
     [Fact]
     public void publishing_by_hand_clears_the_scheduled_time() =>
-        Assert.Null(Scheduled.After(Scheduled.Publish(Editor(Kbt), NothingMissing, Noon)).PublishAt);
+        Assert.Null(scheduled.After(scheduled.Publish(Editor(Kbt), NothingMissing, Noon)).PublishAt);
 
     [Fact]
     public void scheduling_for_a_past_time_is_refused() =>
-        Assert.Equal("update.schedule_past", Word(Draft.Schedule(Editor(Kbt), new(Noon, null), NothingMissing, Noon)));
+        Assert.Equal(
+            "update.schedule_past",
+            OutcomeCode(Draft.Schedule(Editor(Kbt), new(Noon, null), NothingMissing, Noon))
+        );
 
     [Fact]
     public void scheduling_for_a_time_skipped_by_summer_time_is_refused() =>
         Assert.Equal(
             "time.skipped_hour",
-            Word(
+            OutcomeCode(
                 Draft.Schedule(
                     Editor(Kbt),
                     new(null, new(2026, 3, 29, 2, 30, 0, DateTimeKind.Unspecified)),
@@ -81,10 +86,10 @@ public class SchedulingAnUpdate
                 Editor(Kbt),
                 Written with
                 {
-                    PublishAt = Evening,
+                    PublishAt = evening,
                     Invite = [Varres],
                 },
-                SaidIn(Content),
+                HashesOf(Content),
                 NothingMissing,
                 Noon
             )
@@ -96,14 +101,14 @@ public class SchedulingAnUpdate
     public void creating_a_draft_scheduled_for_a_past_time_is_refused() =>
         Assert.Equal(
             "update.schedule_past",
-            Word(
+            OutcomeCode(
                 Update.None.Draft(
                     Editor(Kbt),
                     Written with
                     {
                         PublishAt = new(Noon.AddHours(-1), null),
                     },
-                    SaidIn(Content),
+                    HashesOf(Content),
                     NothingMissing,
                     Noon
                 )
@@ -115,18 +120,18 @@ public class SchedulingAnUpdate
     {
         Assert.Equal(
             "so",
-            Word(Scheduled.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(6).AddTicks(-1)))
+            OutcomeCode(scheduled.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(6).AddTicks(-1)))
         );
-        var published = Scheduled.After(Scheduled.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(6)));
+        var published = scheduled.After(scheduled.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(6)));
         Assert.Equal((UpdateState.Published, Noon.AddHours(6)), (published.State, published.Published));
-        Assert.Equal("so", Word(published.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(7))));
+        Assert.Equal("so", OutcomeCode(published.PublishIfScheduledTimeReached(NothingMissing, Noon.AddHours(7))));
     }
 
     [Fact]
     public void a_scheduled_update_stays_a_draft_with_the_reason_if_its_network_has_closed()
     {
-        var missed = Scheduled.After(
-            Scheduled.PublishIfScheduledTimeReached(
+        var missed = scheduled.After(
+            scheduled.PublishIfScheduledTimeReached(
                 NothingMissing with
                 {
                     ClosedNetworks = [new("knutepunkt")],
@@ -135,7 +140,7 @@ public class SchedulingAnUpdate
             )
         );
         Assert.Equal((UpdateState.Draft, null, "network.closed"), (missed.State, missed.PublishAt, missed.Missed));
-        Assert.Equal("so", Word(missed.PublishIfScheduledTimeReached(NothingMissing, Noon.AddDays(1))));
+        Assert.Equal("so", OutcomeCode(missed.PublishIfScheduledTimeReached(NothingMissing, Noon.AddDays(1))));
         Assert.Null(
             missed
                 .After(missed.Schedule(Editor(Kbt), new(Noon.AddDays(2), null), NothingMissing, Noon.AddDays(1)))

@@ -46,7 +46,7 @@ public class WhoMayDoWhat
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "yes", "yes", "yes")]
     public void reading_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
-        Assert.Equal(expected, states.Select(it => Word(In(it).CheckVisible(As(caller)))));
+        Assert.Equal(expected, states.Select(it => OutcomeCode(In(it).CheckVisible(As(caller)))));
 
     [Theory]
     [InlineData(
@@ -123,7 +123,10 @@ public class WhoMayDoWhat
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "yes", "update.is_withdrawn", "update.is_withdrawn")]
     public void revising_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
-        Assert.Equal(expected, states.Select(it => Word(In(it).Revise(As(caller), NoChange with { Tags = ["nytt"] }))));
+        Assert.Equal(
+            expected,
+            states.Select(it => OutcomeCode(In(it).Revise(As(caller), NoChange with { Tags = ["nytt"] })))
+        );
 
     [Theory]
     [InlineData("owner's editor", "update.not_found", "yes", "yes", "so", "update.is_withdrawn", "update.is_withdrawn")]
@@ -184,7 +187,7 @@ public class WhoMayDoWhat
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "so", "update.is_withdrawn", "update.is_withdrawn")]
     public void publishing_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
-        Assert.Equal(expected, states.Select(it => Word(In(it).Publish(As(caller), NothingMissing, Noon))));
+        Assert.Equal(expected, states.Select(it => OutcomeCode(In(it).Publish(As(caller), NothingMissing, Noon))));
 
     [Theory]
     [InlineData("owner's editor", "update.not_found", "yes", "yes", "yes", "so", "so")]
@@ -247,7 +250,7 @@ public class WhoMayDoWhat
     public void withdrawing_an_update_follows_the_table_of_callers_and_states(
         string caller,
         params string[] expected
-    ) => Assert.Equal(expected, states.Select(it => Word(In(it).Withdraw(As(caller), "Feil", "hash", Noon))));
+    ) => Assert.Equal(expected, states.Select(it => OutcomeCode(In(it).Withdraw(As(caller), "Feil", "hash", Noon))));
 
     [Theory]
     [InlineData(
@@ -325,7 +328,11 @@ public class WhoMayDoWhat
     public void accepting_for_an_invited_centre_follows_the_table_of_callers_and_states(
         string caller,
         params string[] expected
-    ) => Assert.Equal(expected, states.Select(it => Word(In(it).Answer(As(caller), Varres, ConsentAnswer.Accept))));
+    ) =>
+        Assert.Equal(
+            expected,
+            states.Select(it => OutcomeCode(In(it).Answer(As(caller), Varres, ConsentAnswer.Accept)))
+        );
 
     [Theory]
     [InlineData(
@@ -375,7 +382,9 @@ public class WhoMayDoWhat
     ) =>
         Assert.Equal(
             expected,
-            states.Select(it => Word(In(it).Answer(As(caller), new OrganisationId(centre), ConsentAnswer.Accept)))
+            states.Select(it =>
+                OutcomeCode(In(it).Answer(As(caller), new OrganisationId(centre), ConsentAnswer.Accept))
+            )
         );
 
     [Theory]
@@ -431,7 +440,7 @@ public class WhoMayDoWhat
     ) =>
         Assert.Equal(
             expected,
-            states.Select(it => Word(In(it).Draft(As(caller), Written, SaidIn(Content), NothingMissing, Noon)))
+            states.Select(it => OutcomeCode(In(it).Draft(As(caller), Written, HashesOf(Content), NothingMissing, Noon)))
         );
 
     [Theory]

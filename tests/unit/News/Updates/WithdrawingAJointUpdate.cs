@@ -21,7 +21,7 @@ public class WithdrawingAJointUpdate
     [Fact]
     public void a_co_publisher_that_is_being_asked_about_new_content_is_notified()
     {
-        var content = SaidIn(Content with { Texts = [new("nb", "Tur", "Noe helt annet.")] });
+        var content = HashesOf(Content with { Texts = [new("nb", "Tur", "Noe helt annet.")] });
         var revised = Accepted.With(new UpdateRevised(2, content, Noon, Kind: UpdateChangeKind.NewContent));
 
         Assert.Empty(revised.AcceptedCentres);

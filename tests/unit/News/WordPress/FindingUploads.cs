@@ -6,9 +6,9 @@ public sealed class FindingUploads : IDisposable
 {
     private const string Site = "https://gammel.example/wp-content/uploads/2019/05";
 
-    private readonly string folder = Directory.CreateTempSubdirectory("uploads-").FullName;
+    private readonly string _folder = Directory.CreateTempSubdirectory("uploads-").FullName;
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Theory]
     [InlineData("<img src=\"@/image-2.jpg\">", "image-2.jpg")]
@@ -31,9 +31,9 @@ public sealed class FindingUploads : IDisposable
     [InlineData("https://nettverk.example/wp-content/uploads/sites/3/2019/05/bål.jpg")]
     public void an_upload_url_resolves_to_its_file_in_the_uploads_folder(string address)
     {
-        var file = Path.Combine(Directory.CreateDirectory(Path.Combine(folder, "2019", "05")).FullName, "bål.jpg");
+        var file = Path.Combine(Directory.CreateDirectory(Path.Combine(_folder, "2019", "05")).FullName, "bål.jpg");
         File.WriteAllText(file, "");
-        Assert.Equal(file, Uploads(folder).FindLocalFile(new(address, null, null)));
+        Assert.Equal(file, Uploads(_folder).FindLocalFile(new(address, null, null)));
     }
 
     [Theory]
@@ -41,9 +41,9 @@ public sealed class FindingUploads : IDisposable
     [InlineData("https://gammel.example/wp-content/uploads/2019/05/hemmelig.jpg")]
     public void a_path_outside_the_uploads_folder_resolves_to_no_file(string address)
     {
-        File.WriteAllText(Path.Combine(folder, "hemmelig.jpg"), "");
+        File.WriteAllText(Path.Combine(_folder, "hemmelig.jpg"), "");
         Assert.Null(
-            Uploads(Directory.CreateDirectory(Path.Combine(folder, "a", "b")).FullName)
+            Uploads(Directory.CreateDirectory(Path.Combine(_folder, "a", "b")).FullName)
                 .FindLocalFile(new(address, "../../hemmelig.jpg", null))
         );
     }

@@ -6,10 +6,10 @@ namespace NetworkBackend.Tests.WordPress;
 /// <summary>What not everybody could read on the old site is never published here.</summary>
 public sealed class KeepingTextsForMembers : IDisposable
 {
-    private readonly string folder = Directory.CreateTempSubdirectory("export-").FullName;
-    private readonly WordPressFile site = new("gammel.example");
+    private readonly string _folder = Directory.CreateTempSubdirectory("export-").FullName;
+    private readonly WordPressFile _site = new("gammel.example");
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Theory]
     [InlineData("[private role=\"administrator\"]A[/private]", "[private]")]
@@ -98,14 +98,14 @@ public sealed class KeepingTextsForMembers : IDisposable
         bool isRestricted
     )
     {
-        site.Add("En", "A", "en", more: WordPressFile.Field(field, value));
+        _site.Add("En", "A", "en", more: WordPressFile.Field(field, value));
         Assert.Equal(isRestricted ? field : null, Assert.Single(Read().Items).RestrictingField);
     }
 
     [Fact]
     public void a_members_only_category_is_detected()
     {
-        site.Add("En", "A", "en", category: "internt");
+        _site.Add("En", "A", "en", category: "internt");
         var export = Read(
             """
             <wp:category><wp:category_nicename>internt</wp:category_nicename><wp:termmeta><wp:meta_key>rcp_restricted_meta</wp:meta_key><wp:meta_value>a:1:{i:0;i:1;}</wp:meta_value></wp:termmeta></wp:category>
@@ -124,7 +124,7 @@ public sealed class KeepingTextsForMembers : IDisposable
         string? plugin
     )
     {
-        site.Add("En", content, "en", type: type);
+        _site.Add("En", content, "en", type: type);
         Assert.Equal(plugin, AccessRestrictions.FindRestrictionPlugin(Read().Items));
     }
 
@@ -135,20 +135,20 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData("2023/05", "", false)]
     public void files_in_protected_folders_are_not_imported(string path, string rules, bool isClosed)
     {
-        site.AddPicture($"{path}/a.jpg", "");
-        var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", path)).FullName;
+        _site.AddPicture($"{path}/a.jpg", "");
+        var uploads = Directory.CreateDirectory(Path.Combine(_folder, "uploads", path)).FullName;
         File.WriteAllText(Path.Combine(uploads, "a.jpg"), "");
         File.WriteAllText(Path.Combine(uploads, "..", ".htaccess"), rules);
         var export = Read();
         Assert.Equal(
             isClosed,
-            new Uploads(export, Path.Combine(folder, "uploads")).RestrictionReason(export.Items[0]) is not null
+            new Uploads(export, Path.Combine(_folder, "uploads")).RestrictionReason(export.Items[0]) is not null
         );
     }
 
     private WordPressExport Read(string more = "")
     {
-        var file = site.Save(folder);
+        var file = _site.Save(_folder);
         File.WriteAllText(
             file,
             File.ReadAllText(file).Replace("<wp:wxr_version>", $"{more}<wp:wxr_version>", StringComparison.Ordinal)

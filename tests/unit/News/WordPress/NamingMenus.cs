@@ -5,9 +5,9 @@ namespace NetworkBackend.Tests.WordPress;
 
 public sealed class NamingMenus : IDisposable
 {
-    private readonly string folder = Directory.CreateTempSubdirectory("export-").FullName;
+    private readonly string _folder = Directory.CreateTempSubdirectory("export-").FullName;
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
     public void the_import_report_lists_the_entries_of_each_skipped_menu()
@@ -29,17 +29,17 @@ public sealed class NamingMenus : IDisposable
             "c",
             type: "wp_navigation"
         );
-        var export = WordPressExport.Read(site.Save(folder));
-        SkippedItems left = new();
+        var export = WordPressExport.Read(site.Save(_folder));
+        SkippedItems skipped = new();
 
-        SiteMenus.ReportSkipped(export, left);
+        SiteMenus.ReportSkipped(export, skipped);
 
         Assert.Equal<string>(
             [
                 "menu 'Hovedmeny': menus are not taken; it had Om oss, Facebook",
                 "menu 'Topp': menus are not taken; it had Kurs & fest",
             ],
-            left.ReportLines(new(export, null))
+            skipped.ReportLines(new(export, null))
         );
     }
 }

@@ -7,17 +7,17 @@ namespace NetworkBackend.Tests.WordPress;
 
 public sealed class ReadingAnExport : IDisposable
 {
-    private readonly string folder = Directory.CreateTempSubdirectory("export-").FullName;
-    private readonly WordPressFile site = new("gammel.example");
+    private readonly string _folder = Directory.CreateTempSubdirectory("export-").FullName;
+    private readonly WordPressFile _site = new("gammel.example");
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Theory]
     [InlineData("http://wordpress.org/export/1.0/")]
     [InlineData("https://wordpress.org/export/1.2/")]
     public void id_status_and_slug_are_read_in_every_export_version(string space)
     {
-        site.Add("Kladd", "Tekst.", "kladd", status: "draft");
+        _site.Add("Kladd", "Tekst.", "kladd", status: "draft");
         var item = Assert.Single(
             Read(text => text.Replace("http://wordpress.org/export/1.2/", space, StringComparison.Ordinal)).Items
         );
@@ -30,14 +30,14 @@ public sealed class ReadingAnExport : IDisposable
     [InlineData("En&#11;to", "En&#11;to")]
     public void characters_that_xml_forbids_do_not_stop_the_import(string written, string read)
     {
-        site.Add("Fra Word", written, "word");
+        _site.Add("Fra Word", written, "word");
         Assert.Equal(read, Assert.Single(Read().Items).Content);
     }
 
     [Fact]
     public void invalid_utf8_bytes_are_read_in_a_legacy_encoding()
     {
-        site.Add("Bl@b@r", "Bærum", "x");
+        _site.Add("Bl@b@r", "Bærum", "x");
         var item = Assert.Single(
             Read(text => text, bytes => [.. bytes.Select(it => it == '@' ? (byte)0xE5 : it)]).Items
         );
@@ -47,7 +47,7 @@ public sealed class ReadingAnExport : IDisposable
     [Fact]
     public void php_notices_before_the_xml_are_ignored()
     {
-        site.Add("En", "Tekst.", "en");
+        _site.Add("En", "Tekst.", "en");
         Assert.Single(Read(text => $"\n<br />\n<b>Notice</b>: Undefined index in <b>x.php</b>\n{text}").Items);
     }
 
@@ -58,7 +58,7 @@ public sealed class ReadingAnExport : IDisposable
     [InlineData("0001-01-01 00:00:00", "")]
     public void a_post_without_a_gmt_date_uses_norwegian_local_time(string local, string instant)
     {
-        site.Add("En", "Tekst.", "en", more: $"<wp:post_date>{local}</wp:post_date>");
+        _site.Add("En", "Tekst.", "en", more: $"<wp:post_date>{local}</wp:post_date>");
         var export = Read(text => text.Replace("2023-05-02 10:01:00", "0000-00-00 00:00:00", StringComparison.Ordinal));
         Assert.Equal(instant, $"{export.Items[0].PublishedAt:u}");
     }
@@ -66,7 +66,7 @@ public sealed class ReadingAnExport : IDisposable
     [Fact]
     public void old_slugs_and_dates_give_former_paths_unless_another_post_has_the_path()
     {
-        site.Add(
+        _site.Add(
             "En",
             "Tekst.",
             "ny",
@@ -74,7 +74,7 @@ public sealed class ReadingAnExport : IDisposable
                 + WordPressFile.Field("_wp_old_slug", "tatt")
                 + WordPressFile.Field("_wp_old_date", "2022-12-24")
         );
-        site.Add("To", "Tekst.", "tatt");
+        _site.Add("To", "Tekst.", "tatt");
         var export = Read();
         Assert.Equal(
             ["/2022/12/bål", "/2022/12/ny", "/2022/12/tatt", "/2023/05/bål"],
@@ -85,7 +85,7 @@ public sealed class ReadingAnExport : IDisposable
     [Fact]
     public void an_rss_feed_instead_of_an_export_is_refused()
     {
-        site.Add("En", "Tekst.", "en");
+        _site.Add("En", "Tekst.", "en");
         var refused = Assert.Throws<SiloRefusedException>(() =>
             Read(text => text.Replace("wp:post_id", "wp:number", StringComparison.Ordinal))
         );
@@ -103,7 +103,7 @@ public sealed class ReadingAnExport : IDisposable
     [Fact]
     public void visible_custom_fields_with_text_are_listed()
     {
-        site.Add(
+        _site.Add(
             "En",
             "",
             "en",
@@ -117,8 +117,8 @@ public sealed class ReadingAnExport : IDisposable
     [Fact]
     public void a_truncated_export_is_refused_with_the_last_complete_post()
     {
-        site.Add("Den første", "Tekst.", "en");
-        site.Add("Den andre", "Tekst.", "to");
+        _site.Add("Den første", "Tekst.", "en");
+        _site.Add("Den andre", "Tekst.", "to");
         var refused = Assert.Throws<SiloRefusedException>(() =>
             Read(text => text[..text.IndexOf("Den andre", StringComparison.Ordinal)])
         );
@@ -128,17 +128,17 @@ public sealed class ReadingAnExport : IDisposable
     [Fact]
     public void export_parts_in_one_folder_are_combined()
     {
-        site.Add("En", "Tekst.", "en");
-        site.Save(folder);
-        File.Move(Path.Combine(folder, "export.xml"), Path.Combine(folder, "del-1.xml"));
-        site.Add("To", "Tekst.", "to");
-        site.Save(folder);
-        Assert.Equal(["En", "To"], WordPressExport.Read(folder).Items.Select(it => it.TitleHtml).Order());
+        _site.Add("En", "Tekst.", "en");
+        _site.Save(_folder);
+        File.Move(Path.Combine(_folder, "export.xml"), Path.Combine(_folder, "del-1.xml"));
+        _site.Add("To", "Tekst.", "to");
+        _site.Save(_folder);
+        Assert.Equal(["En", "To"], WordPressExport.Read(_folder).Items.Select(it => it.TitleHtml).Order());
     }
 
     private WordPressExport Read(Func<string, string>? changed = null, Func<byte[], byte[]>? bytes = null)
     {
-        var file = site.Save(folder);
+        var file = _site.Save(_folder);
         var text = Encoding.UTF8.GetBytes((changed ?? (it => it))(File.ReadAllText(file)));
         File.WriteAllBytes(file, (bytes ?? (it => it))(text));
         return WordPressExport.Read(file);

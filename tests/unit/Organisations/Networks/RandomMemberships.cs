@@ -135,7 +135,7 @@ public class RandomMemberships
                 sides.UnionWith(caller == about ? [Side.Member] : []);
             }
 
-            MembershipContext facts = new(
+            MembershipContext context = new(
                 true,
                 isClosed,
                 true,
@@ -144,7 +144,7 @@ public class RandomMemberships
                 isOperator
             );
             var before = _memberships[about];
-            var decision = Decide(_memberships[about], command, role, facts);
+            var decision = Decide(_memberships[about], command, role, context);
             var after = _memberships[about] = decision.Events.Aggregate(before, (it, change) => it.With(change));
             var what =
                 $"{command} {role} of {about} by {caller}{(isLeader ? "" : ", no leader")}{(isClosed ? ", closed" : "")} at {before} gave {decision.Refusal?.Code ?? string.Join(", ", decision.Events)}";
@@ -163,15 +163,15 @@ public class RandomMemberships
             Membership membership,
             string command,
             string role,
-            MembershipContext facts
+            MembershipContext context
         ) =>
             command switch
             {
-                "invite" => membership.Invite(facts, role),
-                "apply" => membership.Apply(facts, role),
-                "accept" => membership.Accept(facts, null, _today),
-                "leave" => membership.Leave(facts, _today),
-                _ => membership.Sync(facts, role, null, _today),
+                "invite" => membership.Invite(context, role),
+                "apply" => membership.Apply(context, role),
+                "accept" => membership.Accept(context, null, _today),
+                "leave" => membership.Leave(context, _today),
+                _ => membership.Sync(context, role, null, _today),
             };
 
         private static bool Agree(Model model, Membership membership)

@@ -63,12 +63,12 @@ public class SynchronisingMemberships
     )
     {
         var from = In(state);
-        var facts = who == "operator" ? oper : coordinator;
-        var events = Events(from.Sync(facts, "observer", null, today));
+        var context = who == "operator" ? oper : coordinator;
+        var events = Events(from.Sync(context, "observer", null, today));
 
         Assert.Equal(expected, string.Join(' ', Steps(from, events)));
         Assert.Empty(
-            Events(events.Aggregate(from, (it, change) => it.With(change)).Sync(facts, "observer", null, today))
+            Events(events.Aggregate(from, (it, change) => it.With(change)).Sync(context, "observer", null, today))
         );
     }
 

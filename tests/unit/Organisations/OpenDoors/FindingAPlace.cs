@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.OpenDoors;
 public class FindingAPlace
 {
     private static readonly DateTimeOffset now = new(2026, 12, 21, 10, 0, 0, TimeSpan.Zero);
-    private static readonly ImmutableArray<CentreWithHours> houses =
+    private static readonly ImmutableArray<CentreWithHours> centres =
     [
         Centre("bikuben", "Borkenes", "Nord-Norge", "77 00 00 00"),
         Centre("midtpunktet", "Grue", "Innlandet"),
@@ -100,7 +100,7 @@ public class FindingAPlace
     [Fact]
     public void centres_are_sorted_by_distance_with_unknown_locations_last()
     {
-        var doors = new OpenCentres(houses, now).StatusesByDistanceFrom(PlaceNames.FindByNameOrPostcode("Elverum")[0]);
+        var doors = new OpenCentres(centres, now).StatusesByDistanceFrom(PlaceNames.FindByNameOrPostcode("Elverum")[0]);
         Assert.Equal(
             ["sagatun", "midtpunktet", "example", "varres", "bikuben", "nowhere"],
             doors.Select(it => it.Centre.Value)
@@ -116,7 +116,7 @@ public class FindingAPlace
         CentreHours hours = new(week, Visits.WalkIn, Checked: new(2026, 12, 18));
         ImmutableArray<CentreWithHours> all =
         [
-            .. houses.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it),
+            .. centres.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it),
         ];
 
         Assert.Equal(

@@ -92,9 +92,9 @@ public class FindingHelp
     [Fact]
     public void stored_default_help_gets_its_english_translation_but_edited_help_does_not()
     {
-        var stored = DefaultHelpWords.Crisis.LeadsTo[2] with { TitleInEnglish = null, TextInEnglish = null };
+        var storedTarget = DefaultHelpWords.Crisis.LeadsTo[2] with { TitleInEnglish = null, TextInEnglish = null };
 
-        Assert.Equal("Someone to talk to", DefaultHelpWords.WithEnglishTexts(stored).TitleInEnglish);
-        Assert.Null(DefaultHelpWords.WithEnglishTexts(stored with { Text = "Bare på hverdager." }).TextInEnglish);
+        Assert.Equal("Someone to talk to", DefaultHelpWords.WithEnglishTexts(storedTarget).TitleInEnglish);
+        Assert.Null(DefaultHelpWords.WithEnglishTexts(storedTarget with { Text = "Bare på hverdager." }).TextInEnglish);
     }
 }

@@ -21,22 +21,22 @@ public class ForecastingDoors
     public void the_cached_forecast_equals_the_live_opening_status_for_a_whole_day(string instant)
     {
         var read = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
-        var houses = Houses(DateOnly.FromDateTime(read.Date));
+        var centres = Houses(DateOnly.FromDateTime(read.Date));
         var confirmed = read + DoorForecast.RenewedAfter;
-        var copy = Copy(houses, read) with { ConfirmedAt = confirmed };
+        var snapshot = Copy(centres, read) with { ConfirmedAt = confirmed };
         for (
             var now = read;
             now < confirmed + DoorForecast.TrustedFor;
             now = now.AddMinutes(now.Minute % 30 is 0 or 29 ? 1 : 29 - (now.Minute % 30))
         )
         {
-            OpenCentres street = new(houses, now);
-            Assert.Equal(street.StatusesInDisplayOrder.AsEnumerable(), copy.CentreStatusesAt(now));
+            OpenCentres openCentres = new(centres, now);
+            Assert.Equal(openCentres.StatusesInDisplayOrder.AsEnumerable(), snapshot.CentreStatusesAt(now));
             Assert.Equal(
-                street
+                openCentres
                     .StatusesByDistanceFrom(NetworkBackend.Places.PlaceNames.FindByNameOrPostcode("Elverum")[0])
                     .AsEnumerable(),
-                copy.CentresNear("elverum", now)!.Doors
+                snapshot.CentresNear("elverum", now)!.Doors
             );
         }
     }
@@ -60,8 +60,8 @@ public class ForecastingDoors
     public void an_old_forecast_shows_the_week_from_today()
     {
         var now = TestClock.OrdinaryDay;
-        var houses = Houses(new(2026, 11, 3));
-        var later = Copy(houses, now).StatusAndHoursOf(new("closing"), new(SiteWords.Bokmal, "", "/", now.AddDays(3)));
+        var centres = Houses(new(2026, 11, 3));
+        var later = Copy(centres, now).StatusAndHoursOf(new("closing"), new(SiteWords.Bokmal, "", "/", now.AddDays(3)));
         Assert.Equal(Enumerable.Range(6, 7), later.Days.Select(it => it.Date.Day));
         Assert.DoesNotContain(later.Exceptions, it => it.Date < new DateOnly(2026, 11, 6));
     }
@@ -77,10 +77,10 @@ public class ForecastingDoors
             Copy([], TestClock.OrdinaryDay).IsUpToDateWithDatabase(change, TestClock.OrdinaryDay.AddMinutes(minutes))
         );
 
-    private static OpeningHoursSnapshot Copy(CentreWithHours[] houses, DateTimeOffset now) =>
+    private static OpeningHoursSnapshot Copy(CentreWithHours[] centres, DateTimeOffset now) =>
         new(
             new SiteContext(SiteWords.Bokmal, "", "/", now),
-            OpeningForecasts.Compute(houses, now),
+            OpeningForecasts.Compute(centres, now),
             LastChangeNumber: 7,
             now
         );

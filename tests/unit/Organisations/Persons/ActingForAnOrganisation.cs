@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Persons;
 public class ActingForAnOrganisation
 {
     private static readonly OrganisationId kbt = new("kbt");
-    private static readonly GrantContext facts = new(true);
+    private static readonly GrantContext context = new(true);
     private static readonly PersonDetails details = new("Kari Nordmann", "kari@example.org");
     private static readonly Person registered = Person.None.With(new PersonRegistered(kbt));
     private static readonly Person editor = registered.With(new AuthorityGranted(kbt, Role.Editor));
@@ -49,7 +49,7 @@ public class ActingForAnOrganisation
     public void a_leader_can_grant_a_role_in_the_organisation() =>
         Assert.Equal(
             [new AuthorityGranted(kbt, Role.Editor)],
-            registered.GrantRole(As(Role.Leader), kbt, Role.Editor, facts).Events.ToArray()
+            registered.GrantRole(As(Role.Leader), kbt, Role.Editor, context).Events.ToArray()
         );
 
     [Theory]
@@ -60,7 +60,7 @@ public class ActingForAnOrganisation
     {
         Assert.Equal(
             PersonRefusals.NotTheirLeader,
-            registered.GrantRole(As(role, organisation), kbt, Role.Editor, facts).Refusal
+            registered.GrantRole(As(role, organisation), kbt, Role.Editor, context).Refusal
         );
         Assert.Equal(PersonRefusals.NotTheirLeader, editor.RevokeRole(As(role, organisation), kbt).Refusal);
     }
@@ -69,29 +69,29 @@ public class ActingForAnOrganisation
     public void an_unauthorised_caller_does_not_learn_whether_a_person_exists() =>
         Assert.Equal(
             PersonRefusals.NotTheirLeader,
-            Person.None.GrantRole(As(Role.Editor), kbt, Role.Editor, facts).Refusal
+            Person.None.GrantRole(As(Role.Editor), kbt, Role.Editor, context).Refusal
         );
 
     [Fact]
     public void granting_a_role_to_an_unknown_person_is_not_found() =>
-        Assert.Equal(PersonRefusals.NotFound, Person.None.GrantRole(Caller.System, kbt, Role.Editor, facts).Refusal);
+        Assert.Equal(PersonRefusals.NotFound, Person.None.GrantRole(Caller.System, kbt, Role.Editor, context).Refusal);
 
     [Fact]
     public void granting_a_role_in_an_unknown_organisation_is_not_found() =>
         Assert.Equal(
             CentreRefusals.NotFound,
-            registered.GrantRole(Caller.System, kbt, Role.Editor, facts with { OrganisationExists = false }).Refusal
+            registered.GrantRole(Caller.System, kbt, Role.Editor, context with { OrganisationExists = false }).Refusal
         );
 
     [Theory]
     [InlineData(Role.None)]
     [InlineData(Role.Operator)]
     public void granting_the_role_none_or_operator_is_refused(Role role) =>
-        Assert.Equal(PersonRefusals.UnknownRole, registered.GrantRole(As(Role.Leader), kbt, role, facts).Refusal);
+        Assert.Equal(PersonRefusals.UnknownRole, registered.GrantRole(As(Role.Leader), kbt, role, context).Refusal);
 
     [Fact]
     public void granting_the_same_role_twice_changes_nothing() =>
-        Assert.True(IsSo(editor.GrantRole(As(Role.Leader), kbt, Role.Editor, facts)));
+        Assert.True(IsSo(editor.GrantRole(As(Role.Leader), kbt, Role.Editor, context)));
 
     [Fact]
     public void a_new_role_replaces_the_old_role_in_the_organisation() =>

@@ -7,13 +7,13 @@ public class GivingSomebodyARole
 {
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly OrganisationId varres = new("varres");
-    private static readonly GrantContext facts = new(true);
+    private static readonly GrantContext context = new(true);
     private static readonly Caller leader = TestCaller.Leader(kbt);
     private static readonly Person own = Person.None.With(new PersonRegistered(kbt));
     private static readonly Person operators = Person.None.With(new PersonRegistered(null));
 
     private static string? Refused(Person person, Role role = Role.Reader, GrantContext? known = null) =>
-        person.GrantRole(leader, kbt, role, known ?? facts).Refusal?.Code;
+        person.GrantRole(leader, kbt, role, known ?? context).Refusal?.Code;
 
     [Fact]
     public void a_leader_can_give_a_role_to_a_person_registered_by_the_same_organisation() => Assert.Null(Refused(own));
@@ -21,19 +21,19 @@ public class GivingSomebodyARole
     [Fact]
     public void giving_a_role_to_another_organisations_person_gets_the_same_refusal_as_an_unknown_person()
     {
-        var refusal = Person.None.GrantRole(leader, kbt, Role.Reader, facts).Refusal;
+        var refusal = Person.None.GrantRole(leader, kbt, Role.Reader, context).Refusal;
 
         Assert.Equal("person.not_found", refusal?.Code);
         Assert.Equal(
             refusal,
-            Person.None.With(new PersonRegistered(varres)).GrantRole(leader, kbt, Role.Reader, facts).Refusal
+            Person.None.With(new PersonRegistered(varres)).GrantRole(leader, kbt, Role.Reader, context).Refusal
         );
-        Assert.Equal(refusal, operators.GrantRole(leader, kbt, Role.Reader, facts).Refusal);
+        Assert.Equal(refusal, operators.GrantRole(leader, kbt, Role.Reader, context).Refusal);
         Assert.Equal(
             refusal,
-            own.With(new AuthorityGranted(varres, Role.Reader)).GrantRole(leader, kbt, Role.Reader, facts).Refusal
+            own.With(new AuthorityGranted(varres, Role.Reader)).GrantRole(leader, kbt, Role.Reader, context).Refusal
         );
-        Assert.Equal(refusal, own.GrantRole(leader, kbt, Role.Reader, facts with { HasOperatorKey = true }).Refusal);
+        Assert.Equal(refusal, own.GrantRole(leader, kbt, Role.Reader, context with { HasOperatorKey = true }).Refusal);
     }
 
     [Fact]
@@ -51,7 +51,7 @@ public class GivingSomebodyARole
     public void an_operator_can_give_a_role_to_any_person() =>
         Assert.Null(
             own.With(new AuthorityGranted(varres, Role.Reader))
-                .GrantRole(Caller.System, kbt, Role.Leader, facts with { HasOperatorKey = true })
+                .GrantRole(Caller.System, kbt, Role.Leader, context with { HasOperatorKey = true })
                 .Refusal
         );
 

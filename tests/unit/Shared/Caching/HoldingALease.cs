@@ -20,67 +20,67 @@ public sealed class HoldingALease : IDisposable
     private static readonly IResult old = PreparedResponse.Of([1], "text/html");
     private static readonly IResult fresh = PreparedResponse.Of([2], "text/html");
 
-    private readonly StoppedClock clock = new();
-    private readonly PlayedGrain grain = new();
-    private readonly CancellationTokenSource stopping = new();
-    private readonly RenderLimiter limiter = new();
-    private readonly CacheLease lease;
-    private readonly ResponseCache cache;
-    private readonly Task holding;
+    private readonly StoppedClock _clock = new();
+    private readonly PlayedGrain _grain = new();
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly RenderLimiter _limiter = new();
+    private readonly CacheLease _lease;
+    private readonly ResponseCache _cache;
+    private readonly Task _holding;
 
     public HoldingALease()
     {
-        lease = new(grains: null!, new(), lifetime: null!, clock, NullLogger<CacheLease>.Instance);
-        cache = new(lease, limiter, limits: null!, clock);
-        holding = lease.RenewLeaseUntilStopped(grain, stopping.Token);
+        _lease = new(grains: null!, new(), lifetime: null!, _clock, NullLogger<CacheLease>.Instance);
+        _cache = new(_lease, _limiter, limits: null!, _clock);
+        _holding = _lease.RenewLeaseUntilStopped(_grain, _stopping.Token);
     }
 
     [Fact]
     public async Task a_lease_counts_from_the_request_and_not_from_the_reply()
     {
-        Assert.Null(lease.CurrentResponseStore);
-        clock.Elapsed = IPublicVersionGrain.Lease / 2;
-        await grain.Answer(first);
-        Assert.NotNull(lease.CurrentResponseStore);
+        Assert.Null(_lease.CurrentResponseStore);
+        _clock.Elapsed = IPublicVersionGrain.Lease / 2;
+        await _grain.Answer(first);
+        Assert.NotNull(_lease.CurrentResponseStore);
 
-        clock.Elapsed = IPublicVersionGrain.Lease;
-        Assert.Null(lease.CurrentResponseStore);
+        _clock.Elapsed = IPublicVersionGrain.Lease;
+        Assert.Null(_lease.CurrentResponseStore);
     }
 
     [Fact]
     public async Task cached_responses_are_dropped_when_the_grain_activation_changes()
     {
-        await grain.Answer(first);
+        await _grain.Answer(first);
         await Get(old);
-        await grain.Answer(first);
+        await _grain.Answer(first);
         Assert.Equal(old, await Get(fresh));
 
-        await grain.Answer(first with { Activation = Guid.NewGuid() });
+        await _grain.Answer(first with { Activation = Guid.NewGuid() });
         Assert.Equal(fresh, await Get(fresh));
     }
 
     [Fact]
     public async Task cached_responses_are_served_again_after_an_outage_without_changes()
     {
-        await grain.Answer(first);
+        await _grain.Answer(first);
         await Get(old);
 
-        await grain.Fail();
+        await _grain.Fail();
         Assert.Equal(fresh, await Get(fresh));
 
-        await grain.Answer(first);
+        await _grain.Answer(first);
         Assert.Equal(old, await Get(fresh));
     }
 
     [Fact]
     public async Task a_slow_rendering_is_shared_only_with_readers_from_before_a_write()
     {
-        await grain.Answer(first);
+        await _grain.Answer(first);
         TaskCompletionSource<IResult> slow = new();
-        var rendering = cache.GetOrRender(request, () => slow.Task, default);
+        var rendering = _cache.GetOrRender(request, () => slow.Task, default);
         var beforeWrite = Get(fresh);
 
-        await grain.Answer(first with { Position = 8 });
+        await _grain.Answer(first with { Position = 8 });
         slow.SetResult(old);
 
         Assert.Equal(old, await rendering);
@@ -91,27 +91,28 @@ public sealed class HoldingALease : IDisposable
     [Fact]
     public async Task the_lease_is_released_when_the_gateway_stops()
     {
-        await grain.Answer(first);
-        await stopping.CancelAsync();
-        await holding;
+        await _grain.Answer(first);
+        await _stopping.CancelAsync();
+        await _holding;
 
-        Assert.Null(lease.CurrentResponseStore);
-        Assert.True(grain.WasLeft);
+        Assert.Null(_lease.CurrentResponseStore);
+        Assert.True(_grain.WasLeft);
     }
 
     public void Dispose()
     {
-        stopping.Cancel();
-        stopping.Dispose();
-        lease.Dispose();
-        limiter.Dispose();
+        _stopping.Cancel();
+        _stopping.Dispose();
+        _lease.Dispose();
+        _limiter.Dispose();
     }
 
-    private Task<IResult> Get(IResult rendered) => cache.GetOrRender(request, () => Task.FromResult(rendered), default);
+    private Task<IResult> Get(IResult rendered) =>
+        _cache.GetOrRender(request, () => Task.FromResult(rendered), default);
 
     private sealed class PlayedGrain : IPublicVersionGrain
     {
-        private readonly Channel<TaskCompletionSource<PublicVersion>> calls = Channel.CreateUnbounded<
+        private readonly Channel<TaskCompletionSource<PublicVersion>> _calls = Channel.CreateUnbounded<
             TaskCompletionSource<PublicVersion>
         >();
 
@@ -120,14 +121,14 @@ public sealed class HoldingALease : IDisposable
         /// <summary>Returns when the gateway has called again.</summary>
         public async Task Answer(PublicVersion version)
         {
-            (await calls.Reader.ReadAsync()).SetResult(version);
-            await calls.Reader.WaitToReadAsync();
+            (await _calls.Reader.ReadAsync()).SetResult(version);
+            await _calls.Reader.WaitToReadAsync();
         }
 
         public async Task Fail()
         {
-            (await calls.Reader.ReadAsync()).SetException(new TimeoutException());
-            await calls.Reader.WaitToReadAsync();
+            (await _calls.Reader.ReadAsync()).SetException(new TimeoutException());
+            await _calls.Reader.WaitToReadAsync();
         }
 
         public Task Announce(long position, CancellationToken cancellation) => throw new NotSupportedException();
@@ -135,7 +136,7 @@ public sealed class HoldingALease : IDisposable
         public Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
         {
             TaskCompletionSource<PublicVersion> call = new();
-            calls.Writer.TryWrite(call);
+            _calls.Writer.TryWrite(call);
             return call.Task;
         }
 

@@ -10,7 +10,7 @@ public class StoringResponses
     private static readonly DateTimeOffset now = TestClock.OrdinaryDay.AddSeconds(20);
     private static readonly PreparedResponse page = PreparedResponse.Of(new byte[Size], "text/html");
 
-    private readonly ResponseStore store = new(new() { FeedsFollowed = 1, FeedIdleMinutes = 10 });
+    private readonly ResponseStore _store = new(new() { FeedsFollowed = 1, FeedIdleMinutes = 10 });
 
     [Theory]
     [InlineData(1, 20_000)]
@@ -34,7 +34,7 @@ public class StoringResponses
         }
 
         var kept = Enumerable.Range(0, next).Count(it => Has(it, now));
-        Assert.InRange(kept * 2L * Size, ResponseStore.MostBytes / 2, ResponseStore.MostBytes);
+        Assert.InRange(kept * 2L * Size, ResponseStore.MaxBytes / 2, ResponseStore.MaxBytes);
     }
 
     [Theory]
@@ -49,7 +49,7 @@ public class StoringResponses
         bool isKept
     )
     {
-        store.Add(KeyOf(1), page with { Expires = lasts is { } seconds ? now.AddSeconds(seconds) : null }, now);
+        _store.Add(KeyOf(1), page with { Expires = lasts is { } seconds ? now.AddSeconds(seconds) : null }, now);
 
         Assert.Equal(isKept, Has(1, now.AddSeconds(readAfter)));
     }
@@ -59,21 +59,21 @@ public class StoringResponses
     {
         var all = page with { Feed = "all", Expires = DateTimeOffset.MaxValue };
         var joint = all with { Feed = "joint" };
-        store.Add(KeyOf(1), all, now);
-        store.Add(KeyOf(2), all, now);
-        store.Add(KeyOf(3), joint, now);
+        _store.Add(KeyOf(1), all, now);
+        _store.Add(KeyOf(2), all, now);
+        _store.Add(KeyOf(3), joint, now);
         Assert.Equal((true, false), (Has(2, now.AddMinutes(9)), Has(3, now)));
         Assert.Equal((false, true), (Has(1, now.AddMinutes(18)), Has(2, now.AddMinutes(18))));
 
         var later = now.AddHours(1);
-        store.RemoveExpired(later);
-        store.Add(KeyOf(3), joint, later);
+        _store.RemoveExpired(later);
+        _store.Add(KeyOf(3), joint, later);
         Assert.True(Has(3, later));
     }
 
     private static CacheKey KeyOf(int number) => new(IsHttps: true, "example.org", $"/?q={number}");
 
-    private bool Has(int number, DateTimeOffset at) => store.FindAndCountRead(KeyOf(number), at) is not null;
+    private bool Has(int number, DateTimeOffset at) => _store.FindAndCountRead(KeyOf(number), at) is not null;
 
     private void Read(int number, int times)
     {
@@ -81,7 +81,7 @@ public class StoringResponses
         {
             if (!Has(number, now))
             {
-                store.Add(KeyOf(number), page, now);
+                _store.Add(KeyOf(number), page, now);
             }
         }
     }

@@ -10,15 +10,15 @@ public sealed class WaitingForATurn : IDisposable
         third = new("key-third", 0, 0);
 
     // On a busy machine, a test can stand still for longer than a request waits.
-    private readonly ExportLimiter room = new() { MaximumWait = TimeSpan.FromMinutes(3) };
+    private readonly ExportLimiter _limiter = new() { MaximumWait = TimeSpan.FromMinutes(3) };
 
-    public void Dispose() => room.Dispose();
+    public void Dispose() => _limiter.Dispose();
 
     [Fact]
     public async Task a_waiting_client_enters_when_the_previous_client_finishes()
     {
-        var first = await room.AcquireSlot(one, default);
-        var second = room.AcquireSlot(other, default);
+        var first = await _limiter.AcquireSlot(one, default);
+        var second = _limiter.AcquireSlot(other, default);
         Assert.False(second.IsCompleted);
         first!.Dispose();
         Assert.NotNull(await second);
@@ -28,9 +28,9 @@ public sealed class WaitingForATurn : IDisposable
     public async Task a_cancelled_waiter_does_not_block_the_next_client()
     {
         using CancellationTokenSource gone = new();
-        var first = await room.AcquireSlot(one, default);
-        var second = room.AcquireSlot(other, gone.Token);
-        var last = room.AcquireSlot(third, default);
+        var first = await _limiter.AcquireSlot(one, default);
+        var second = _limiter.AcquireSlot(other, gone.Token);
+        var last = _limiter.AcquireSlot(third, default);
         await gone.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => second);
         first!.Dispose();
@@ -40,7 +40,7 @@ public sealed class WaitingForATurn : IDisposable
     [Fact]
     public async Task a_new_client_is_refused_at_once_while_the_queue_is_full()
     {
-        using FairLimiter limiter = new(atOnce: 1, mostClients: 2) { MaximumWait = room.MaximumWait };
+        using FairLimiter limiter = new(atOnce: 1, maxClients: 2) { MaximumWait = _limiter.MaximumWait };
         var first = await limiter.AcquireSlot(one, default);
         var second = limiter.AcquireSlot(other, default);
 
@@ -56,9 +56,9 @@ public sealed class WaitingForATurn : IDisposable
     [Fact]
     public async Task a_second_client_goes_before_the_first_clients_backlog()
     {
-        var first = await room.AcquireSlot(one, default);
-        Task<IDisposable?>[] more = [.. Enumerable.Range(0, 50).Select(_ => room.AcquireSlot(one, default))];
-        var next = room.AcquireSlot(other, default);
+        var first = await _limiter.AcquireSlot(one, default);
+        Task<IDisposable?>[] more = [.. Enumerable.Range(0, 50).Select(_ => _limiter.AcquireSlot(one, default))];
+        var next = _limiter.AcquireSlot(other, default);
 
         first!.Dispose();
 
@@ -68,6 +68,6 @@ public sealed class WaitingForATurn : IDisposable
             (await waiter)!.Dispose();
         }
 
-        Assert.Equal(0, room.ClientCount);
+        Assert.Equal(0, _limiter.ClientCount);
     }
 }

@@ -52,14 +52,19 @@ public class DerivingFromDeclarations
     public void omitted_tags_are_kept_and_emptied_tags_are_removed()
     {
         var tagged = Propose(Conference with { Profile = ActivityProfileFields.Tags.With(Profile, " tur \n\ntur") });
-        var stored = tagged.Facts!.Profile;
-        Assert.Equal("tur", ActivityProfileFields.Tags.Get(stored));
-        Assert.Equal("so", Word(tagged.Change(ActivityChange.None with { Profile = Profile })));
+        var storedProfile = tagged.Facts!.Profile;
+        Assert.Equal("tur", ActivityProfileFields.Tags.Get(storedProfile));
+        Assert.Equal("so", OutcomeCode(tagged.Change(ActivityChange.None with { Profile = Profile })));
         Assert.Equal(
             Profile,
             tagged
                 .After(
-                    tagged.Change(ActivityChange.None with { Profile = ActivityProfileFields.Tags.With(stored, "") })
+                    tagged.Change(
+                        ActivityChange.None with
+                        {
+                            Profile = ActivityProfileFields.Tags.With(storedProfile, ""),
+                        }
+                    )
                 )
                 .Facts!.Profile
         );
@@ -71,9 +76,9 @@ public class DerivingFromDeclarations
         string text = new('x', 2001);
         Assert.Equal(
             "text.too_long",
-            Word(Opened.Change(ActivityChange.None with { Profile = Profile with { Summary = text } }))
+            OutcomeCode(Opened.Change(ActivityChange.None with { Profile = Profile with { Summary = text } }))
         );
-        Assert.Equal("text.too_long", Word(Opened.Change(ActivityChange.None with { Welcome = text })));
-        Assert.Equal("text.too_long", Word(Opened.Reshape(To(ActivityShape.Cancelled) with { Reason = text })));
+        Assert.Equal("text.too_long", OutcomeCode(Opened.Change(ActivityChange.None with { Welcome = text })));
+        Assert.Equal("text.too_long", OutcomeCode(Opened.Reshape(To(ActivityShape.Cancelled) with { Reason = text })));
     }
 }

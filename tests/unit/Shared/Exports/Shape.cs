@@ -10,10 +10,10 @@ internal static partial class Shape
 {
     public static string Of(ImmutableArray<Block> blocks)
     {
-        SanitizedHtmlWriter page = new();
-        new HtmlBlocks(page).Write(blocks);
+        SanitizedHtmlWriter writer = new();
+        new HtmlBlocks(writer).Write(blocks);
         return Spaces()
-            .Replace(page.ToString(), match => match.Value.Contains('<', StringComparison.Ordinal) ? "<" : " ");
+            .Replace(writer.ToString(), match => match.Value.Contains('<', StringComparison.Ordinal) ? "<" : " ");
     }
 
     /// <summary>The words alone, without what stands between them.</summary>

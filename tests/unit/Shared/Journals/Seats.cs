@@ -41,11 +41,11 @@ internal sealed class SeatsConcept(int form = 1) : IAggregateDefinition<Seats, S
     public Seats With(Seats state, SeatEvent change) =>
         change is SeatTaken taken ? new(state.Taken.Add(taken.Who)) : state;
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Seats, SeatEvent> happened) => [];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Seats, SeatEvent> applied) => [];
 
     public string AuditSentence(string id, SeatEvent change) => "took a seat";
 
-    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Seats, SeatEvent> happened) => [];
+    public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Seats, SeatEvent> applied) => [];
 
     public string? OutboxMessageFor(Seats before, Seats after) => after.Taken[^1];
 }

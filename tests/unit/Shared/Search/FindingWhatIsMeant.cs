@@ -11,8 +11,8 @@ namespace NetworkBackend.Tests.Search;
 /// </summary>
 public class FindingWhatIsMeant(ITestOutputHelper output)
 {
-    private const double LowestRecall = 0.95;
-    private const double LowestPrecision = 0.90;
+    private const double MinRecall = 0.95;
+    private const double MinPrecision = 0.90;
 
     [Fact, Trait("Size", "rest")]
     public void recall_and_precision_on_the_corpus_meet_their_thresholds()
@@ -48,8 +48,8 @@ public class FindingWhatIsMeant(ITestOutputHelper output)
                 $"{Corpus.Queries.Length} questions over {Corpus.Documents.Length} texts: recall {recall:P1}, precision {precision:P1}"
             )
         );
-        Assert.True(recall >= LowestRecall, $"recall {recall}");
-        Assert.True(precision >= LowestPrecision, $"precision {precision}");
+        Assert.True(recall >= MinRecall, $"recall {recall}");
+        Assert.True(precision >= MinPrecision, $"precision {precision}");
     }
 
     private void Say(string line)

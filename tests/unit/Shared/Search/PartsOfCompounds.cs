@@ -10,10 +10,10 @@ namespace NetworkBackend.Tests.Search;
 /// </summary>
 public class PartsOfCompounds(ITestOutputHelper output)
 {
-    private const double LowestRecall = 0.92;
+    private const double MinRecall = 0.92;
 
     /// <summary>Of the look-alikes, which were chosen because they mislead.</summary>
-    private const double MostWrong = 0.10;
+    private const double MaxWrongShare = 0.10;
 
     [Fact]
     public void recall_for_parts_of_everyday_compounds_meets_its_threshold()
@@ -25,7 +25,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
             $"{Corpus.Compounds.Length} everyday compounds, {asked.Length} parts: recall {recall.ToString("P1", CultureInfo.InvariantCulture)}; misses {string.Join(' ', missed)}"
         );
         Assert.True(Corpus.Compounds.Length >= 200);
-        Assert.True(recall >= LowestRecall, $"recall {recall}");
+        Assert.True(recall >= MinRecall, $"recall {recall}");
     }
 
     [Fact]
@@ -34,7 +34,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
         var asked = Corpus.LookAlikes.SelectMany(it => it.Parts.Select(part => (it.Word, Part: part))).ToArray();
         var wrong = asked.Where(it => Fits(it.Part, it.Word)).Select(it => $"{it.Word}:{it.Part}").ToArray();
         Say($"{asked.Length} look-alikes: {wrong.Length} found by mistake: {string.Join(' ', wrong)}");
-        Assert.True(wrong.Length <= MostWrong * asked.Length, $"{wrong.Length} of {asked.Length}");
+        Assert.True(wrong.Length <= MaxWrongShare * asked.Length, $"{wrong.Length} of {asked.Length}");
     }
 
     [Fact]

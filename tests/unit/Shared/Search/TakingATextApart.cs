@@ -38,7 +38,7 @@ public class TakingATextApart
     [Fact]
     public void an_overlong_word_is_truncated_to_the_maximum_length() =>
         Assert.Equal(
-            new string('a', SearchWords.Longest),
+            new string('a', SearchWords.MaxWordLength),
             Assert.Single(SearchWords.Split(new string('a', 1_000_000))).Word
         );
 
@@ -75,7 +75,7 @@ public class TakingATextApart
             foreach (var word in SearchWords.Split(text))
             {
                 Assert.InRange(word.Start + word.Length, word.Start + 1, text.Length);
-                Assert.True(word.Word.Length is > 0 and <= SearchWords.Longest, text);
+                Assert.True(word.Word.Length is > 0 and <= SearchWords.MaxWordLength, text);
                 Assert.Equal(word.Word, word.Word.ToLowerInvariant());
             }
         }

@@ -114,7 +114,7 @@ public partial class EditingAsItLooks
             );
 
         Assert.Equal("Kari", Sent("navn", "Kari", ["<p>Ola</p>"])!["navn"]);
-        Assert.Null(Sent("tekst", new string('a', EditedTexts.Limit), Enumerable.Repeat<object>(0, 5_000)));
+        Assert.Null(Sent("tekst", new string('a', EditedTexts.MaxTextLength), Enumerable.Repeat<object>(0, 5_000)));
         Assert.Null(Sent("tekst", "", Enumerable.Repeat<object>("", 20_000)));
     }
 

@@ -37,7 +37,7 @@ public class FindingTheDifference
             RandomTexts texts = new(seed);
             var before = texts.Text(seed % 120);
             var after = seed % 5 == 0 ? texts.Text(seed % 70) : texts.Edited(before, seed % 9);
-            IsRight(before, after);
+            AssertCorrectDifference(before, after);
         }
     }
 
@@ -76,7 +76,7 @@ public class FindingTheDifference
         var before = $"{one}SKILLE\n{other}SLUTT\n{third}";
         var after = $"{one}SKILLE\n{texts.Text(4000)}{other}SLUTT\n{texts.Line(4000)}{third}";
         Assert.InRange(Difference.ReplacementsBetween(before, after).Length, 1, 6);
-        IsRight(before, after);
+        AssertCorrectDifference(before, after);
     }
 
     [Theory]
@@ -89,7 +89,7 @@ public class FindingTheDifference
     public void the_difference_of_200_kb_texts_finishes_and_is_correct(string how)
     {
         var (before, after) = Large(how);
-        IsRight(before, after); // without a bound on the search this takes minutes each
+        AssertCorrectDifference(before, after); // without a bound on the search this takes minutes each
     }
 
     private static (string Before, string After) Large(string how)
@@ -113,7 +113,7 @@ public class FindingTheDifference
         };
     }
 
-    private static void IsRight(string before, string after)
+    private static void AssertCorrectDifference(string before, string after)
     {
         var runs = Difference.RunsBetween(before, after);
         Assert.Equal(before, string.Concat(runs.Where(it => it.Kind != RunKind.Added).Select(it => it.Text)));

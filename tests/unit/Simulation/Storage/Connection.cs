@@ -30,7 +30,7 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
         Add(
             () =>
             {
-                database.Told(stream, version);
+                database.MarkDelivered(stream, version);
                 return new AppendResult.Appended(0);
             },
             () => { }

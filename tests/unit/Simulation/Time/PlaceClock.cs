@@ -6,11 +6,11 @@ internal sealed class PlaceClock(Turns turns, Place place) : TimeProvider
     private static readonly DateTimeOffset beginning = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     /// <summary>How wrong it is.</summary>
-    public TimeSpan Error { get; set; }
+    public TimeSpan Skew { get; set; }
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-    public override DateTimeOffset GetUtcNow() => beginning.AddTicks(turns.Now) + Error;
+    public override DateTimeOffset GetUtcNow() => beginning.AddTicks(turns.Now) + Skew;
 
     public override long GetTimestamp() => turns.Now;
 

@@ -26,7 +26,7 @@ internal sealed class Turns(Random random)
 
     public bool Chance(double probability) => probability > 0 && random.NextDouble() < probability;
 
-    public void Add(Place where, SendOrPostCallback what, object? with)
+    public void Add(Place place, SendOrPostCallback what, object? with)
     {
         if (Environment.CurrentManagedThreadId != _thread)
         {
@@ -34,20 +34,20 @@ internal sealed class Turns(Random random)
             return;
         }
 
-        _ready.Add((where, what, with));
+        _ready.Add((place, what, with));
     }
 
-    public Timer After(TimeSpan delay, Place where, Action what)
+    public Timer After(TimeSpan delay, Place place, Action what)
     {
-        Timer timer = new(where, what);
+        Timer timer = new(place, what);
         Schedule(timer, delay);
         return timer;
     }
 
-    public Task Delay(TimeSpan delay, Place where)
+    public Task Delay(TimeSpan delay, Place place)
     {
         TaskCompletionSource done = new();
-        After(delay, where, done.SetResult);
+        After(delay, place, done.SetResult);
         return done.Task;
     }
 
@@ -89,13 +89,13 @@ internal sealed class Turns(Random random)
     private void TakeOne()
     {
         var i = random.Next(_ready.Count);
-        var (where, what, with) = _ready[i];
+        var (place, what, with) = _ready[i];
         _ready[i] = _ready[^1];
         _ready.RemoveAt(_ready.Count - 1);
         Count++;
-        if (where.IsAlive)
+        if (place.IsAlive)
         {
-            SynchronizationContext.SetSynchronizationContext(where);
+            SynchronizationContext.SetSynchronizationContext(place);
             what(with);
         }
     }

@@ -8,9 +8,9 @@ namespace NetworkBackend.Tests.Start.Logging;
 public sealed class LoggingACall : IDisposable
 {
     private const string Said = "Kari Nordmann";
-    private readonly KeptLog kept = new();
+    private readonly KeptLog _kept = new();
 
-    public void Dispose() => kept.Dispose();
+    public void Dispose() => _kept.Dispose();
 
     [Fact]
     public void a_logged_grain_call_omits_its_arguments()
@@ -18,13 +18,13 @@ public sealed class LoggingACall : IDisposable
         var message = Late();
         Assert.Contains(Said, message.ToString(), StringComparison.Ordinal);
 
-        new LimitedLogger(kept, TestClock.Provider).LogWarning(
+        new LimitedLogger(_kept, TestClock.Provider).LogWarning(
             "Dropping expired message {Message} after {Time:g}",
             message,
             TimeSpan.FromSeconds(30)
         );
 
-        Assert.Equal(["Dropping expired message String after 00:00:30"], kept.Lines);
+        Assert.Equal(["Dropping expired message String after 00:00:30"], _kept.Lines);
     }
 
     [Fact]
@@ -33,9 +33,9 @@ public sealed class LoggingACall : IDisposable
         TimeoutException late = new($"Response did not arrive on time in 00:00:30 for message: {Late()}. ");
         AggregateException failure = new("It failed", new InvalidOperationException("because of this", late));
 
-        new LimitedLogger(kept, TestClock.Provider).LogError(failure, "It failed");
+        new LimitedLogger(_kept, TestClock.Provider).LogError(failure, "It failed");
 
-        var written = Assert.Single(kept.Exceptions)!.ToString();
+        var written = Assert.Single(_kept.Exceptions)!.ToString();
         Assert.DoesNotContain(Said, written, StringComparison.Ordinal);
         Assert.Contains(
             "System.TimeoutException: Response did not arrive on time in 00:00:30 for message: (left out)",
@@ -50,9 +50,9 @@ public sealed class LoggingACall : IDisposable
     {
         InvalidOperationException failure = new("Request failed [1]");
 
-        new LimitedLogger(kept, TestClock.Provider).LogError(failure, "It failed");
+        new LimitedLogger(_kept, TestClock.Provider).LogError(failure, "It failed");
 
-        Assert.Same(failure, Assert.Single(kept.Exceptions));
+        Assert.Same(failure, Assert.Single(_kept.Exceptions));
     }
 
     /// <summary>A message as Orleans has it: its type is not public.</summary>

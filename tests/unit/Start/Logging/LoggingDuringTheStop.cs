@@ -26,12 +26,12 @@ public class LoggingDuringTheStop
         builder.ConfigureLogging(new StartOptions { LogLevel = option });
         using var services = builder.Services.BuildServiceProvider();
         var log = services.GetRequiredService<ILoggerFactory>().CreateLogger(category);
-        var phase = services.GetRequiredService<ServerLifecycleState>();
+        var lifecycle = services.GetRequiredService<ServerLifecycleState>();
         Assert.True(log.IsEnabled(LogLevel.Error));
-        phase.MarkStarted();
+        lifecycle.MarkStarted();
         Assert.True(log.IsEnabled(LogLevel.Error));
 
-        phase.MarkStopping();
+        lifecycle.MarkStopping();
 
         Assert.Equal(isLogged, log.IsEnabled(LogLevel.Error));
         Assert.True(log.IsEnabled(LogLevel.Critical));

@@ -39,8 +39,10 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
     /// <summary>A participant's certificate, for those who have no private link.</summary>
     private async Task<DeskResponse> DownloadCertificate(DeskRequest request, CancellationToken cancellation) =>
         request.RouteId<ActivityId>() is { } id
-        && RegistrationId.TryFrom(request.RouteValues["hvem"], out var who)
-        && (await grains.Activity(id).Certificate(request.By, who, ActivityFileFormat.Docx, cancellation)).Value
+        && RegistrationId.TryFrom(request.RouteValues["hvem"], out var registrationId)
+        && (
+            await grains.Activity(id).Certificate(request.By, registrationId, ActivityFileFormat.Docx, cancellation)
+        ).Value
             is { } file
             ? DeskResponse.WordDocument(file.Content)
             : DeskResponse.Redirect(request.Context.Links.Activities);
@@ -53,9 +55,11 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
     )
     {
         List<ImmutableArray<byte>> sheets = [];
-        var all = (await grains.Activity(id).ReadAllRegistrations(request.By, cancellation)).OrEmpty();
+        var allRegistrations = (await grains.Activity(id).ReadAllRegistrations(request.By, cancellation)).OrEmpty();
         foreach (
-            var person in all.Where(it => it.HasAttended).OrderBy(it => it.Details?.Name, NorwegianOrder.NameComparer)
+            var person in allRegistrations
+                .Where(it => it.HasAttended)
+                .OrderBy(it => it.Details?.Name, NorwegianOrder.NameComparer)
         )
         {
             var file = await grains

@@ -48,7 +48,9 @@ public sealed record AttendanceListModel(
     public IEnumerable<RegistrationView> Cancelled =>
         Registrations
             .Where(it => it.State == RegistrationState.Cancelled)
-            .Where(it => it.Details is not null || it.Repeats.Any(again => again.LeftOver is not null));
+            .Where(it =>
+                it.Details is not null || it.Repeats.Any(repeatedSignUp => repeatedSignUp.LeftOver is not null)
+            );
 
     /// <summary>Those who come or wait, by name.</summary>
     public IEnumerable<RegistrationView> Active => AttendanceSheet.ActiveRegistrations(Registrations);
@@ -56,20 +58,24 @@ public sealed record AttendanceListModel(
     /// <summary>How many have not answered since the activity was changed.</summary>
     public int UnansweredChangeCount => Registrations.Count(it => it.ChooseUntil is not null);
 
-    public bool Allows(RegistrationAction action, RegistrationView who) => Actions[who.Id].Contains(action);
+    public bool Allows(RegistrationAction action, RegistrationView registration) =>
+        Actions[registration.Id].Contains(action);
 
     /// <summary>True if somebody is ticked off, on that day if there are several.</summary>
-    public bool IsCheckedIn(RegistrationView who) =>
-        who.State == RegistrationState.Attended
-        && (Address.Day is not { } day || (!who.Days.IsDefault && who.Days.Contains(day)));
+    public bool IsCheckedIn(RegistrationView registration) =>
+        registration.State == RegistrationState.Attended
+        && (Address.Day is not { } day || (!registration.Days.IsDefault && registration.Days.Contains(day)));
 
-    public MailTrouble MailTroubleOf(RegistrationView who) => MailTroubleByRegistration.GetValueOrDefault(who.Id);
+    public MailTrouble MailTroubleOf(RegistrationView registration) =>
+        MailTroubleByRegistration.GetValueOrDefault(registration.Id);
 
     /// <summary>True if somebody may not know of their offer, also while its e-mail is only delayed.</summary>
-    public bool IsUntoldOffer(RegistrationView who) =>
-        who.State == RegistrationState.Offered && (who.IsOfferUnreached || MailTroubleOf(who) != MailTrouble.None);
+    public bool IsUntoldOffer(RegistrationView registration) =>
+        registration.State == RegistrationState.Offered
+        && (registration.IsOfferUnreached || MailTroubleOf(registration) != MailTrouble.None);
 
     /// <summary>True if the caller has no working address for somebody whose details they may see.</summary>
-    public bool LacksEmail(RegistrationView who) =>
-        !who.IsFromBefore && (who.Details?.Email is null || MailTroubleOf(who) == MailTrouble.Failed);
+    public bool LacksEmail(RegistrationView registration) =>
+        !registration.IsFromBefore
+        && (registration.Details?.Email is null || MailTroubleOf(registration) == MailTrouble.Failed);
 }

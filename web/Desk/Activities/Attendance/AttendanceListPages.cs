@@ -111,26 +111,26 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     private async Task<DeskResponse> ShowOrReplacePrivateLink(
         DeskRequest request,
         IActivityGrain activity,
-        RegistrationId whose,
+        RegistrationId registrationId,
         CancellationToken cancellation
     )
     {
         var code =
             request.PressedButton == AttendanceButtons.ShowLink
-                ? await activity.ShowPrivateLink(request.CreateCommand(), whose, cancellation)
-                : (await activity.ReplacePrivateLink(request.CreateCommand(), whose, cancellation)).Select(it =>
-                    it.PrivateCode!
+                ? await activity.ShowPrivateLink(request.CreateCommand(), registrationId, cancellation)
+                : (await activity.ReplacePrivateLink(request.CreateCommand(), registrationId, cancellation)).Select(
+                    it => it.PrivateCode!
                 );
         await grains.Mailer.LookNow(cancellation);
         return code.Succeeded
-            ? await Show(request, (whose, code.Value), cancellation)
+            ? await Show(request, (registrationId, code.Value), cancellation)
             : await Show(request.WithError(code.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> CorrectRegistration(
         DeskRequest request,
         ActivityId id,
-        RegistrationId who,
+        RegistrationId registrationId,
         CancellationToken cancellation
     )
     {
@@ -138,7 +138,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             .Activity(id)
             .CorrectParty(
                 request.CreateCommand(),
-                who,
+                registrationId,
                 request.ReadCorrectedRegistrant(),
                 request.PartySize,
                 cancellation

@@ -21,32 +21,36 @@ internal static class AttendanceSheet
             "Food", "Overnight stay", "Transport"];
 
     /// <summary>Returns the file: all that are not cancelled, sorted by name.</summary>
-    /// <param name="all">The registrations.</param>
+    /// <param name="allRegistrations">The registrations.</param>
     /// <param name="days">The days of an activity over several. Each has a column.</param>
     /// <param name="isEnglish">False for Bokmål, which the desk in Nynorsk also gives.</param>
-    public static byte[] ToCsv(IEnumerable<RegistrationView> all, ImmutableArray<DateOnly> days, bool isEnglish = false)
+    public static byte[] ToCsv(
+        IEnumerable<RegistrationView> allRegistrations,
+        ImmutableArray<DateOnly> days,
+        bool isEnglish = false
+    )
     {
-        var site = isEnglish ? SiteWords.English : SiteWords.Bokmal;
+        var siteWords = isEnglish ? SiteWords.English : SiteWords.Bokmal;
         return CsvFile.ToExcelBytes(
             [
                 .. isEnglish ? englishHeadings : headings,
-                .. days.Select(it => NorwegianDates.FormatDateWithoutYear(it.ToDateTime(default), site)),
+                .. days.Select(it => NorwegianDates.FormatDateWithoutYear(it.ToDateTime(default), siteWords)),
             ],
-            ActiveRegistrations(all).Select(it => RowOf(it, days, site))
+            ActiveRegistrations(allRegistrations).Select(it => RowOf(it, days, siteWords))
         );
     }
 
-    private static object[] RowOf(RegistrationView person, ImmutableArray<DateOnly> days, SiteWords site)
+    private static object[] RowOf(RegistrationView person, ImmutableArray<DateOnly> days, SiteWords siteWords)
     {
         var details = person.Details;
-        var words = DeskWords.ForLanguage(site.Language);
-        var yes = site["Ja", "Ja", "Yes"];
+        var words = DeskWords.ForLanguage(siteWords.Language);
+        var yes = siteWords["Ja", "Ja", "Yes"];
         return
         [
             details?.Name ?? "",
             person.Party,
             words.RegistrationStateLabel(person.State),
-            person.Mode == AttendanceMode.Digital ? site.Online : site.InTheRoom,
+            person.Mode == AttendanceMode.Digital ? siteWords.Online : siteWords.InTheRoom,
             person.Organisation?.Value ?? "",
             details?.Phone ?? "",
             details?.Email ?? "",
@@ -71,15 +75,16 @@ internal static class AttendanceSheet
             " ",
             new[] { registration.Details?.Note }
                 .Concat(
-                    registration.SeatlessRepeats.SelectMany(again =>
-                        new[] { words.RepeatedSignUpNotice(again, registration.Party), again.Note }
+                    registration.SeatlessRepeats.SelectMany(repeatedSignUp =>
+                        new[] { words.RepeatedSignUpNotice(repeatedSignUp, registration.Party), repeatedSignUp.Note }
                     )
                 )
                 .OfType<string>()
         );
 
     /// <summary>Returns those who come or wait, sorted by name.</summary>
-    public static IEnumerable<RegistrationView> ActiveRegistrations(IEnumerable<RegistrationView> all) =>
-        all.Where(it => it.State != RegistrationState.Cancelled)
+    public static IEnumerable<RegistrationView> ActiveRegistrations(IEnumerable<RegistrationView> allRegistrations) =>
+        allRegistrations
+            .Where(it => it.State != RegistrationState.Cancelled)
             .OrderBy(it => it.Details?.Name ?? "", NorwegianOrder.NameComparer);
 }

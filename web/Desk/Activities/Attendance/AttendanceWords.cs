@@ -137,14 +137,14 @@ internal static class AttendanceWords
             : $"{number} {words["ledige plasser er holdt av til folk fra", "ledige plassar er haldne av til folk frå", "remaining places are reserved for people from"]}";
 
         /// <summary>What organisers read about somebody who signed up again.</summary>
-        public string RepeatedSignUpNotice(RepeatedSignUp again, int party) => again switch
+        public string RepeatedSignUpNotice(RepeatedSignUp repeat, int party) => repeat switch
         {
             { IsCancelled: true } => words[
                 "Meldte seg på en gang til, og av igjen. Spør om plassen skal bli ledig.",
                 "Melde seg på ein gong til, og av igjen. Spør om plassen skal bli ledig.",
                 "Signed up twice, then cancelled the second sign-up. Ask whether they still want their place."],
-            _ when again.Party != party => words["Meldte seg på en gang til, da for", "Melde seg på ein gong til, då for", "Signed up again, this time for"]
-                + $" {words.PeopleCountLabel(again.Party)}.",
+            _ when repeat.Party != party => words["Meldte seg på en gang til, da for", "Melde seg på ein gong til, då for", "Signed up again, this time for"]
+                + $" {words.PeopleCountLabel(repeat.Party)}.",
             _ => words[
                 "Meldte seg på en gang til, og har én plass.",
                 "Melde seg på ein gong til, og har éin plass.",

@@ -15,7 +15,7 @@ internal static class RegistrationReader
     )
     {
         Refusal? refusal = null;
-        var all = await PaginatedLists.ReadAll<RegistrationView>(
+        var allRegistrations = await PaginatedLists.ReadAll<RegistrationView>(
             async (last, limit) =>
             {
                 var page = await activity.Registrations(by, null, last?.Id, limit, cancellation);
@@ -23,7 +23,7 @@ internal static class RegistrationReader
                 return page.Succeeded ? page.Value : [];
             }
         );
-        return refusal is null ? all : refusal;
+        return refusal is null ? allRegistrations : refusal;
     }
 
     /// <summary>Returns those who may not have an e-mail.</summary>

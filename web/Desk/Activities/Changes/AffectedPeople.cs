@@ -36,10 +36,10 @@ public sealed record AffectedPeople(
     )
     {
         var grains = request.Context.Grains;
-        var all = activity is null
+        var allRegistrations = activity is null
             ? []
             : (await grains.Activity(activity.Id).ReadAllRegistrations(request.By, cancellation)).OrEmpty();
-        RegistrationView[] people = [.. all.IntersectBy(affected.Select(it => it.Id), it => it.Id)];
+        RegistrationView[] people = [.. allRegistrations.IntersectBy(affected.Select(it => it.Id), it => it.Id)];
         var hasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable;
         var mailed = affected.Where(it => hasMail && it.HasEmail).Select(it => it.Id).ToHashSet();
         var undelivered = await grains.Attention.Undelivered([.. mailed], cancellation);

@@ -23,7 +23,7 @@ public sealed record ChangePreview(
             PeopleToNotify.ToEmail.Concat(PeopleToNotify.ToCall),
             it => it.Id,
             it => it.Id,
-            (_, who) => who
+            (_, registration) => registration
         );
 
     /// <summary>How many of the others have to choose again.</summary>

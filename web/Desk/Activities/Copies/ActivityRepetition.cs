@@ -36,7 +36,9 @@ internal static class ActivityRepetition
             return await refused(request.WithError(request.Context.Words.SayFirstDay));
         }
 
-        var owner = OrganisationId.TryFrom(request.ReadText("hos"), out var chosen) ? chosen : request.Organisation;
+        var owner = OrganisationId.TryFrom(request.ReadText("hos"), out var chosenOrganisation)
+            ? chosenOrganisation
+            : request.Organisation;
         ActivityAgain again = new(
             new Moment(null, day.ToDateTime(TimeOnly.FromDateTime(NorwegianDates.ToLocal(before)))),
             null,

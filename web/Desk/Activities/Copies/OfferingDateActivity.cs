@@ -39,7 +39,7 @@ internal static class OfferingDateActivity
             int.MaxValue,
             cancellation
         );
-        var date = days.Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
+        var occurrence = days.Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
         var place = offering.Facts.Place;
         var text = offering.Facts.Texts.FirstOrDefault();
         (string, StringValues)[] fields =
@@ -47,8 +47,8 @@ internal static class OfferingDateActivity
             ("tilbud", id.Value),
             ("tittel", text?.Title),
             ("om", text?.Body),
-            ("fra", Field.FormatLocalTime(date?.Starts)),
-            ("til", Field.FormatLocalTime(date?.Ends)),
+            ("fra", Field.FormatLocalTime(occurrence?.Starts)),
+            ("til", Field.FormatLocalTime(occurrence?.Ends)),
             ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
             (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ToFormValue(place.Location)),
             ("adgang", nameof(OfferingAccess.SignUp)),

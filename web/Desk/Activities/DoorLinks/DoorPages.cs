@@ -66,7 +66,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
         if (
             button == CheckInButtons.Open
             || request.RouteId<ActivityId>() is not { } id
-            || !RegistrationId.TryFrom(request.ReadText("hvem"), out var who)
+            || !RegistrationId.TryFrom(request.ReadText("hvem"), out var registrationId)
         )
         {
             return DeskResponse.Redirect(request.Context.UrlWithCurrentLanguage(request.Path)) with
@@ -80,13 +80,13 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
             .TickOff(
                 request.CreateCommand(),
                 request.RouteValues["kode"],
-                who,
+                registrationId,
                 isHere: button != CheckInButtons.UndoTick,
                 cancellation
             );
         if (refusal is null)
         {
-            return await ShowTickedPerson(request, id, who, cancellation);
+            return await ShowTickedPerson(request, id, registrationId, cancellation);
         }
 
         // The script shows the page only if the status says that nothing was recorded.
@@ -102,16 +102,16 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
     private async Task<DeskResponse> ShowTickedPerson(
         DeskRequest request,
         ActivityId id,
-        RegistrationId who,
+        RegistrationId registrationId,
         CancellationToken cancellation
     )
     {
         var code = request.RouteValues["kode"];
         var entry = AttendanceButtons.WantsOnlyRow(request)
-            ? await grains.Activity(id).DoorEntry(code, who, cancellation)
+            ? await grains.Activity(id).DoorEntry(code, registrationId, cancellation)
             : null;
         return entry?.Value is { } door
             ? await renderer.RenderDeskPage<DoorList>(request.Context, new CheckInModel(door, code))
-            : DeskResponse.Redirect($"{request.Context.UrlWithCurrentLanguage(request.Path)}#{who}");
+            : DeskResponse.Redirect($"{request.Context.UrlWithCurrentLanguage(request.Path)}#{registrationId}");
     }
 }

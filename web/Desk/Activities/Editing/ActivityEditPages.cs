@@ -109,13 +109,13 @@ internal sealed class ActivityEditPages(
     /// <summary>Also if the report is no longer due, so that the grain can say why.</summary>
     private async Task<ReportFormModel?> LoadReportModel(DeskRequest request, CancellationToken cancellation)
     {
-        if (await LoadFormModel(request, cancellation) is not { Activity: { } activity } page)
+        if (await LoadFormModel(request, cancellation) is not { Activity: { } activity } model)
         {
             return null;
         }
 
-        var form = page.ReportFormIfDue ?? await ReportForm.Load(request, activity, cancellation);
-        return new(page with { ReportFormIfDue = form }, form);
+        var form = model.ReportFormIfDue ?? await ReportForm.Load(request, activity, cancellation);
+        return new(model with { ReportFormIfDue = form }, form);
     }
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
@@ -133,32 +133,35 @@ internal sealed class ActivityEditPages(
     private async Task<ActivityFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
         var activity = await FindOwnActivity(request, cancellation);
-        var stored = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
+        var storedNetworks = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
         var open = activity is null
             ? await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)
             : await grains.Activity(activity.Id).OpenNetworks(request.By, cancellation);
-        var networks = await NetworkChoice.LoadFromAllowedNetworks(request, open, stored, cancellation);
+        var networks = await NetworkChoice.LoadFromAllowedNetworks(request, open, storedNetworks, cancellation);
         if (activity is null && request.RouteValues.ContainsKey("id"))
         {
             return null;
         }
 
         var id = activity?.Id.Value ?? DeskLinks.New;
-        var typed = await UnsavedForms.WithUnsavedText(
+        var submittedRequest = await UnsavedForms.WithUnsavedText(
             request,
             $"{request.Context.Links.Activity(new(id))}#aktivitet-{id}"
         );
-        var days = activity is null ? [] : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
+        var occurrences = activity is null
+            ? []
+            : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
         var picture = await PictureUploads.LoadFields(request.Context, activity?.Profile.Picture, cancellation);
-        var form = ActivityForm.Build(typed, activity, networks).AddFields(picture);
+        var form = ActivityForm.Build(submittedRequest, activity, networks).AddFields(picture);
         var isCourse =
-            request.Query.ContainsKey("ganger") || CourseDates.DateInputNumbers.Any(it => typed.HasField($"dato-{it}"));
+            request.Query.ContainsKey("ganger")
+            || CourseDates.DateInputNumbers.Any(it => submittedRequest.HasField($"dato-{it}"));
         var hasReport = activity is not null && activity.Allows(ActivityAction.Report);
         return new(activity, form, [.. ActivityRepetition.OtherOwnCentres(request)], isCourse)
         {
             IsOpenedFromTask = request.Query.ContainsKey("rett"),
             NetworkOptions = networks,
-            Days = days,
+            Days = occurrences,
             ReportFormIfDue = hasReport ? await ReportForm.Load(request, activity!, cancellation) : null,
         };
     }
@@ -209,14 +212,14 @@ internal sealed class ActivityEditPages(
             _ => request.Context.Words.UnknownButton,
         };
         await grains.Mailer.LookNow(cancellation);
-        var done = request.PressedButton switch
+        var message = request.PressedButton switch
         {
             ActivityButtons.Open => ActivityMessages.SignUpOpened,
             ActivityButtons.Confirm => ActivityMessages.Published,
             _ => ActivityMessages.ChangesSaved,
         };
         return moved.Succeeded
-            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), done)
+            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), message)
             : await Show(request.WithError(moved.Refusal), cancellation);
     }
 
@@ -226,8 +229,8 @@ internal sealed class ActivityEditPages(
         CancellationToken cancellation
     )
     {
-        var days = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
-        var house = days.LastOrDefault()?.Place.House;
+        var occurrences = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
+        var house = occurrences.LastOrDefault()?.Place.House;
         return await HostQuestion.RenderQuestionIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
     }
 
@@ -246,7 +249,7 @@ internal sealed class ActivityEditPages(
     )
     {
         var grain = grains.Activity(activity.Id);
-        var chosen = activity.Dates.FirstOrDefault(date =>
+        var chosenOption = activity.Dates.FirstOrDefault(date =>
             NorwegianDates.FormatRfc3339(date.Starts) == request.ReadText("velg")
         );
         var changed = await Change();
@@ -256,9 +259,9 @@ internal sealed class ActivityEditPages(
 
         async Task<Outcome<ActivityView>> Change()
         {
-            if (chosen is not null)
+            if (chosenOption is not null)
             {
-                return await grain.ChooseDate(request.CreateCommand(), chosen.Starts, cancellation);
+                return await grain.ChooseDate(request.CreateCommand(), chosenOption.Starts, cancellation);
             }
 
             if (request.HasField("velg"))

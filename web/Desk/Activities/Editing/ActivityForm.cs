@@ -58,10 +58,10 @@ internal static class ActivityForm
             .BeginFold(Form.Unplaced)
             .AddFields(new ScheduleFields(request, activity).Fields)
             .Add(Field.ForDeclaredText(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
-            .Add(networks?.SingleChoiceField(request.Context, profile.Network), (activityProfile, typed) =>
+            .Add(networks?.SingleChoiceField(request.Context, profile.Network), (activityProfile, submittedRequest) =>
                 activityProfile with
                 {
-                    Network = NetworkChoice.ReadChosen(typed),
+                    Network = NetworkChoice.ReadChosen(submittedRequest),
                 }
             );
         AddLocationFields(form, request, activity);
@@ -80,7 +80,7 @@ internal static class ActivityForm
         var words = request.Context.Words;
 
         // A place that a restore has brought back is not filled in, so that nobody confirms it unread.
-        var known = activity is { Doubts.IsScheduleLost: true } ? null : activity;
+        var knownActivity = activity is { Doubts.IsScheduleLost: true } ? null : activity;
         List<(string, string)> formats = [("Physical", words.No), ("Hybrid", words.OnlineToo)];
         if (request.ReadText("format") == "Digital")
         {
@@ -88,21 +88,21 @@ internal static class ActivityForm
         }
 
         var format = activity?.Format == ActivityFormat.Hybrid ? "Hybrid" : "Physical";
-        form.Add(LocationField.ToActivityField(request, known), WithLocation)
+        form.Add(LocationField.ToActivityField(request, knownActivity), WithLocation)
             .AddText(ActivityProfileFields.Place, words.RoomOrAddress, "sted", field =>
                 field with
                 {
-                    StoredValues = known?.Profile.Place ?? "",
+                    StoredValues = knownActivity?.Profile.Place ?? "",
                 }
             )
             .Add(Field.Radios(words.CanPeopleJoinOnline, "format", formats, format))
             .Add(Field.ForDeclaredText(NewActivityFields.Meeting, words.MeetingLink, "mote", activity?.Meeting));
 
-        ActivityProfile WithLocation(ActivityProfile profile, DeskRequest typed) =>
+        ActivityProfile WithLocation(ActivityProfile profile, DeskRequest submittedRequest) =>
             profile with
             {
-                Location = LocationField.Read(typed) ?? profile.Location,
-                Place = known?.Profile.Place,
+                Location = LocationField.Read(submittedRequest) ?? profile.Location,
+                Place = knownActivity?.Profile.Place,
             };
     }
 
@@ -126,7 +126,7 @@ internal static class ActivityForm
                     Field.EnumOptions<SignUpQuestion>(words.LabelOf),
                     questions
                 ),
-                (it, typed) => it with { Questions = typed.ReadChoices<SignUpQuestion>("sporsmal") }
+                (it, request) => it with { Questions = request.ReadChoices<SignUpQuestion>("sporsmal") }
             );
     }
 
@@ -137,10 +137,10 @@ internal static class ActivityForm
         var partners = at
             .PartnerOptions.IntersectBy(stored.Concat(request.SubmittedFields["partner"]), it => it.Value)
             .ToArray();
-        var asked = (activity?.Members ?? [])
+        var askedConsents = (activity?.Members ?? [])
             .Where(it => it.Consent is not (ConsentState.Declined or ConsentState.Withdrawn))
             .Concat(activity?.Organisers ?? []);
-        var others = at.OtherOrganisationOptions.ExceptBy(asked.Select(it => it.Id.Value), it => it.Value);
+        var others = at.OtherOrganisationOptions.ExceptBy(askedConsents.Select(it => it.Id.Value), it => it.Value);
         form.Add(Field.OrganisationCheckboxes(at.Words.WithWhom, "spor", others.Except(partners)))
             .Add(PartnerOnlyCheckboxes(request))
             .Add(Field.Checkboxes(at.Words.WhoContributes, "partner", partners, stored), WithPartnersFromForm);
@@ -201,10 +201,10 @@ internal static class ActivityForm
                     activity is { IsUnlisted: true } ? WithLink : Everybody
                 )
             )
-            .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"), (activityProfile, typed) =>
+            .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"), (activityProfile, request) =>
                 activityProfile with
                 {
-                    Kind = typed.ReadChoice("slag", activityProfile.Kind),
+                    Kind = request.ReadChoice("slag", activityProfile.Kind),
                 }
             )
             .AddTags(ActivityProfileFields.Tags, words)

@@ -20,31 +20,31 @@ public sealed record UnusualInputQuestion(string WarningText, bool CanSkipHolida
 /// What is missing or contradictory in the form of an activity. A draft may be incomplete,
 /// and a public activity is asked only about what the form changes.
 /// </summary>
-internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
+internal sealed class ActivityFormValidator(SubmittedActivityForm submitted)
 {
     /// <summary>True if a new course can leave out the holidays that it is asked about.</summary>
-    public bool CanSkipHolidays => typed.StoredActivity is null && HolidaysAmongComputedDates.Length > 0;
+    public bool CanSkipHolidays => submitted.StoredActivity is null && HolidaysAmongComputedDates.Length > 0;
 
-    private DeskRequest Request => typed.Request;
+    private DeskRequest Request => submitted.Request;
 
     private DeskWords Words => Request.Context.Words;
 
-    private bool IsPublishing => typed.IsDraft && Request.PressedButton == ActivityButtons.Publish;
+    private bool IsPublishing => submitted.IsDraft && Request.PressedButton == ActivityButtons.Publish;
 
     private bool RemovesSignUpWithParticipants =>
         ChangesInputOfPublishedActivity("adgang")
-        && typed.StoredActivity
+        && submitted.StoredActivity
             is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
-        && typed.StoredActivity.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
+        && submitted.StoredActivity.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
 
     /// <summary>Only among dates that nobody has typed: a party on 17 May is meant.</summary>
     private string[] HolidaysAmongComputedDates
     {
         get
         {
-            var computed = typed.StoredActivity is null
+            var computed = submitted.StoredActivity is null
                 ? CourseDates.FollowingWeeklyDates(Request)
-                : typed.Schedule.CourseDayFields?.AutomaticallyComputedDates(IsPublishing) ?? [];
+                : submitted.Schedule.CourseDayFields?.AutomaticallyComputedDates(IsPublishing) ?? [];
             return
             [
                 .. computed
@@ -60,12 +60,12 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
             ActivityForm.IsPublishRequest(Request)
             || ChangesInputOfPublishedActivity(LocationField.Name)
             || ChangesInputOfPublishedActivity("sted");
-        if (!isDue || typed.Format == ActivityFormat.Digital || LocationField.Read(Request) is not { } location)
+        if (!isDue || submitted.Format == ActivityFormat.Digital || LocationField.Read(Request) is not { } location)
         {
             return PlaceDoubt.None;
         }
 
-        return await Request.Context.Grains.AgendaQueries.CheckPlace(location, typed.Profile.Place, cancellation);
+        return await Request.Context.Grains.AgendaQueries.CheckPlace(location, submitted.Profile.Place, cancellation);
     }
 
     /// <summary>What staff have to correct, in the order of the form; empty for nothing.</summary>
@@ -80,26 +80,27 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
     {
         string?[] all =
         [
-            IsPublishing && typed.StartsInPast ? Words.TimeIsOver : null,
+            IsPublishing && submitted.StartsInPast ? Words.TimeIsOver : null,
             HolidaysAmongComputedDates.Length > 0
                 ? Words.MeetsOnHolidaysWarning(Words.JoinWithAnd([.. HolidaysAmongComputedDates]))
                 : null,
-            place == PlaceDoubt.UnknownTown ? Words.UnknownTownWarning(typed.Profile.Place!) : null,
+            place == PlaceDoubt.UnknownTown ? Words.UnknownTownWarning(submitted.Profile.Place!) : null,
             RemovesSignUpWithParticipants ? Words.SignUpStaysOpen : null,
         ];
         return string.Join(' ', all.OfType<string>());
     }
 
-    private bool ChangesInputOfPublishedActivity(string input) => !typed.IsDraft && typed.IsInputChanged(input);
+    private bool ChangesInputOfPublishedActivity(string input) => !submitted.IsDraft && submitted.IsInputChanged(input);
 
     private string? TimeError() =>
-        typed.Schedule switch
+        submitted.Schedule switch
         {
-            { IsChanged: true } when Request.HasField("utkast") && !typed.IsDraft => Words.PublishedMeanwhile,
-            _ when typed.StoredActivity is { } stored && CourseFields.HasOutdatedInput(Request, stored) =>
-                Words.DaysChangedMeanwhile,
+            { IsChanged: true } when Request.HasField("utkast") && !submitted.IsDraft => Words.PublishedMeanwhile,
+            _ when submitted.StoredActivity is { } storedActivity
+                    && CourseFields.HasOutdatedInput(Request, storedActivity) => Words.DaysChangedMeanwhile,
             { CourseDayFields: { } course } => course.ValidationError,
-            { Start: null } or { End: null } when IsPublishing && typed.StoredActivity?.Period is null => Words.SayWhen,
+            { Start: null } or { End: null } when IsPublishing && submitted.StoredActivity?.Period is null =>
+                Words.SayWhen,
             { End: null, HasChangedEnd: true, HasChangedStart: false, AreTimesAnnounced: true } => Words.SayWhen,
             { Start: null, HasChangedStart: true, AreTimesAnnounced: true }
                 when Request.PressedButton is "" or DeskButtons.Save => Words.SayWhen,
@@ -111,7 +112,7 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
         {
             PlaceDoubt.NoTown => Words.SayTown,
             PlaceDoubt.OutsideHouse => Words.PlaceIsOutsideHouse,
-            _ when typed.Format == ActivityFormat.Digital || LocationField.Read(Request) is not null => null,
+            _ when submitted.Format == ActivityFormat.Digital || LocationField.Read(Request) is not null => null,
             _ when IsPublishing || ChangesInputOfPublishedActivity(LocationField.Name) => Words.SayWhere,
             _ => null,
         };
@@ -119,10 +120,10 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
     private string? AccessError()
     {
         var isDue = IsPublishing || ChangesInputOfPublishedActivity("adgang");
-        var isOnline = typed.Format == ActivityFormat.Digital;
-        var hasSignUp = typed.Profile.SignUpUrl is not null || typed.SignUpUntil is not null;
+        var isOnline = submitted.Format == ActivityFormat.Digital;
+        var hasSignUp = submitted.Profile.SignUpUrl is not null || submitted.SignUpUntil is not null;
         var hasSeats = Request.ReadNumber("plasser") > 0;
-        return typed.Profile.Access switch
+        return submitted.Profile.Access switch
         {
             null when isDue => Words.SayHowToJoin,
             OfferingAccess.WalkIn when isOnline && (isDue || ChangesInputOfPublishedActivity(LocationField.Name)) =>
@@ -134,15 +135,15 @@ internal sealed class ActivityFormValidator(SubmittedActivityForm typed)
 
     private string? DeadlineError()
     {
-        if (typed.SignUpUntil is not { } day)
+        if (submitted.SignUpUntil is not { } day)
         {
             return Request.ReadLine("frist").Length > 0 ? Words.NoSuchDay : null;
         }
 
-        var isDue = typed.IsInputChanged("frist") || (IsPublishing && !typed.StartsInPast);
+        var isDue = submitted.IsInputChanged("frist") || (IsPublishing && !submitted.StartsInPast);
         return isDue && day < Request.Context.Site.Today ? Words.SignUpDayHasPassed : null;
     }
 
     private string? ProgrammeError() =>
-        typed.Schedule.ReadProgramme().Wrong is { } line ? Words.ProgrammeLineError(line) : null;
+        submitted.Schedule.ReadProgramme().Wrong is { } line ? Words.ProgrammeLineError(line) : null;
 }

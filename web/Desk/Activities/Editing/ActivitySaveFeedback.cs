@@ -16,20 +16,20 @@ internal static class ActivitySaveFeedback
         Erased = "slettet";
 
     /// <param name="request">The form that was saved.</param>
-    /// <param name="saved">The grain's answer.</param>
-    /// <param name="told">The participants in that answer; null for none.</param>
+    /// <param name="savedActivity">The grain's answer.</param>
+    /// <param name="affected">The participants in that answer; null for none.</param>
     /// <param name="showsList">True to go to the list of participants instead of the activity's page.</param>
     public static DeskResponse RedirectAfterSaving(
         DeskRequest request,
-        ActivityView saved,
-        AffectedPeople? told = null,
+        ActivityView savedActivity,
+        AffectedPeople? affected = null,
         bool showsList = false
     )
     {
         var query = QueryString.Empty;
-        if (told is not null)
+        if (affected is not null)
         {
-            query = query.Add(Mails, $"{told.MailCount}").Add(Calls, $"{told.CallCount}");
+            query = query.Add(Mails, $"{affected.MailCount}").Add(Calls, $"{affected.CallCount}");
         }
 
         if (request.ErasesEarlierVersions)
@@ -37,9 +37,9 @@ internal static class ActivitySaveFeedback
             query = query.Add(Erased, "ja");
         }
 
-        var activity = request.Context.Links.Activity(saved.Id);
+        var activity = request.Context.Links.Activity(savedActivity.Id);
         var page = showsList ? activity.AttendanceList : activity.Path;
-        return DeskResponse.Redirect($"{page}{query}", SuccessMessageFor(request, saved));
+        return DeskResponse.Redirect($"{page}{query}", SuccessMessageFor(request, savedActivity));
     }
 
     /// <summary>Completes the success message of the page that <see cref="RedirectAfterSaving"/> leads to.</summary>
@@ -61,15 +61,15 @@ internal static class ActivitySaveFeedback
         int Number(string name) => int.TryParse(request.Query[name], out var number) ? number : 0;
     }
 
-    private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView saved)
+    private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView savedActivity)
     {
         var day = HoursForm.ParseDate(request.ReadLine(ScheduleFields.Cancelled));
-        return (saved.State, request.PressedButton) switch
+        return (savedActivity.State, request.PressedButton) switch
         {
             (ActivityState.Cancelled, ActivityButtons.Cancel) => ActivityMessages.Cancelled,
             (ActivityState.Postponed, ActivityButtons.Postpone) => ActivityMessages.Postponed,
             (ActivityState.Cancelled or ActivityState.Postponed, _) => ActivityMessages.ChangesSaved,
-            (_, ActivityButtons.Cancel) when day is not null && !saved.Days.Contains(day.Value) =>
+            (_, ActivityButtons.Cancel) when day is not null && !savedActivity.Days.Contains(day.Value) =>
                 ActivityMessages.DayCancelled,
             (_, ActivityButtons.Postpone) => ActivityMessages.Rescheduled,
             (_, ActivityButtons.Resume) => ActivityMessages.Resumed,

@@ -18,18 +18,18 @@ internal static class ActivitySeats
     /// <summary>The seats after a change; null if they stay. Reserved seats follow into another format.</summary>
     public static SeatPlan? ReadChangedSeatPlan(DeskRequest request, ActivityView activity, ActivityFormat format)
     {
-        var stored = activity.Pools.Select(it => new PoolPlan(it.Capacity, it.Shares)).ToArray();
+        var storedPlans = activity.Pools.Select(it => new PoolPlan(it.Capacity, it.Shares)).ToArray();
         var shares =
             from centre in activity.Organisers
             let kept = request.ReadNumber($"holdt-{centre.Id}")
             where kept > 0
             select new SeatShare(centre.Id, kept.Value);
-        var keepsShares = activity.Organisers.Length == 1 || shares.ToHashSet().SetEquals(stored[0].Shares);
+        var keepsShares = activity.Organisers.Length == 1 || shares.ToHashSet().SetEquals(storedPlans[0].Shares);
         var wasHybrid = activity.Format == ActivityFormat.Hybrid;
-        PoolPlan first = new(ReadSeatLimit(request, "plasser"), keepsShares ? stored[0].Shares : [.. shares]);
-        PoolPlan online = new(ReadSeatLimit(request, "nettplasser"), wasHybrid ? stored[^1].Shares : []);
+        PoolPlan first = new(ReadSeatLimit(request, "plasser"), keepsShares ? storedPlans[0].Shares : [.. shares]);
+        PoolPlan online = new(ReadSeatLimit(request, "nettplasser"), wasHybrid ? storedPlans[^1].Shares : []);
         var plan = SeatPlanForFormat(format, wasHybrid && format == ActivityFormat.Digital ? online : first, online);
-        if (plan.Equals(SeatPlanForFormat(activity.Format, stored[0], stored[^1])))
+        if (plan.Equals(SeatPlanForFormat(activity.Format, storedPlans[0], storedPlans[^1])))
         {
             return null;
         }

@@ -22,9 +22,9 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         CancellationToken cancellation
     )
     {
-        SubmittedActivityForm typed = new(edit, model);
-        var saved = await SaveOrAskForConfirmation(edit, model, typed, cancellation);
-        if (saved.Refusal?.Code != SessionOutside || typed.Schedule.FindProgrammeLineOutsideTimes() is not { } line)
+        SubmittedActivityForm submitted = new(edit, model);
+        var saved = await SaveOrAskForConfirmation(edit, model, submitted, cancellation);
+        if (saved.Refusal?.Code != SessionOutside || submitted.Schedule.FindProgrammeLineOutsideTimes() is not { } line)
         {
             return saved;
         }
@@ -41,34 +41,34 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     private async Task<Outcome<DeskResponse>> SaveOrAskForConfirmation(
         SubmittedEdit edit,
         ActivityFormModel model,
-        SubmittedActivityForm typed,
+        SubmittedActivityForm submitted,
         CancellationToken cancellation
     )
     {
         var request = edit.MergedRequest;
-        ActivityFormValidator mistakes = new(typed);
-        var place = await mistakes.FindPlaceProblem(cancellation);
-        if (mistakes.DescribeErrors(place) is { Length: > 0 } wrong)
+        ActivityFormValidator validator = new(submitted);
+        var place = await validator.FindPlaceProblem(cancellation);
+        if (validator.DescribeErrors(place) is { Length: > 0 } wrong)
         {
             return DeskWords.InvalidInputRefusal(wrong);
         }
 
-        var unusual = mistakes.DescribeWarnings(place);
+        var unusual = validator.DescribeWarnings(place);
         if (unusual.Length > 0 && !request.HasField(IsMeant) && request.Context.MergeConflicts.IsEmpty)
         {
-            UnusualInputQuestion question = new(unusual, mistakes.CanSkipHolidays);
+            UnusualInputQuestion question = new(unusual, validator.CanSkipHolidays);
             return await renderer.RenderDeskPage<IsItMeantPage>(ChangeQuestion.ContextWithFormNonce(request), question);
         }
 
         if (model.Activity is not { } activity)
         {
-            var proposal = typed.ToProposal();
+            var proposal = submitted.ToProposal();
             var grain = grains.Activity(request.DeriveId<ActivityId>("act"));
             var saved = proposal.Refusal ?? await grain.Propose(request.CreateCommand(), proposal.Value!, cancellation);
             return saved.Select(it => ActivitySaveFeedback.RedirectAfterSaving(request, it));
         }
 
-        var hasDays = typed.Schedule.IsCourse && !IsPostponedOrCancelled(activity);
+        var hasDays = submitted.Schedule.IsCourse && !IsPostponedOrCancelled(activity);
         var lacksDay =
             hasDays && request.PressedButton == ActivityButtons.Cancel && !request.HasField(ScheduleFields.Cancelled);
         if (lacksDay && request.Context.MergeConflicts.IsEmpty)
@@ -76,19 +76,19 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             return await renderer.RenderDeskPage<CancelledDayPage>(ChangeQuestion.ContextWithFormNonce(request), model);
         }
 
-        return await SaveChanges(edit, activity, typed, cancellation);
+        return await SaveChanges(edit, activity, submitted, cancellation);
     }
 
     private async Task<Outcome<DeskResponse>> SaveChanges(
         SubmittedEdit edit,
         ActivityView activity,
-        SubmittedActivityForm typed,
+        SubmittedActivityForm submitted,
         CancellationToken cancellation
     )
     {
         var request = edit.MergedRequest;
         var grain = grains.Activity(activity.Id);
-        var (change, shape) = typed.ToActivityAndShapeChanges(activity);
+        var (change, shape) = submitted.ToActivityAndShapeChanges(activity);
         var resumes =
             IsPostponedOrCancelled(activity) && shape.To is not (ActivityShape.Postponed or ActivityShape.Cancelled);
 
@@ -136,20 +136,22 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
     /// <summary>Leads to the list of whom to ring, if there is anybody.</summary>
     private async Task<DeskResponse> RedirectAfterSaving(
         DeskRequest request,
-        ActivityView saved,
+        ActivityView savedActivity,
         CancellationToken cancellation
     )
     {
-        if (saved.Told.IsEmpty && !request.HasField(ChangeQuestion.Answer))
+        if (savedActivity.Told.IsEmpty && !request.HasField(ChangeQuestion.Answer))
         {
-            return ActivitySaveFeedback.RedirectAfterSaving(request, saved);
+            return ActivitySaveFeedback.RedirectAfterSaving(request, savedActivity);
         }
 
-        var told = await AffectedPeople.Load(request, activity: null, saved.Told, cancellation);
-        var followUps = await grains.Activity(saved.Id).FollowUps(request.By, told.CanSendMail, cancellation);
+        var affected = await AffectedPeople.Load(request, activity: null, savedActivity.Told, cancellation);
+        var followUps = await grains
+            .Activity(savedActivity.Id)
+            .FollowUps(request.By, affected.CanSendMail, cancellation);
 
         // The list asks an old session to sign in again, which would hide the result.
         var showsList = followUps.Any(it => it.Kind == FollowUpKind.Change) && !request.By.IsOldSession;
-        return ActivitySaveFeedback.RedirectAfterSaving(request, saved, told, showsList);
+        return ActivitySaveFeedback.RedirectAfterSaving(request, savedActivity, affected, showsList);
     }
 }

@@ -137,7 +137,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
         return CourseDates.RepeatOnDates(once, Request);
     }
 
-    public (ActivityChange Change, ShapeChange Shape) ToActivityAndShapeChanges(ActivityView stored)
+    public (ActivityChange Change, ShapeChange Shape) ToActivityAndShapeChanges(ActivityView storedActivity)
     {
         ShapeChange shape = new(
             RequestedShape,
@@ -162,7 +162,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
             IsUnlisted = Request.ReadText("synlig") == ActivityForm.WithLink,
             Then = RequestedStep,
             ErasesEarlier = Request.ErasesEarlierVersions,
-            RemovesReason = stored.Reason is not null && Request.ReadTextOrNull("siste-grunn") is null,
+            RemovesReason = storedActivity.Reason is not null && Request.ReadTextOrNull("siste-grunn") is null,
             SignUpUntil = IsInputChanged("frist") ? SignUpUntil : null,
             RemovesSignUpUntil = SignUpUntil is null,
             IsPlaceCorrection = ChangeQuestion.IsAnsweredAsCorrection(Request),
@@ -178,7 +178,7 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
             return (change, shape);
         }
 
-        change = change with { Pools = ActivitySeats.ReadChangedSeatPlan(Request, stored, Format) };
+        change = change with { Pools = ActivitySeats.ReadChangedSeatPlan(Request, storedActivity, Format) };
         if (Schedule.AreTimesAnnounced || Schedule.IsCourse)
         {
             return (change, Schedule.ApplyNewTimesToChange(shape));
@@ -190,13 +190,16 @@ internal sealed class SubmittedActivityForm(SubmittedEdit edit, ActivityFormMode
     private ActivityProfile ReadProfile()
     {
         var profile = model.Form.ApplySubmittedChanges(Request);
-        var named = Request.TickedMembers("spor").Except(InvitedMembers).Except(profile.Partners.Select(it => it.Id));
+        var namedIds = Request
+            .TickedMembers("spor")
+            .Except(InvitedMembers)
+            .Except(profile.Partners.Select(it => it.Id));
         return profile with
         {
             Picture = edit.Picture,
             Network = profile.Network
                 ?? model.NetworkOptions.NationalNetworkIfRequested(Request, Request.TickedCentres("spor")),
-            Partners = profile.Partners.AddRange(named.Select(it => new ActivityPartner(it, PartnerRole.Supporter))),
+            Partners = profile.Partners.AddRange(namedIds.Select(it => new ActivityPartner(it, PartnerRole.Supporter))),
         };
     }
 }

@@ -36,9 +36,9 @@ public sealed record EvaluationFormModel(
 /// <summary>The evaluation form for participants, and the results for organisers.</summary>
 internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    public const int LongestWords = 1000;
+    public const int MaxTextLength = 1000;
 
-    private const int MostSlips = 500;
+    private const int MaxSlips = 500;
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -87,7 +87,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         if (request.SubmittedFields.ContainsKey("ord"))
         {
             var words = request
-                .ReadLine("ord", LongestWords)
+                .ReadLine("ord", MaxTextLength)
                 .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
             var shortened = await evaluation.RedactWords(
                 request.CreateCommand(),
@@ -119,15 +119,15 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 refusal = redacted.Refusal;
             }
 
-            var done = request.PressedButton == DeskButtons.Erase ? ActivityMessages.EvaluationAnswerErased : null;
+            var message = request.PressedButton == DeskButtons.Erase ? ActivityMessages.EvaluationAnswerErased : null;
             return refusal is null
-                ? DeskResponse.Redirect(request.Path, done)
+                ? DeskResponse.Redirect(request.Path, message)
                 : await RenderOrganiserPage(request.WithError(refusal), activity, [], cancellation);
         }
 
         var codes = await evaluation.HandOutCodes(
             request.CreateCommand(),
-            Math.Clamp(request.ReadNumber("antall") ?? 1, 1, MostSlips),
+            Math.Clamp(request.ReadNumber("antall") ?? 1, 1, MaxSlips),
             cancellation
         );
         if (!codes.Succeeded)
@@ -160,7 +160,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     {
         if (
             await FindPublicActivity(request, cancellation) is not { } activity
-            || (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is not { } asked
+            || (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is not { } askedEvaluation
         )
         {
             return DeskResponse.Redirect(request.Context.Site.Links.Activities);
@@ -168,7 +168,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
 
         ImmutableArray<EvaluationAnswer> answers =
         [
-            .. from question in asked.Questions
+            .. from question in askedEvaluation.Questions
             let typed = request.ReadText(question.Key, EvaluationAnswerLimits.Text).Trim()
             where typed.Length > 0
             select question.Kind == QuestionKind.Text
@@ -216,13 +216,13 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         CancellationToken cancellation
     )
     {
-        var asked = (await grains.Evaluation(activity.Id).Get(request.By, cancellation)).Value;
-        var results = asked is { IsClosed: true }
+        var askedEvaluation = (await grains.Evaluation(activity.Id).Get(request.By, cancellation)).Value;
+        var results = askedEvaluation is { IsClosed: true }
             ? (await grains.Evaluation(activity.Id).Results(request.By, cancellation)).Value
             : null;
         return await renderer.RenderDeskPage<EvaluationCodesPage>(
             request.Context,
-            new EvaluationModel(activity, asked, results, slips)
+            new EvaluationModel(activity, askedEvaluation, results, slips)
         );
     }
 

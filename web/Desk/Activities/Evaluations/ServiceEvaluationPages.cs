@@ -12,7 +12,7 @@ namespace NetworkBackend.Web.Desk.Activities.Evaluations;
 internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const string Series = "bruker-spor-bruker-";
-    private const int LongestSeries = 64;
+    private const int MaxSeriesLength = 64;
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -37,7 +37,7 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
         var id = request.DeriveId<ActivityId>("act");
         var words = request.Context.Words;
         var name = $"{Series}{service}";
-        var series = name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
+        var series = name.Length > MaxSeriesLength ? name[..MaxSeriesLength].TrimEnd('-') : name;
         ActivityProfile profile = new(
             ActivityKind.Dialogue,
             $"{words.GroupInterview} {request.Context.Site.NameOf(service)}",

@@ -18,33 +18,33 @@ internal static class LocationField
         Elsewhere = "annet",
         OtherHouse = "senter";
 
-    public static Field ToField(DeskContext at, Location? stored)
+    public static Field ToField(DeskContext at, Location? storedLocation)
     {
         var words = at.Words;
-        List<(string Value, string Label)> options = stored is null ? [("", words.NotChosenYet)] : [];
+        List<(string Value, string Label)> options = storedLocation is null ? [("", words.NotChosenYet)] : [];
         options.AddRange(at.IsCentre ? [($"{House}{at.Organisation}", words.InOurHouse)] : []);
         options.Add((Elsewhere, words.AtAnotherPlace));
 
         // A centre that is stored as the venue stays in the list after it has closed down, or saving would choose
         // another.
-        var others = at.Site.Centres.Select(it => it.Id).Union(stored?.Centre is { } centre ? [centre] : []);
+        var others = at.Site.Centres.Select(it => it.Id).Union(storedLocation?.Centre is { } centre ? [centre] : []);
         options.AddRange(
             others
                 .Where(it => it != at.Organisation)
                 .Select(it => ($"{House}{it}", words.AtCentreLabel(at.Site.NameOf(it))))
         );
-        return Field.Select(words.WhereIsIt, Name, options, ToFormValue(stored));
+        return Field.Select(words.WhereIsIt, Name, options, ToFormValue(storedLocation));
     }
 
     /// <summary>The same as radio buttons, with a picker for the premises of other centres.</summary>
     public static Field ToActivityField(DeskRequest request, ActivityView? activity)
     {
         var at = request.Context;
-        var stored = activity?.Profile.Location;
+        var storedLocation = activity?.Profile.Location;
         OrganisationId?[] houses =
         [
             at.IsCentre ? at.Organisation : null,
-            stored?.Centre,
+            storedLocation?.Centre,
             ParseVenueCentre(request.ReadText(Name)),
         ];
         var inView = houses.OfType<OrganisationId>().Distinct().Where(at.Site.OrganisationNames.ContainsKey).ToArray();
@@ -56,7 +56,7 @@ internal static class LocationField
         }
 
         options.AddRange([(Elsewhere, at.Words.AtAnotherPlace), (Online, at.Words.OnlyOnline)]);
-        var chosen = activity?.Format == ActivityFormat.Digital ? Online : ToFormValue(stored);
+        var chosen = activity?.Format == ActivityFormat.Digital ? Online : ToFormValue(storedLocation);
         return Field.Group(
             "",
             Field.Radios(at.Words.WhereIsIt, Name, options, chosen),

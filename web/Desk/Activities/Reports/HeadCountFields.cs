@@ -10,13 +10,13 @@ internal static class HeadCountFields
 {
     private const string Physical = "kom";
     private const string Digital = "kom-nett";
-    private const int MostPeople = 1_000_000;
+    private const int MaxPeople = 1_000_000;
 
     public static Field ToField(ActivityView activity, AttendanceMode mode, DeskWords words)
     {
         var label = activity.Pools.Length == 1 ? words.HowManyCame : words.HeadCountLabel(mode);
         var name = mode == AttendanceMode.Physical ? Physical : Digital;
-        return Field.Number(label, name, activity.Counted?.Of(mode), min: 0, MostPeople);
+        return Field.Number(label, name, activity.Counted?.Of(mode), min: 0, MaxPeople);
     }
 
     public static bool AreCountsValid(DeskRequest request) =>
@@ -28,5 +28,5 @@ internal static class HeadCountFields
         Read(request) != (activity.Counted ?? new HeadCount(Physical: null, Digital: null));
 
     private static bool IsCountValidOrEmpty(DeskRequest request, string input) =>
-        request.ReadLine(input).Length == 0 || request.ReadNumber(input) <= MostPeople;
+        request.ReadLine(input).Length == 0 || request.ReadNumber(input) <= MaxPeople;
 }

@@ -28,7 +28,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
             return null;
         }
 
-        var texts = grains.Proceedings(id);
+        var proceedings = grains.Proceedings(id);
         return new(
             current.Title,
             request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.FormatPartIdForUrl(part)),
@@ -40,7 +40,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
             ListVersionsBefore = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, current.Version);
-                var versions = await texts.Versions(
+                var versions = await proceedings.Versions(
                     request.By,
                     part,
                     Math.Max(0, last - limit),
@@ -57,7 +57,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
                     ));
             },
             ReadVersion = async number =>
-                (await texts.Get(request.By, part, (int)number, cancellation)).Value is not { } earlier
+                (await proceedings.Get(request.By, part, (int)number, cancellation)).Value is not { } earlier
                     ? null
                     : new(
                         [
@@ -66,7 +66,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
                         ],
                         async (command, expected) =>
                         {
-                            var written = await texts.Write(
+                            var written = await proceedings.Write(
                                 command,
                                 part,
                                 (int)expected,

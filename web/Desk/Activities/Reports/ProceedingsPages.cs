@@ -130,14 +130,14 @@ internal sealed class ProceedingsPages(
 
     private async Task<Outcome<DeskResponse>> SaveReportOrText(
         SubmittedEdit edit,
-        ProceedingsFormModel found,
+        ProceedingsFormModel model,
         CancellationToken cancellation
     )
     {
         var request = edit.MergedRequest;
-        var isMinutes = found.EditedPartId == PartId.Minutes;
-        var hasCount = isMinutes && found.Activity.Allows(ActivityAction.Report);
-        var changesCount = hasCount && HeadCountFields.IsChanged(request, found.Activity);
+        var isMinutes = model.EditedPartId == PartId.Minutes;
+        var hasCount = isMinutes && model.Activity.Allows(ActivityAction.Report);
+        var changesCount = hasCount && HeadCountFields.IsChanged(request, model.Activity);
 
         // Making an update saves only the text, and a typed head count would be lost.
         if (changesCount && request.PressedButton == ActivityButtons.DraftUpdate)
@@ -146,25 +146,25 @@ internal sealed class ProceedingsPages(
         }
 
         return changesCount || (isMinutes && ReportForm.EndsActivity(request))
-            ? await reports.Save(edit, found, cancellation)
-            : await SaveAndOptionallyDraftNews(edit, found, cancellation);
+            ? await reports.Save(edit, model, cancellation)
+            : await SaveAndOptionallyDraftNews(edit, model, cancellation);
     }
 
     /// <summary>Saves the text, and begins a news item with it if the form asks for that.</summary>
     private async Task<Outcome<DeskResponse>> SaveAndOptionallyDraftNews(
         SubmittedEdit edit,
-        ProceedingsFormModel found,
+        ProceedingsFormModel model,
         CancellationToken cancellation
     )
     {
         var request = edit.MergedRequest;
-        var activity = found.Activity.Id;
-        var text = found.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
+        var activity = model.Activity.Id;
+        var text = model.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
         if (request.PressedButton != ActivityButtons.DraftUpdate)
         {
             var saved = await grains
                 .Proceedings(activity)
-                .Write(request.CreateCommand(), found.EditedPartId, (int)edit.ExpectedVersion, text, cancellation);
+                .Write(request.CreateCommand(), model.EditedPartId, (int)edit.ExpectedVersion, text, cancellation);
             return saved.Select(_ => DeskResponse.Redirect(request.Path, ActivityMessages.ProceedingsSaved));
         }
 
@@ -173,7 +173,7 @@ internal sealed class ProceedingsPages(
             .DraftFromMinutes(
                 request.CreateCommand(),
                 request.Organisation,
-                new PartSource(activity, found.EditedPartId, (int)edit.ExpectedVersion),
+                new PartSource(activity, model.EditedPartId, (int)edit.ExpectedVersion),
                 text,
                 cancellation
             );

@@ -11,7 +11,7 @@ namespace NetworkBackend.Web.Desk.Activities.Schedules;
 /// <summary>The dates of a new activity that takes place several times, always at the hours of the first.</summary>
 internal static class CourseDates
 {
-    public const int MostWeeks = 52;
+    public const int MaxWeeks = 52;
 
     /// <summary>The answer that leaves out holidays, and adds as many weeks at the end.</summary>
     public const string SkipHolidays = "hopp-over";
@@ -49,7 +49,7 @@ internal static class CourseDates
             .ToArray();
         var sessions =
             from offset in offsets.Index()
-            let whole = new ProgrammeSession(
+            let wholeSession = new ProgrammeSession(
                 new Moment(null, starts),
                 new Moment(null, ends),
                 request.Context.Words.SessionLabel(offset.Index + 1),
@@ -57,7 +57,7 @@ internal static class CourseDates
                 Room: null,
                 Speakers: []
             )
-            from session in fillsDay ? once.Programme : once.Programme.Insert(0, whole)
+            from session in fillsDay ? once.Programme : once.Programme.Insert(0, wholeSession)
             select session with
             {
                 Starts = new(null, session.Starts.Local + offset.Item),
@@ -75,7 +75,7 @@ internal static class CourseDates
         }
 
         var skipsHolidays = request.ReadText(ActivityWriter.IsMeant) == SkipHolidays;
-        var weeks = Enumerable.Range(1, 2 * MostWeeks).Select(it => typed[^1].AddDays(7 * it));
+        var weeks = Enumerable.Range(1, 2 * MaxWeeks).Select(it => typed[^1].AddDays(7 * it));
         return weeks
             .Where(it => !skipsHolidays || !IsHolidayOrEve(it))
             .Take(ReadRepeatCount(request)!.Value - typed.Length);
@@ -113,7 +113,7 @@ internal static class CourseDates
     {
         if (
             request.ReadLocalDateTime("fra")?.Local is not { Year: < 9990 } starts
-            || ReadRepeatCount(request) is not (>= 1 and <= MostWeeks)
+            || ReadRepeatCount(request) is not (>= 1 and <= MaxWeeks)
         )
         {
             return null;

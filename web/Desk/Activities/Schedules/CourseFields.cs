@@ -86,27 +86,27 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     public static bool HasOutdatedInput(DeskRequest request, ActivityView activity)
     {
         var bases = (request.FieldsBeforeMerge ?? request.SubmittedFields)[FormMerge.Base].ToString().Split(' ');
-        var stored = activity
+        var storedFields = activity
             .CourseDays.Select(it => DayFields.Of(it).ToField("", it, request.Context.Words))
             .ToArray();
-        var sent = request
+        var sentFields = request
             .SubmittedFields.Keys.Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
             .Select(it => new DayFields(it[DayFields.Prefix.Length..]).ToField("", day: null, request.Context.Words))
-            .ExceptBy(stored.Select(it => it.Name), it => it.Name)
+            .ExceptBy(storedFields.Select(it => it.Name), it => it.Name)
             .ToList();
-        if (stored.Length > 0)
+        if (storedFields.Length > 0)
         {
-            sent.Add(Field.Group("", Field.DateTime("", "fra"), Field.DateTime("", "til")));
+            sentFields.Add(Field.Group("", Field.DateTime("", "fra"), Field.DateTime("", "til")));
         }
 
         var movesOneDay = HoursForm.ParseDate(request.ReadLine("dag")) is not null;
-        return movesOneDay || sent.Select(it => it.WithSubmittedValues(request.SubmittedFields)).Any(IsUnsaved);
+        return movesOneDay || sentFields.Select(it => it.WithSubmittedValues(request.SubmittedFields)).Any(IsUnsaved);
 
         // A form that is sent twice finds its own change stored.
-        bool IsUnsaved(Field typed) =>
-            bases.Any(it => it.StartsWith($"{typed.Name}:", StringComparison.Ordinal))
-            && !bases.Contains($"{typed.Name}:{typed.ValueDigest}")
-            && stored.All(it => it.ValueDigest != typed.ValueDigest);
+        bool IsUnsaved(Field typedField) =>
+            bases.Any(it => it.StartsWith($"{typedField.Name}:", StringComparison.Ordinal))
+            && !bases.Contains($"{typedField.Name}:{typedField.ValueDigest}")
+            && storedFields.All(it => it.ValueDigest != typedField.ValueDigest);
     }
 
     /// <summary>
@@ -128,24 +128,24 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
         {
             var inputs = DayFields.Of(day);
             var before = TypedDay.Of(day);
-            var typed = inputs.ReadTypedDay(request, before);
-            var after = typed;
-            if (typed is not null && request.HasField(LaterDaysFollow))
+            var typedDay = inputs.ReadTypedDay(request, before);
+            var after = typedDay;
+            if (typedDay is not null && request.HasField(LaterDaysFollow))
             {
                 var followed = example is var (from, to) ? before.WithSameShiftAndHours(from, to) : before;
-                var date = typed.Date == before.Date ? followed.Date : typed.Date;
+                var date = typedDay.Date == before.Date ? followed.Date : typedDay.Date;
                 after = (followed with { Date = before.Date }).WithSameShiftAndHours(
                     before,
-                    typed with
+                    typedDay with
                     {
                         Date = date,
                     }
                 );
-                example = typed == before ? example : (before, after);
+                example = typedDay == before ? example : (before, after);
             }
 
             var isConfirmed = NeedsStartRetyped(day) && inputs.HasStart(request);
-            rows.Add(new(day, after, after != before || isConfirmed, HasTypedDate: typed?.Date != before.Date));
+            rows.Add(new(day, after, after != before || isConfirmed, HasTypedDate: typedDay?.Date != before.Date));
         }
 
         return rows;

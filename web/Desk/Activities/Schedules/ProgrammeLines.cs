@@ -72,22 +72,22 @@ internal static class ProgrammeLines
     /// <summary>Pairs lines with stored sessions that have their title or overlap them, the most alike first.</summary>
     public static ImmutableArray<ProgrammeSession> MatchStoredSessions(
         ImmutableArray<ProgrammeParser.Session> lines,
-        ImmutableArray<ProgrammeSession> stored
+        ImmutableArray<ProgrammeSession> storedSessions
     )
     {
-        var hasDetails = stored.Any(it => it is not { Track: null, Room: null, Speakers.IsEmpty: true });
+        var hasDetails = storedSessions.Any(it => it is not { Track: null, Room: null, Speakers.IsEmpty: true });
         var pairs =
-            from session in (hasDetails ? stored : []).Index()
-            let was = new ProgrammeParser.Session(
+            from session in (hasDetails ? storedSessions : []).Index()
+            let previousSession = new ProgrammeParser.Session(
                 session.Item.Starts.Local!.Value,
                 session.Item.Ends.Local!.Value,
                 session.Item.Title
             )
             from line in lines.Index()
-            let rank = SessionMatchDistance(line.Item, was)
+            let rank = SessionMatchDistance(line.Item, previousSession)
             where rank is not null
-            orderby rank, CommonPrefixAndSuffixLength(line.Item.Title, was.Title) descending, (
-                line.Item.Starts - was.Starts
+            orderby rank, CommonPrefixAndSuffixLength(line.Item.Title, previousSession.Title) descending, (
+                line.Item.Starts - previousSession.Starts
             ).Duration()
             select (Line: line.Index, Session: session.Index);
         Dictionary<int, ProgrammeSession> inherited = [];
@@ -96,7 +96,7 @@ internal static class ProgrammeLines
         {
             if (!inherited.ContainsKey(line) && taken.Add(session))
             {
-                inherited[line] = stored[session];
+                inherited[line] = storedSessions[session];
             }
         }
 
@@ -104,14 +104,15 @@ internal static class ProgrammeLines
     }
 
     /// <summary>The lower, the surer it is that a line means this session; null if it does not.</summary>
-    private static int? SessionMatchDistance(ProgrammeParser.Session line, ProgrammeParser.Session was) =>
-        (line.Title == was.Title) switch
+    private static int? SessionMatchDistance(ProgrammeParser.Session line, ProgrammeParser.Session previousSession) =>
+        (line.Title == previousSession.Title) switch
         {
-            true when line == was => 0,
-            true when line.Starts.Date == was.Starts.Date => 1,
-            _ when line.Starts == was.Starts && line.Ends == was.Ends => 2,
+            true when line == previousSession => 0,
+            true when line.Starts.Date == previousSession.Starts.Date => 1,
+            _ when line.Starts == previousSession.Starts && line.Ends == previousSession.Ends => 2,
             true => 3,
-            _ when line.Starts == was.Starts || (line.Starts < was.Ends && was.Starts < line.Ends) => 4,
+            _ when line.Starts == previousSession.Starts
+                    || (line.Starts < previousSession.Ends && previousSession.Starts < line.Ends) => 4,
             _ => null,
         };
 
@@ -120,14 +121,14 @@ internal static class ProgrammeLines
         one.AsSpan().CommonPrefixLength(other)
         + one.Reverse().Zip(other.Reverse()).TakeWhile(it => it.First == it.Second).Count();
 
-    private static ProgrammeSession ToSession(ProgrammeParser.Session line, ProgrammeSession? was) =>
+    private static ProgrammeSession ToSession(ProgrammeParser.Session line, ProgrammeSession? previousSession) =>
         new(
             new Moment(null, line.Starts),
             new Moment(null, line.Ends),
             line.Title,
-            was?.Track,
-            was?.Room,
-            was?.Speakers ?? []
+            previousSession?.Track,
+            previousSession?.Room,
+            previousSession?.Speakers ?? []
         );
 
     private static ProgrammeSession ShiftSession(ShownSession session, TimeSpan later) =>

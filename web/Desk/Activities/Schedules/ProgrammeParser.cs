@@ -14,7 +14,7 @@ namespace NetworkBackend.Web.Desk.Activities.Schedules;
 /// </remarks>
 internal static partial class ProgrammeParser
 {
-    private const int LongestTitle = 300;
+    private const int MaxTitleLength = 300;
 
     /// <summary>How the weekdays begin in all three languages, from Sunday on.</summary>
     private static readonly string[][] weekdays =
@@ -86,7 +86,7 @@ internal static partial class ProgrammeParser
                 return ([], line);
             }
 
-            if (sessions[^1].Title.Length > LongestTitle)
+            if (sessions[^1].Title.Length > MaxTitleLength)
             {
                 return ([], line);
             }
@@ -105,15 +105,15 @@ internal static partial class ProgrammeParser
 
     private static (DateTime Starts, DateTime? Ends, string Title)? ReadSession(string line, DateTime day)
     {
-        var found = TimesAndTitlePattern().Match(line);
-        var to = ParseTime(found, "to");
-        if (ParseTime(found, "from") is not { } from || (found.Groups["to"].Success && to is null))
+        var match = TimesAndTitlePattern().Match(line);
+        var to = ParseTime(match, "to");
+        if (ParseTime(match, "from") is not { } from || (match.Groups["to"].Success && to is null))
         {
             return null;
         }
 
         // A later hour is the end in "11.30 - 12 lunsj", but can be a count in "11.30 - 12 tips".
-        var bareHour = BareHourPattern().Match(line, found.Groups["title"].Index);
+        var bareHour = BareHourPattern().Match(line, match.Groups["title"].Index);
         if (to is null && ParseTime(bareHour, "to") is { } hour && hour > from)
         {
             var title = JoinCells(bareHour.Groups["title"].Value);
@@ -121,7 +121,7 @@ internal static partial class ProgrammeParser
         }
 
         var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
-        return (day + from, day + to + overnight, JoinCells(found.Groups["title"].Value));
+        return (day + from, day + to + overnight, JoinCells(match.Groups["title"].Value));
     }
 
     private static string AppendToTitle(string title, string line)
@@ -220,9 +220,9 @@ internal static partial class ProgrammeParser
         return current.AddDays(((weekday - (int)current.DayOfWeek) + 7) % 7);
     }
 
-    private static TimeSpan? ParseTime(Match found, string groupName)
+    private static TimeSpan? ParseTime(Match match, string groupName)
     {
-        if (found.Groups[groupName] is not { Success: true, Value: var typed })
+        if (match.Groups[groupName] is not { Success: true, Value: var typed })
         {
             return null;
         }

@@ -18,7 +18,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     public const string Cancelled = "avlyst-dag",
         AllDays = "alle";
 
-    private const int LongestProgramme = 40_000;
+    private const int MaxProgrammeLength = 40_000;
 
     /// <summary>The list of days that a stored course has instead of a start and an end.</summary>
     public CourseFields? CourseDayFields { get; } =
@@ -97,7 +97,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
 
     private bool IsScheduleLostInRestore => activity is { Doubts.IsScheduleLost: true };
 
-    private string TypedProgrammeText => request.ReadText("program", LongestProgramme).Trim();
+    private string TypedProgrammeText => request.ReadText("program", MaxProgrammeLength).Trim();
 
     private string StoredProgrammeText =>
         activity is null ? "" : ProgrammeLines.Format(activity, request.Context.Words).Trim();

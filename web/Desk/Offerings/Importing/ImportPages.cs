@@ -18,7 +18,7 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 /// </summary>
 internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(6, links => links.ImportOfferings, at => at.Words.FromAList)
         {
             HelpTopics = words => words.HelpWithLists,
@@ -102,17 +102,17 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         ListFile? file = null;
         if (request.SubmittedFields.Files["fil"] is { Length: > 0 } chosen)
         {
-            (file, var wrong) =
-                chosen.Length > ListFiles.Largest
+            (file, var fileError) =
+                chosen.Length > ListFiles.MaxBytes
                     ? (null, ListFileError.TooLarge)
                     : ListFiles.Read((await request.ReadFile("fil", cancellation))!);
-            if (wrong is { } error)
+            if (fileError is { } error)
             {
                 return (ImportedList.None, words.DescribeFileError(error));
             }
         }
 
-        var text = (file?.TableText ?? request.ReadText("liste", ListFiles.Largest))
+        var text = (file?.TableText ?? request.ReadText("liste", ListFiles.MaxBytes))
             .ReplaceLineEndings("\n")
             .Replace("\0", "", StringComparison.Ordinal)
             .Trim('\uFEFF');
@@ -193,7 +193,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     {
         string Of(string field, string value) =>
             request.HasField(ImportedList.InputName(field, number))
-                ? request.ReadLine(ImportedList.InputName(field, number), ListFiles.Largest)
+                ? request.ReadLine(ImportedList.InputName(field, number), ListFiles.MaxBytes)
                 : value;
         return new(
             Of("navn", listed.Title),

@@ -12,7 +12,7 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 internal static class ImportWords
 {
     /// <summary>In megabytes.</summary>
-    private const int Unpacked = OfficePackage.LargestUnpacked / 1_000_000;
+    private const int Unpacked = OfficePackage.MaxUnpackedBytes / 1_000_000;
 
     extension(DeskWords words)
     {
@@ -135,21 +135,21 @@ internal static class ImportWords
                 $"Fila har meir enn {Unpacked} MB innhald når ho er pakka ut, kanskje mange tomme rader. Kopier tabellen, og lim han inn her.",
                 $"The file is over {Unpacked} MB when uncompressed, possibly because of empty rows. Copy the table and paste it here instead."],
             ListFileError.TooManyTables => words[
-                $"Filen har mer enn {ListFiles.MostTables} ark eller tabeller. Kopier den tabellen dere vil ha, og lim den inn her.",
-                $"Fila har meir enn {ListFiles.MostTables} ark eller tabellar. Kopier den tabellen de vil ha, og lim han inn her.",
-                $"The file has more than {ListFiles.MostTables} sheets or tables. Copy the one you want and paste it here."],
+                $"Filen har mer enn {ListFiles.MaxTables} ark eller tabeller. Kopier den tabellen dere vil ha, og lim den inn her.",
+                $"Fila har meir enn {ListFiles.MaxTables} ark eller tabellar. Kopier den tabellen de vil ha, og lim han inn her.",
+                $"The file has more than {ListFiles.MaxTables} sheets or tables. Copy the one you want and paste it here."],
             ListFileError.TooManyRows => words[
-                $"Listen har mer enn {ListedTable.MostRows} rader. Del den i flere.",
-                $"Lista har meir enn {ListedTable.MostRows} rader. Del ho i fleire.",
-                $"The list has more than {ListedTable.MostRows} rows. Split it into shorter lists."],
+                $"Listen har mer enn {ListedTable.MaxRows} rader. Del den i flere.",
+                $"Lista har meir enn {ListedTable.MaxRows} rader. Del ho i fleire.",
+                $"The list has more than {ListedTable.MaxRows} rows. Split it into shorter lists."],
             ListFileError.TooManyColumns => words[
-                $"Listen har tekst til høyre for kolonne nummer {VisibleTable.MostColumns}. Ta den bort, eller lim inn bare tabellen her.",
-                $"Lista har tekst til høgre for kolonne nummer {VisibleTable.MostColumns}. Ta han bort, eller lim inn berre tabellen her.",
-                $"The list has text beyond column {VisibleTable.MostColumns}. Remove it, or paste just the table here."],
+                $"Listen har tekst til høyre for kolonne nummer {VisibleTable.MaxColumns}. Ta den bort, eller lim inn bare tabellen her.",
+                $"Lista har tekst til høgre for kolonne nummer {VisibleTable.MaxColumns}. Ta han bort, eller lim inn berre tabellen her.",
+                $"The list has text beyond column {VisibleTable.MaxColumns}. Remove it, or paste just the table here."],
             ListFileError.TooMuchText => words[
-                $"Listen har mer enn {VisibleTable.MostCharacters / 1000} 000 tegn. Del den i flere.",
-                $"Lista har meir enn {VisibleTable.MostCharacters / 1000} 000 teikn. Del ho i fleire.",
-                $"The list has more than {VisibleTable.MostCharacters / 1000},000 characters. Split it into shorter lists."],
+                $"Listen har mer enn {VisibleTable.MaxCharacters / 1000} 000 tegn. Del den i flere.",
+                $"Lista har meir enn {VisibleTable.MaxCharacters / 1000} 000 teikn. Del ho i fleire.",
+                $"The list has more than {VisibleTable.MaxCharacters / 1000},000 characters. Split it into shorter lists."],
             ListFileError.OldOrLocked => words[
                 "Filen har et passord eller et gammelt format. Lagre den som .xlsx eller .docx uten passord, og prøv igjen.",
                 "Fila har eit passord eller eit gammalt format. Lagre ho som .xlsx eller .docx utan passord, og prøv igjen.",
@@ -167,20 +167,20 @@ internal static class ImportWords
         /// <summary>
         /// Says the first and the last day, e.g. "Fra tirsdag 5. januar 2027"; null if there is neither.
         /// </summary>
-        public string? DescribeFirstAndLastDay(WeeklyTimes times, SiteWords site)
+        public string? DescribeFirstAndLastDay(WeeklyTimes times, SiteWords siteWords)
         {
             string Day(DateOnly day) =>
-                string.Create(CultureInfo.InvariantCulture, $"{site.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateWithoutYear(day.ToDateTime(default), words)} {day.Year}");
+                string.Create(CultureInfo.InvariantCulture, $"{siteWords.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateWithoutYear(day.ToDateTime(default), words)} {day.Year}");
             var first = times.From is { } from ? $"{words["fra", "frå", "from"]} {Day(from)}" : "";
             var last = times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {Day(until)}" : "";
             return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capitalise(period) : null;
         }
 
         /// <summary>Says all times, e.g. "Annenhver tirsdag 18–20".</summary>
-        public string DescribeWeeklyTimes(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
+        public string DescribeWeeklyTimes(WeeklyTimes times, SiteWords siteWords) => times.Times.IsEmpty ? words.OnRequest
             : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(time =>
             {
-                var named = words.JoinWithAnd([.. time.Days.Select(site.NameOfWeekday)]);
+                var named = words.JoinWithAnd([.. time.Days.Select(siteWords.NameOfWeekday)]);
                 var often = time.OfMonth switch
                 {
                     null => $"{(time.Every == 1 ? words["hver", "kvar", "every"] : words["annenhver", "annakvar", "every other"])} {named}",

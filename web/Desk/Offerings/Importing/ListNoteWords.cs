@@ -9,15 +9,15 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 /// <summary>Says what was assumed about a list, and what of it was left out.</summary>
 internal static class ListNoteWords
 {
-    private const int MostNamed = 12;
-    private const int LongestQuote = 200;
+    private const int MaxNamed = 12;
+    private const int MaxQuoteLength = 200;
     private const int Letters = 26;
 
     extension(DeskWords words)
     {
         public IEnumerable<string> DescribeAssumptionsAndOmissions(ListedTable table, ListFile? file)
         {
-            var unseen = file?.HiddenParts ?? HiddenTableParts.None;
+            var hidden = file?.HiddenParts ?? HiddenTableParts.None;
             (string Start, IEnumerable<string> Named, string End)[] notes =
             [
                 (words[
@@ -31,16 +31,16 @@ internal static class ListNoteWords
                 (words[
                     "Skjulte rader blir ikke tatt med:",
                     "Skjulte rader blir ikkje tekne med:",
-                    "Hidden rows skipped:"], unseen.HiddenRowNumbers.Select(FormatRowNumber), ""),
+                    "Hidden rows skipped:"], hidden.HiddenRowNumbers.Select(FormatRowNumber), ""),
                 (words[
                     "Skjulte kolonner blir ikke tatt med:",
                     "Skjulte kolonnar blir ikkje tekne med:",
-                    "Hidden columns skipped:"], unseen.HiddenColumnIndexes.Select(ColumnLetters), ""),
+                    "Hidden columns skipped:"], hidden.HiddenColumnIndexes.Select(ColumnLetters), ""),
                 (words[
                     "Skjult tekst blir ikke tatt med. Den står i rad",
                     "Skjult tekst blir ikkje teken med. Han står i rad",
                     "Hidden text skipped in row"],
-                    unseen.RowsWithHiddenText.Select(FormatRowNumber), ""),
+                    hidden.RowsWithHiddenText.Select(FormatRowNumber), ""),
                 (words[
                     "Overstrøket tekst blir ikke tatt med. Den står i rad",
                     "Overstroken tekst blir ikkje teken med. Han står i rad",
@@ -57,7 +57,7 @@ internal static class ListNoteWords
                     table.TextsOutsideList.Union(file?.SurroundingParagraphs ?? []).Select(words.ShortenAndQuote), ""),
             ];
             var sentences = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.JoinFirstFew([.. it.Named])}.{it.End}");
-            return !unseen.HasStrikethroughRules ? sentences : sentences.Prepend(words[
+            return !hidden.HasStrikethroughRules ? sentences : sentences.Prepend(words[
                 "Arket har en regel som stryker over tekst (betinget formatering). Vi ser ikke hvor. Kryss av for «Ikke ta med» ved det som er overstrøket.",
                 "Arket har ein regel som stryk over tekst (vilkårsformatering). Vi ser ikkje kvar. Kryss av for «Ikkje ta med» ved det som er overstroke.",
                 "The sheet uses conditional formatting to strike through text, which we cannot detect. Tick "
@@ -112,11 +112,11 @@ internal static class ListNoteWords
 
         private string ShortenAndQuote(string text) => words.InQuotationMarks(Shorten(text));
 
-        private string JoinFirstFew(string[] all) => string.Join(", ", all.Take(MostNamed))
-            + (all.Length > MostNamed ? words[
-                $" og {all.Length - MostNamed} til",
-                $" og {all.Length - MostNamed} til",
-                $" and {all.Length - MostNamed} more"] : "");
+        private string JoinFirstFew(string[] all) => string.Join(", ", all.Take(MaxNamed))
+            + (all.Length > MaxNamed ? words[
+                $" og {all.Length - MaxNamed} til",
+                $" og {all.Length - MaxNamed} til",
+                $" and {all.Length - MaxNamed} more"] : "");
     }
 
     private static string FormatRowNumber(int row) => row.ToString(CultureInfo.InvariantCulture);
@@ -124,5 +124,5 @@ internal static class ListNoteWords
     /// <summary>The letters by which spreadsheets call a column.</summary>
     private static string ColumnLetters(int index) => $"{(index < Letters ? "" : ColumnLetters((index / Letters) - 1))}{(char)('A' + (index % Letters))}";
 
-    private static string Shorten(string text) => text.Length > LongestQuote ? $"{text[..LongestQuote]}…" : text;
+    private static string Shorten(string text) => text.Length > MaxQuoteLength ? $"{text[..MaxQuoteLength]}…" : text;
 }

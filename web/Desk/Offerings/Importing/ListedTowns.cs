@@ -28,14 +28,14 @@ internal static class ListedTowns
         {
             // The register also guesses: "Kafeen" is no town.
             foreach (
-                var (text, found) in some.Zip(await Task.WhenAll(some.Select(Ask)))
+                var (text, doors) in some.Zip(await Task.WhenAll(some.Select(Ask)))
                     .Where(it => it.Second is { IsGuess: false })
             )
             {
-                KnownTown town = new([found!.Name, .. found.Others], Distance(found));
-                var distances = (await Task.WhenAll(found.Others.Select(Ask))).Prepend(found).Select(Distance);
+                KnownTown town = new([doors!.Name, .. doors.Others], Distance(doors));
+                var distances = (await Task.WhenAll(doors.Others.Select(Ask))).Prepend(doors).Select(Distance);
                 towns[text] =
-                    found.Others.IsEmpty || town.KilometresToCentre is null
+                    doors.Others.IsEmpty || town.KilometresToCentre is null
                         ? town
                         : town with
                         {

@@ -12,21 +12,22 @@ internal static class ConsultationForm
 {
     public static Form<ConsultationProfile> Build(
         DeskContext at,
-        ConsultationView? stored,
+        ConsultationView? storedConsultation,
         JointTextKind kind,
         NetworkChoice networks
     )
     {
         var words = at.Words;
-        var profile = stored?.Profile ?? new("", "", Reference: null, Documents: [], Questions: []) { Kind = kind };
+        var profile = storedConsultation?.Profile
+            ?? new("", "", Reference: null, Documents: [], Questions: []) { Kind = kind };
         var isOral = kind == JointTextKind.OralHearing;
 
         // An oral hearing without a deadline of its own has its time as the deadline.
-        var deadline = stored?.Deadline == profile.HeldAt ? null : stored?.Deadline;
+        var deadline = storedConsultation?.Deadline == profile.HeldAt ? null : storedConsultation?.Deadline;
         var form = new Form<ConsultationProfile>(profile)
         {
-            StoredVersion = stored?.Revision ?? 0,
-            EventStreamKey = ("consultation", $"{stored?.Id}"),
+            StoredVersion = storedConsultation?.Revision ?? 0,
+            EventStreamKey = ("consultation", $"{storedConsultation?.Id}"),
         };
         var time = Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with
         {
@@ -38,7 +39,7 @@ internal static class ConsultationForm
             isRequired: !isOral,
             words
         );
-        if (stored?.Response == ResponseState.Submitted)
+        if (storedConsultation?.Response == ResponseState.Submitted)
         {
             // The rest is in the submitted file.
             return WithNetwork(isOral ? form.Add(time).AddFields(due) : form);
@@ -65,27 +66,27 @@ internal static class ConsultationForm
                         "adresse",
                         profile.Documents.FirstOrDefault()?.Url
                     ),
-                    (it, typed) => it with { Documents = [.. ReadDocuments(typed), .. it.Documents.Skip(1)] }
+                    (it, request) => it with { Documents = [.. ReadDocuments(request), .. it.Documents.Skip(1)] }
                 )
                 .AddText(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
         }
 
         return WithNetwork(form)
             .BeginFold(at.Site.Words.Topics)
-            .Add(NetworkAndTopicFields.TopicsField(at, profile), (it, typed) =>
+            .Add(NetworkAndTopicFields.TopicsField(at, profile), (it, request) =>
                 it with
                 {
-                    Topics = NetworkAndTopicFields.ReadTopics(typed),
+                    Topics = NetworkAndTopicFields.ReadTopics(request),
                 }
             );
 
         Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) =>
             others
                 .BeginFold(Form.Unplaced)
-                .Add(NetworkAndTopicFields.NetworkField(at, networks, profile), (consultationProfile, typed) =>
+                .Add(NetworkAndTopicFields.NetworkField(at, networks, profile), (consultationProfile, request) =>
                     consultationProfile with
                     {
-                        Network = NetworkAndTopicFields.ReadNetwork(typed),
+                        Network = NetworkAndTopicFields.ReadNetwork(request),
                     }
                 );
     }

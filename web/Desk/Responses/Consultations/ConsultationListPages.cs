@@ -59,7 +59,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
 {
     private const int SearchedAtOnce = 8;
 
-    public static DeskMenuEntry Menu { get; } =
+    public static DeskMenuEntry MenuEntry { get; } =
         new(5, links => links.Responses, at => at.Words.JointTexts)
         {
             HelpTopics = words => [.. words.HelpWithResponses, .. JointTextHelp.HelpTopics(words)],
@@ -90,24 +90,24 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var own = await LoadConsultations(request, null, request.Organisation, cancellation);
+        var ownConsultations = await LoadConsultations(request, null, request.Organisation, cancellation);
         if (SearchForm.ReadSearchWords(request) is { Length: > 0 } words)
         {
-            return await SearchOwnConsultations(request, own, words, cancellation);
+            return await SearchOwnConsultations(request, ownConsultations, words, cancellation);
         }
 
         var open = await LoadConsultations(request, ConsultationState.Open, null, cancellation);
-        var found = await LoadConsultations(request, ConsultationState.Discovered, null, cancellation);
+        var consultations = await LoadConsultations(request, ConsultationState.Discovered, null, cancellation);
 
         // Lists have no forecast of the sign-off; only the consultation's grain does.
         var active = await Task.WhenAll(
-            own.Select(async consultation =>
+            ownConsultations.Select(async consultation =>
                 consultation.State == ConsultationState.Closed
                     ? consultation
                     : (await grains.Consultation(consultation.Id).Get(request.By, cancellation)).Value ?? consultation
             )
         );
-        ConsultationListModel all = new(
+        ConsultationListModel model = new(
             [
                 .. active
                     .Where(consultation => consultation.State != ConsultationState.Closed)
@@ -115,15 +115,15 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
                 .. active.Where(consultation => consultation.State == ConsultationState.Closed),
             ],
             [
-                .. open.Concat(found)
-                    .Where(consultation => own.All(other => other.Id != consultation.Id))
+                .. open.Concat(consultations)
+                    .Where(consultation => ownConsultations.All(other => other.Id != consultation.Id))
                     .OrderBy(consultation => consultation.Deadline),
             ]
         );
-        var leads = await LoadLeads(request.By, all.OtherOpenConsultations, cancellation);
+        var leads = await LoadLeads(request.By, model.OtherOpenConsultations, cancellation);
         return await renderer.RenderDeskPage<ConsultationsPage>(
             request.Context,
-            all with
+            model with
             {
                 NetworkQueryString = NetworkChoice.NetworkQueryString(request),
                 Leads = leads,
@@ -149,27 +149,27 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     /// <summary>No index has the texts, so their grains are asked. A centre takes part in some tens a year.</summary>
     private async Task<DeskResponse> SearchOwnConsultations(
         DeskRequest request,
-        ImmutableArray<ConsultationView> own,
+        ImmutableArray<ConsultationView> ownConsultations,
         string words,
         CancellationToken cancellation
     )
     {
-        List<ConsultationView> found = [];
-        foreach (var some in own.Chunk(SearchedAtOnce))
+        List<ConsultationView> consultations = [];
+        foreach (var some in ownConsultations.Chunk(SearchedAtOnce))
         {
             var matches = await Task.WhenAll(
                 some.Select(it => grains.Consultation(it.Id).Mentions(request.By, words, cancellation))
             );
-            found.AddRange(some.Where((_, index) => matches[index]));
+            consultations.AddRange(some.Where((_, index) => matches[index]));
         }
 
         Dictionary<ConsultationId, ImmutableArray<TextPart>> parts = [];
-        foreach (var text in found)
+        foreach (var jointText in consultations)
         {
-            parts[text.Id] = await grains.Consultation(text.Id).Parts(request.By, words, cancellation);
+            parts[jointText.Id] = await grains.Consultation(jointText.Id).Parts(request.By, words, cancellation);
         }
 
-        ConsultationListModel list = new([.. found], OtherOpenConsultations: [])
+        ConsultationListModel list = new([.. consultations], OtherOpenConsultations: [])
         {
             SearchText = words,
             PartsMatchingSearch = parts,
@@ -231,8 +231,8 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         var isOral = model.Kind == JointTextKind.OralHearing;
         var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.ReadLocalDateTime("tid") : null;
         var notesDue = DeadlineFields.WrittenNotesDeadline.ReadDeadline(request, profile.NotesDue);
-        Moment? settled = model.Consultation is { Response: ResponseState.Submitted } sent
-            ? new(sent.Deadline, null)
+        Moment? settled = model.Consultation is { Response: ResponseState.Submitted } sentConsultation
+            ? new(sentConsultation.Deadline, null)
             : null;
         var givenDeadline = DeadlineFields.MainDeadline.ReadDeadline(request, model.Consultation?.Deadline)
             ?? (isOral ? request.ReadLocalDateTime("tid") : settled);
@@ -299,8 +299,8 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         CancellationToken cancellation
     )
     {
-        var selection = centre is { } own
-            ? new Selection { Centres = [own], Kinds = SelectionRules.Responses.Kinds }
+        var selection = centre is { } ownOrganisation
+            ? new Selection { Centres = [ownOrganisation], Kinds = SelectionRules.Responses.Kinds }
             : Selection.All;
         return PaginatedLists.ReadAll<ConsultationView>(
             (last, limit) =>

@@ -19,13 +19,13 @@ internal static class NetworkAndTopicFields
 
     public static Task<NetworkChoice> LoadNetworkChoice(
         DeskRequest request,
-        ConsultationProfile? stored,
+        ConsultationProfile? storedProfile,
         CancellationToken cancellation
     ) =>
         NetworkChoice.Load(
             request,
             request.Organisation,
-            stored?.Network is { } network ? [network] : null,
+            storedProfile?.Network is { } network ? [network] : null,
             cancellation
         );
 

@@ -28,26 +28,26 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page) 
         CancellationToken cancellation
     )
     {
-        var text = grains.Consultation(id);
+        var grain = grains.Consultation(id);
         var command = request.CreateCommand();
         var section = request.RouteNumber("del") ?? 0;
         var words = request.ReadTextOrNull("kommentar", CommandTextLimits.Comment);
         var outcome = (request.PressedButton, request.ReadNumber("trad")) switch
         {
-            (DiscussionButtons.Resolve, { } thread) when words is null => await text.ResolveThread(
+            (DiscussionButtons.Resolve, { } thread) when words is null => await grain.ResolveThread(
                 command,
                 thread,
                 cancellation
             ),
             _ when words is null => null,
-            (DiscussionButtons.Resolve, { } thread) => await text.ConcludeThread(
+            (DiscussionButtons.Resolve, { } thread) => await grain.ConcludeThread(
                 command,
                 section,
                 thread,
                 words,
                 cancellation
             ),
-            (_, var thread) => await text.Comment(command, section, thread, words, cancellation),
+            (_, var thread) => await grain.Comment(command, section, thread, words, cancellation),
         };
         if (outcome?.Refusal is { } refusal)
         {

@@ -53,27 +53,27 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         CancellationToken cancellation
     )
     {
-        var text = grains.Consultation(id);
-        var acceptance = await ReadAcceptance(request, text, cancellation);
+        var grain = grains.Consultation(id);
+        var acceptance = await ReadAcceptance(request, grain, cancellation);
         if (!acceptance.Succeeded)
         {
             return await page.Show(request.WithError(acceptance.Refusal), cancellation);
         }
 
-        var accepted = await text.SettleAmendment(request.CreateCommand(), acceptance.Value, cancellation);
+        var accepted = await grain.SettleAmendment(request.CreateCommand(), acceptance.Value, cancellation);
         var followUp = accepted.Refusal?.Code switch
         {
-            "response.findings_open" => await AskAboutPersonalData(request, text, acceptance.Value, cancellation),
+            "response.findings_open" => await AskAboutPersonalData(request, grain, acceptance.Value, cancellation),
             "verdict.text_changed" => await page.Show(
                 request.WithError(request.Context.Words.DecisionIsStale),
                 cancellation
             ),
             _ => null,
         };
-        var done = accepted.Value is { Amendment.IsReworded: true }
+        var message = accepted.Value is { Amendment.IsReworded: true }
             ? SuggestionMessages.Reworded
             : ResponseMessages.SuggestionAccepted;
-        return followUp ?? await ReturnToParagraph(request, id, accepted.Refusal, done, cancellation);
+        return followUp ?? await ReturnToParagraph(request, id, accepted.Refusal, message, cancellation);
     }
 
     private async Task<DeskResponse> RejectSuggestion(
@@ -125,7 +125,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
     /// <summary>Wordings are put into the version that the lead saw. The grain refuses it if it is outdated.</summary>
     private static async Task<Outcome<AmendmentAcceptance>> ReadAcceptance(
         DeskRequest request,
-        IConsultationGrain text,
+        IConsultationGrain grain,
         CancellationToken cancellation
     )
     {
@@ -141,7 +141,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             return acceptance;
         }
 
-        var section = await text.SectionAt(request.By, request.ReadNumber("del") ?? 0, version ?? 0, cancellation);
+        var section = await grain.SectionAt(request.By, request.ReadNumber("del") ?? 0, version ?? 0, cancellation);
         if (!section.Succeeded)
         {
             return section.Refusal;
@@ -157,13 +157,13 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
 
     private async Task<DeskResponse?> AskAboutPersonalData(
         DeskRequest request,
-        IConsultationGrain text,
+        IConsultationGrain grain,
         AmendmentAcceptance acceptance,
         CancellationToken cancellation
     )
     {
-        var shown = (await text.Amendment(request.By, acceptance.Amendment, cancellation)).Value;
-        var section = (await text.Section(request.By, shown?.Amendment.Section ?? 0, cancellation)).Value?.Section;
+        var shown = (await grain.Amendment(request.By, acceptance.Amendment, cancellation)).Value;
+        var section = (await grain.Section(request.By, shown?.Amendment.Section ?? 0, cancellation)).Value?.Section;
         if (shown is null || section is null)
         {
             return null;
@@ -174,7 +174,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             acceptance.Text ?? shown.IfAccepted.ToChange().After,
             Contributors: null
         );
-        var found = await text.FindingsInSection(request.By, section.Number, result, cancellation);
+        var found = await grain.FindingsInSection(request.By, section.Number, result, cancellation);
         return await questions.AskAboutUnconfirmedFindings(request, found);
     }
 
@@ -182,11 +182,11 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
-        DeskMessage done,
+        DeskMessage message,
         CancellationToken cancellation
     )
     {
-        var response = await page.RedirectOrShowRefusal(request, id, refusal, done, cancellation);
+        var response = await page.RedirectOrShowRefusal(request, id, refusal, message, cancellation);
         if (
             refusal is not null
             || request.ReadNumber("del") is not { } section

@@ -26,7 +26,7 @@ internal sealed partial record WordingField(int Index, string Text, PassageChang
     public string Name => $"{Prefix}{Index}-{Digests.ShortHash(Passage?.Before ?? "", length: 8)}";
 
     /// <summary>Plain sentences need no toolbar.</summary>
-    public bool UsesEditor => Index < EditedTexts.MostEditors && MarkupPattern().IsMatch(Text);
+    public bool UsesEditor => Index < EditedTexts.MaxEditors && MarkupPattern().IsMatch(Text);
 
     public static IEnumerable<WordingField> AllFor(ConflictView conflict) =>
         [

@@ -32,26 +32,26 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
         CancellationToken cancellation
     )
     {
-        var text = grains.Consultation(id);
-        var parts = await text.Parts(request.By, words: "", cancellation);
-        var chosen = parts.FirstOrDefault(it => FormValueOf(it) == request.ReadText("hva"));
-        if (request.PressedButton != DeskButtons.Erase || chosen?.Erasure is not { } erasure)
+        var grain = grains.Consultation(id);
+        var parts = await grain.Parts(request.By, words: "", cancellation);
+        var chosenPart = parts.FirstOrDefault(it => FormValueOf(it) == request.ReadText("hva"));
+        if (request.PressedButton != DeskButtons.Erase || chosenPart?.Erasure is not { } erasure)
         {
             return await page.Show(request.WithError(request.Context.Words.ChooseWhatToErase), cancellation);
         }
 
         var refusal = await RedactWithEarlierVersions(
             request,
-            text,
+            grain,
             erasure with
             {
                 Reason = request.Context.Words.ErasedByCentre,
             },
             cancellation
         );
-        var done =
-            chosen.Kind == TextPartKind.Statement ? ResponseMessages.StatementErased : ResponseMessages.PartErased;
-        return await page.RedirectOrShowRefusal(request, id, refusal, done, cancellation);
+        var message =
+            chosenPart.Kind == TextPartKind.Statement ? ResponseMessages.StatementErased : ResponseMessages.PartErased;
+        return await page.RedirectOrShowRefusal(request, id, refusal, message, cancellation);
     }
 
     /// <summary>
@@ -59,14 +59,14 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     /// </summary>
     private static async Task<Refusal?> RedactWithEarlierVersions(
         DeskRequest request,
-        IConsultationGrain text,
+        IConsultationGrain grain,
         ResponseRedaction redaction,
         CancellationToken cancellation
     )
     {
         if (redaction.Version > 1)
         {
-            var earlier = await text.Redact(
+            var earlier = await grain.Redact(
                 request.CreateCommand("earlier"),
                 redaction with
                 {
@@ -82,6 +82,6 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             }
         }
 
-        return (await text.Redact(request.CreateCommand(), redaction, cancellation)).Refusal;
+        return (await grain.Redact(request.CreateCommand(), redaction, cancellation)).Refusal;
     }
 }

@@ -10,42 +10,42 @@ internal static class PartyCommands
 {
     public static async Task<Refusal?> RunButtonCommand(
         DeskRequest request,
-        IConsultationGrain text,
+        IConsultationGrain grain,
         CancellationToken cancellation
     )
     {
         var command = request.CreateCommand();
         return request.PressedButton switch
         {
-            PartyButtons.Add => await AddParties(request, text, cancellation),
+            PartyButtons.Add => await AddParties(request, grain, cancellation),
             PartyButtons.HandOver when ReadChosenOrganisations(request, "ny-leder") is [var lead] => (
-                await text.HandOver(command, lead, cancellation)
+                await grain.HandOver(command, lead, cancellation)
             ).Refusal,
             PartyButtons.TakeOff
                 when ReadChosenOrganisations(request, "feil-part") is [var party] && party != request.Organisation =>
-                await text.Leave(command, party, cancellation),
+                await grain.Leave(command, party, cancellation),
             PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.InvalidInputRefusal(
                 $"{request.Context.Words.ChooseParty}."
             ),
             PartyButtons.ChooseSpeakers => (
-                await text.ChooseSpeakers(command, ReadChosenOrganisations(request, "ordet"), cancellation)
+                await grain.ChooseSpeakers(command, ReadChosenOrganisations(request, "ordet"), cancellation)
             ).Refusal,
             PartyButtons.Acknowledge => (
-                await text.SeePartyChanges(
+                await grain.SeePartyChanges(
                     command,
                     request.Organisation,
                     request.ReadNumber("antall") ?? 0,
                     cancellation
                 )
             ).Refusal,
-            PartyButtons.Leave => await text.Leave(command, request.Organisation, cancellation),
+            PartyButtons.Leave => await grain.Leave(command, request.Organisation, cancellation),
             _ => request.Context.Words.UnknownButton,
         };
     }
 
     private static async Task<Refusal?> AddParties(
         DeskRequest request,
-        IConsultationGrain text,
+        IConsultationGrain grain,
         CancellationToken cancellation
     )
     {
@@ -56,7 +56,7 @@ internal static class PartyCommands
             return DeskWords.InvalidInputRefusal($"{request.Context.Words.ChooseParty}.");
         }
 
-        var added = await text.AddParties(request.CreateCommand(), parties, cancellation);
+        var added = await grain.AddParties(request.CreateCommand(), parties, cancellation);
         return added.Refusal;
     }
 

@@ -77,13 +77,13 @@ public sealed record SectionModel(
                 }
             )
             .BeginFold(at.Words.WhoWrites)
-            .Add(CanChooseWriters ? writers : null, (text, typed) =>
+            .Add(CanChooseWriters ? writers : null, (text, request) =>
                 text with
                 {
                     Contributors =
                     [
                         .. Response.Centres.Where(id =>
-                            id == Response.Lead || typed.SubmittedFields["skriver"].Contains(id.Value)
+                            id == Response.Lead || request.SubmittedFields["skriver"].Contains(id.Value)
                         ),
                     ],
                 }
@@ -103,7 +103,7 @@ internal sealed class SectionPages(
     /// <summary>The name of the field for the text.</summary>
     internal const string TextField = "tekst-del";
 
-    private const int Most = 200;
+    private const int MaxFindings = 200;
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -126,115 +126,115 @@ internal sealed class SectionPages(
 
     private async Task<Outcome<DeskResponse>> SaveSection(
         SubmittedEdit edit,
-        SectionModel shown,
+        SectionModel model,
         CancellationToken cancellation
     )
     {
         var request = edit.MergedRequest;
-        var typed = shown.Form.ApplySubmittedChanges(edit.MergedRequest);
-        var body = typed.Text?.NormalizeLeniently() ?? "";
-        var isNewDraft = shown.Section?.Section is { Number: 1, Version: 1, Bytes: 0 } && !shown.Response.IsAsking;
-        var shortened = isNewDraft ? RepeatedTitle.RemoveFrom(body, shown.Consultation.Profile.Title) : null;
-        var text = typed with
+        var typedText = model.Form.ApplySubmittedChanges(edit.MergedRequest);
+        var body = typedText.Text?.NormalizeLeniently() ?? "";
+        var isNewDraft = model.Section?.Section is { Number: 1, Version: 1, Bytes: 0 } && !model.Response.IsAsking;
+        var shortened = isNewDraft ? RepeatedTitle.RemoveFrom(body, model.Consultation.Profile.Title) : null;
+        var text = typedText with
         {
             Text = shortened ?? body,
             Replaces = FormMerge.DiscardsOtherEditorsText(request, TextField),
             Confirmed = FindingQuestions.ReadConfirmedIds(request),
         };
-        var grain = grains.Consultation(shown.Consultation.Id);
+        var grain = grains.Consultation(model.Consultation.Id);
         var saved = await grain.WriteSection(
             request.CreateCommand(),
-            shown.SectionNumber,
+            model.SectionNumber,
             (int)edit.ExpectedVersion,
             text,
             cancellation
         );
         if (saved.Refusal?.Code == "response.findings_open")
         {
-            var found = await grain.FindingsInSection(request.By, shown.SectionNumber, text, cancellation);
+            var found = await grain.FindingsInSection(request.By, model.SectionNumber, text, cancellation);
             if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;
             }
         }
 
-        var next = shown.Response.IsAsking ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
-        var isCorrection = shown.Response.IsAsking && saved.Value?.Section.Hash != shown.Section?.Section.Hash;
-        var done = shortened is null ? ResponseMessages.TextSaved : ResponseMessages.SavedWithoutHeading;
-        return saved.Select(_ => DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : done));
+        var next = model.Response.IsAsking ? request.Context.Links.Response(model.Consultation.Id) : request.Path;
+        var isCorrection = model.Response.IsAsking && saved.Value?.Section.Hash != model.Section?.Section.Hash;
+        var message = shortened is null ? ResponseMessages.TextSaved : ResponseMessages.SavedWithoutHeading;
+        return saved.Select(_ => DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : message));
     }
 
     /// <summary>Erases a comment, or else the earlier versions of the section.</summary>
     private async Task<DeskResponse> EraseCommentOrEarlierVersions(
         DeskRequest request,
-        SectionModel shown,
+        SectionModel model,
         CancellationToken cancellation
     )
     {
         var (part, number) =
             request.ReadText("hva").Length > 0
                 ? (ResponsePart.Comment, request.ReadNumber("hva") ?? 0)
-                : (ResponsePart.Section, shown.SectionNumber);
+                : (ResponsePart.Section, model.SectionNumber);
         var erased = await grains
-            .Consultation(shown.Consultation.Id)
+            .Consultation(model.Consultation.Id)
             .Redact(
                 request.CreateCommand(),
                 new ResponseRedaction(part, number, Version: null, Centre: null, request.Context.Words.ErasedByCentre),
                 cancellation
             );
         var isComment = part == ResponsePart.Comment;
-        var next = isComment ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
-        var done = isComment ? ResponseMessages.CommentErased : ResponseMessages.EarlierVersionsErased;
+        var next = isComment ? request.Context.Links.Response(model.Consultation.Id) : request.Path;
+        var message = isComment ? ResponseMessages.CommentErased : ResponseMessages.EarlierVersionsErased;
         return erased.Succeeded
-            ? DeskResponse.Redirect(next, done)
-            : await RenderPage(request.Context.WithError(erased.Refusal), shown);
+            ? DeskResponse.Redirect(next, message)
+            : await RenderPage(request.Context.WithError(erased.Refusal), model);
     }
 
     private async Task<DeskResponse> AcknowledgeReplacedText(
         DeskRequest request,
-        SectionModel shown,
+        SectionModel model,
         CancellationToken cancellation
     )
     {
         var seen = await grains
-            .Consultation(shown.Consultation.Id)
-            .SeeReplaced(request.CreateCommand(), request.Organisation, shown.SectionNumber, cancellation);
+            .Consultation(model.Consultation.Id)
+            .SeeReplaced(request.CreateCommand(), request.Organisation, model.SectionNumber, cancellation);
         return seen.Succeeded
             ? DeskResponse.Redirect(request.Path)
-            : await RenderPage(request.Context.WithError(seen.Refusal), shown);
+            : await RenderPage(request.Context.WithError(seen.Refusal), model);
     }
 
     private async Task<DeskResponse> ProposeAmendment(
         DeskRequest request,
-        SectionModel shown,
+        SectionModel model,
         CancellationToken cancellation
     )
     {
         ProposedEdit edit = new(
-            shown.SectionNumber,
+            model.SectionNumber,
             request.ReadNumber("fra-versjon") ?? 0,
-            shown.Form[TextField].ReadSubmittedText(request).NormalizeLeniently()
+            model.Form[TextField].ReadSubmittedText(request).NormalizeLeniently()
         );
         var proposed = await grains
-            .Consultation(shown.Consultation.Id)
+            .Consultation(model.Consultation.Id)
             .ProposeEdit(request.CreateCommand(), edit, cancellation);
         if (!proposed.Succeeded)
         {
-            return await RenderPage(request.Context.WithError(proposed.Refusal), shown);
+            return await RenderPage(request.Context.WithError(proposed.Refusal), model);
         }
 
         if (proposed.Value.IsEmpty)
         {
-            return await RenderPage(request.Context.WithError(request.Context.Words.NothingChanged), shown);
+            return await RenderPage(request.Context.WithError(request.Context.Words.NothingChanged), model);
         }
 
-        var done = proposed.Value switch
+        var message = proposed.Value switch
         {
-            [var only] when HasSeveralParagraphs(only.Text) => ResponseMessages.SuggestedAsOne,
+            [var onlyAmendment] when HasSeveralParagraphs(onlyAmendment.Text) => ResponseMessages.SuggestedAsOne,
             [_] => ResponseMessages.Suggested,
             _ => ResponseMessages.SuggestedSeveral,
         };
-        return DeskResponse.Redirect(request.Context.Links.Response(shown.Consultation.Id), done);
+        return DeskResponse.Redirect(request.Context.Links.Response(model.Consultation.Id), message);
     }
 
     private static bool HasSeveralParagraphs(string text) => text.Trim().Contains("\n\n", StringComparison.Ordinal);
@@ -275,7 +275,7 @@ internal sealed class SectionPages(
             : null;
         var findings =
             response.Value.OpenFindings > 0
-                ? (await grain.Findings(request.By, false, 0, Most, cancellation)).Value
+                ? (await grain.Findings(request.By, false, 0, MaxFindings, cancellation)).Value
                 : [];
         return new SectionModel(consultation.Value, response.Value, number, section)
         {
@@ -292,6 +292,6 @@ internal sealed class SectionPages(
         }.WithForm(request.Context);
     }
 
-    private async Task<DeskResponse> RenderPage(DeskContext at, SectionModel shown) =>
-        await renderer.RenderDeskPage<SectionPage>(at, shown);
+    private async Task<DeskResponse> RenderPage(DeskContext at, SectionModel model) =>
+        await renderer.RenderDeskPage<SectionPage>(at, model);
 }

@@ -10,6 +10,7 @@ internal static class SectionTitles
         /// True if the text is one section with the title that the desk gave it, which no letter prints.
         /// </summary>
         public bool IsOneUntitledSection =>
-            response.Sections is [var only] && only.Title == DraftTitle.Of(response.Kind, response.Language);
+            response.Sections is [var onlySummary]
+            && onlySummary.Title == DraftTitle.Of(response.Kind, response.Language);
     }
 }

@@ -33,18 +33,18 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
             return await page.Show(request, cancellation);
         }
 
-        var text = grains.Consultation(id);
+        var grain = grains.Consultation(id);
         var verdict = ReadVerdict(request);
         if (verdict.Text is { } statement)
         {
-            var found = await text.FindingsInStatement(request.By, request.Organisation, statement, cancellation);
+            var found = await grain.FindingsInStatement(request.By, request.Organisation, statement, cancellation);
             if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;
             }
         }
 
-        var judged = await text.Judge(request.CreateCommand(), request.Organisation, verdict, cancellation);
+        var judged = await grain.Judge(request.CreateCommand(), request.Organisation, verdict, cancellation);
         return await page.RedirectOrShowRefusal(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
     }
 
@@ -74,7 +74,7 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
         var verdict = request.ReadChoice("svar", Verdict.None) switch
         {
             Verdict.Dissent when words is null => Verdict.Abstain,
-            var chosen => chosen,
+            var chosenVerdict => chosenVerdict,
         };
         return new(verdict, except, words, read)
         {

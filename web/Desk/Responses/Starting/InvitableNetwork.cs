@@ -18,9 +18,9 @@ internal sealed record InvitableNetwork(NetworkId Id, ImmutableArray<Organisatio
     )
     {
         var memberships = await at.Grains.NetworkQueries.MembershipsOf(at.Organisation!.Value, cancellation);
-        var own = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
+        var ownNetworks = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
         var running = at.Site.Networks.Where(it => !it.IsClosed).Select(it => it.Id);
-        var networks = await LoadWithOtherCentres(at, own.Intersect(running), cancellation);
+        var networks = await LoadWithOtherCentres(at, ownNetworks.Intersect(running), cancellation);
         return networks.RemoveAll(it => it.OtherActiveCentres.IsEmpty);
     }
 

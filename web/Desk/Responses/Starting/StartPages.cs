@@ -35,14 +35,14 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         CancellationToken cancellation
     )
     {
-        var text = grains.Consultation(id);
-        var profile = (await text.Get(request.By, cancellation)).Value?.Profile;
+        var grain = grains.Consultation(id);
+        var profile = (await grain.Get(request.By, cancellation)).Value?.Profile;
         if (profile is null || request.HasField(PersonalDataQuestion.Correct))
         {
             return await page.Show(request, cancellation);
         }
 
-        var lead = (await text.Lead(request.By, cancellation)).Value?.Centre;
+        var lead = (await grain.Lead(request.By, cancellation)).Value?.Centre;
         if (lead is not null && lead != request.Organisation)
         {
             return await page.Show(
@@ -60,21 +60,21 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
 
         if (response.Asks)
         {
-            var found = await text.FindingsInSection(request.By, number: 1, response.Sections[0], cancellation);
+            var found = await grain.FindingsInSection(request.By, number: 1, response.Sections[0], cancellation);
             if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;
             }
         }
 
-        var begun = await text.BeginResponse(request.CreateCommand(), response, cancellation);
+        var begun = await grain.BeginResponse(request.CreateCommand(), response, cancellation);
         var hasAsked = begun.Value is { IsAsking: true, Centres.Length: > 1 };
-        var done = shortened switch
+        var message = shortened switch
         {
             null => hasAsked ? ResponseMessages.Asked : ResponseMessages.Begun,
             _ => hasAsked ? ResponseMessages.AskedWithoutHeading : ResponseMessages.SavedWithoutHeading,
         };
-        return await page.RedirectOrShowRefusal(request, id, begun.Refusal, done, cancellation);
+        return await page.RedirectOrShowRefusal(request, id, begun.Refusal, message, cancellation);
     }
 
     private static async Task<NewResponse> ReadNewResponse(
@@ -102,14 +102,14 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
 
     private static Quorum ReadQuorum(DeskRequest request, int parties)
     {
-        var atLeast = request.ReadText("minst") switch
+        var minSignatures = request.ReadText("minst") switch
         {
             "alle" => parties,
             "halvparten" => (parties + 1) / 2,
             _ => 1,
         };
         var ifMissed = request.ReadText("ellers") == "ikke" ? IfMissed.DoNotSubmit : IfMissed.SubmitForSigners;
-        return new(atLeast, MustSign: [], ifMissed);
+        return new(minSignatures, MustSign: [], ifMissed);
     }
 
     /// <summary>A draft is one section. Without a draft, each question of the hearing gets an empty one.</summary>

@@ -18,10 +18,10 @@ internal static partial class FeedDates
     /// <summary>How far a date may be in the future, because clocks and zones can be wrong.</summary>
     private static readonly TimeSpan tolerance = TimeSpan.FromHours(26);
 
-    private const int LongestText = 200;
+    private const int MaxTextLength = 200;
 
     /// <summary>The date; null if it is missing or implausible. The latter is recorded as a flaw.</summary>
-    public static FeedDate? ParseDateOrAddFlaw(string? text, string? language, FeedParseContext reading)
+    public static FeedDate? ParseDateOrAddFlaw(string? text, string? language, FeedParseContext context)
     {
         if (string.IsNullOrWhiteSpace(text))
         {
@@ -29,24 +29,24 @@ internal static partial class FeedDates
         }
 
         if (
-            text.Length > LongestText
-            || Parse(text.Trim(), FeedLanguages.IsLanguageOfNorway(reading.Language) ? reading.Language : language)
+            text.Length > MaxTextLength
+            || Parse(text.Trim(), FeedLanguages.IsLanguageOfNorway(context.Language) ? context.Language : language)
                 is not { } date
         )
         {
-            reading.Flaws.Add(FlawCodes.DateUnreadable, "A date in the feed is invalid; the item gets none.");
+            context.Flaws.Add(FlawCodes.DateUnreadable, "A date in the feed is invalid; the item gets none.");
             return null;
         }
 
         if (date.Instant < first)
         {
-            reading.Flaws.Add(FlawCodes.DateTooOld, "A date in the feed is implausibly old; the item gets none.");
+            context.Flaws.Add(FlawCodes.DateTooOld, "A date in the feed is implausibly old; the item gets none.");
             return null;
         }
 
-        if (date.Instant > reading.Now + tolerance)
+        if (date.Instant > context.Now + tolerance)
         {
-            reading.Flaws.Add(FlawCodes.DateInTheFuture, "A date in the feed is in the future; the item gets none.");
+            context.Flaws.Add(FlawCodes.DateInTheFuture, "A date in the feed is in the future; the item gets none.");
             return null;
         }
 
@@ -175,7 +175,7 @@ internal static partial class FeedDates
         int? year,
         int? month,
         int? day,
-        ParsedTime? clock,
+        ParsedTime? time,
         string zone,
         string? language
     )
@@ -191,23 +191,23 @@ internal static partial class FeedDates
         }
 
         DateTime local = new(year.Value, month.Value, day.Value, 0, 0, 0, DateTimeKind.Unspecified);
-        if (clock is { IsValid: false })
+        if (time is { IsValid: false })
         {
             return null;
         }
 
-        local += clock?.SinceMidnight ?? TimeSpan.Zero;
+        local += time?.SinceMidnight ?? TimeSpan.Zero;
         if (FeedTimeZones.UtcOffsetOf(zone, local) is { } offset)
         {
-            return new(new DateTimeOffset(local - offset, TimeSpan.Zero), clock is null);
+            return new(new DateTimeOffset(local - offset, TimeSpan.Zero), time is null);
         }
 
         if (FeedLanguages.IsLanguageOfNorway(language))
         {
-            return new(Oslo.InstantOfLocalTime(local), clock is null);
+            return new(Oslo.InstantOfLocalTime(local), time is null);
         }
 
-        return new(new DateTimeOffset(local, TimeSpan.Zero), clock is null);
+        return new(new DateTimeOffset(local, TimeSpan.Zero), time is null);
     }
 
     private static int? ParseGroupNumber(Match match, string group) =>

@@ -7,19 +7,19 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Parses Atom 1.0 (RFC 4287) and 0.3, which has other names for some elements.</summary>
 internal static class AtomParser
 {
-    public static ParsedFeed Read(Element feed, FeedParseContext reading)
+    public static ParsedFeed Read(Element feed, FeedParseContext context)
     {
         var space = feed.Namespace; // some feeds declare no namespace
         var language = FeedLanguages.PrimarySubtag(feed["xml:lang"]);
-        var at = FeedUrls.ResolveBase(feed["xml:base"], reading.FeedUrl);
+        var baseUrl = FeedUrls.ResolveBase(feed["xml:base"], context.FeedUrl);
         var links = feed.ChildrenNamed(space, "link").ToArray();
-        var home = LinkUrlsWithRelation(links, "alternate", at, reading).FirstOrDefault();
+        var home = LinkUrlsWithRelation(links, "alternate", baseUrl, context).FirstOrDefault();
         Element[] entries = [.. feed.ChildrenNamed(space, "entry")];
-        if (entries.Length > FeedReader.MostItems)
+        if (entries.Length > FeedReader.MaxItems)
         {
-            reading.Flaws.Add(
+            context.Flaws.Add(
                 FlawCodes.TooManyItems,
-                $"The feed has more than {FeedReader.MostItems} items; the others were ignored."
+                $"The feed has more than {FeedReader.MaxItems} items; the others were ignored."
             );
         }
 
@@ -31,19 +31,21 @@ internal static class AtomParser
             Language = language,
             HomePageUrl = home,
             Generator = FeedTitleText.HtmlToPlainLine(feed.ChildText(space, "generator")),
-            SelfUrl = LinkUrlsWithRelation(links, "self", at, reading).FirstOrDefault(),
-            WebSubHubUrls = LinkUrlsWithRelation(links, "hub", at, reading),
+            SelfUrl = LinkUrlsWithRelation(links, "self", baseUrl, context).FirstOrDefault(),
+            WebSubHubUrls = LinkUrlsWithRelation(links, "hub", baseUrl, context),
             PollingLimits = FeedRhythmParser.ReadPollingLimits(feed),
             GeneratedAt = FeedDates
                 .ParseDateOrAddFlaw(
                     feed.ChildText(space, "updated") ?? feed.ChildText(space, "modified"),
                     language,
-                    reading
+                    context
                 )
                 ?.Instant,
             Items =
             [
-                .. entries.Take(FeedReader.MostItems).Select(it => ReadEntry(it, space, language, at, home, reading)),
+                .. entries
+                    .Take(FeedReader.MaxItems)
+                    .Select(it => ReadEntry(it, space, language, baseUrl, home, context)),
             ],
         };
     }
@@ -54,18 +56,18 @@ internal static class AtomParser
         string? feedsLanguage,
         Uri feedsBase,
         string? home,
-        FeedParseContext reading
+        FeedParseContext context
     )
     {
         var language = FeedLanguages.PrimarySubtag(
             entry["xml:lang"] ?? entry.FirstChildNamed(space, "content")?["xml:lang"]
         ) ?? feedsLanguage;
-        var at = FeedUrls.ResolveBase(entry["xml:base"], feedsBase);
+        var baseUrl = FeedUrls.ResolveBase(entry["xml:base"], feedsBase);
         var content = entry.FirstChildNamed(space, "content");
-        var address = LinkUrlsWithRelation([.. entry.ChildrenNamed(space, "link")], "alternate", at, reading)
+        var address = LinkUrlsWithRelation([.. entry.ChildrenNamed(space, "link")], "alternate", baseUrl, context)
             .FirstOrDefault()
-            ?? FeedUrls.ToAbsoluteWebUrl(content?["src"], at, reading.Flaws);
-        var within = FeedUrls.BaseForItemText(address, home, at, reading.FeedUrl);
+            ?? FeedUrls.ToAbsoluteWebUrl(content?["src"], baseUrl, context.Flaws);
+        var textBaseUrl = FeedUrls.BaseForItemText(address, home, baseUrl, context.FeedUrl);
         return new()
         {
             Id = entry.ChildText(space, "id"),
@@ -74,7 +76,7 @@ internal static class AtomParser
             Url = address,
             ContentHtml = ContentAsHtml(content),
             SummaryHtml = ContentAsHtml(entry.FirstChildNamed(space, "summary")),
-            BaseUrl = FeedUrls.ResolveBase(content?["xml:base"], within).AbsoluteUri,
+            BaseUrl = FeedUrls.ResolveBase(content?["xml:base"], textBaseUrl).AbsoluteUri,
             AuthorNames = AuthorNames.Extract(ReadAuthors(entry, space)),
             Published = FeedDates.ParseDateOrAddFlaw(
                 entry.ChildText(space, "published")
@@ -82,12 +84,12 @@ internal static class AtomParser
                     ?? entry.ChildText(space, "created")
                     ?? entry.ChildText("dcterms", "issued"),
                 language,
-                reading
+                context
             ),
             Updated = FeedDates.ParseDateOrAddFlaw(
                 entry.ChildText(space, "updated") ?? entry.ChildText(space, "modified"),
                 language,
-                reading
+                context
             ),
             Language = language,
             Categories =
@@ -98,12 +100,13 @@ internal static class AtomParser
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
-            Media = MediaParser.ReadItemMedia(entry, within, reading),
+            Media = MediaParser.ReadItemMedia(entry, textBaseUrl, context),
             OriginFeed = entry.FirstChildNamed(space, "source") is { } source
                 ? new(
                     source.ChildText(space, "id"),
                     ReadTitle(source.FirstChildNamed(space, "title")),
-                    LinkUrlsWithRelation([.. source.ChildrenNamed(space, "link")], "self", at, reading).FirstOrDefault()
+                    LinkUrlsWithRelation([.. source.ChildrenNamed(space, "link")], "self", baseUrl, context)
+                        .FirstOrDefault()
                 )
                 : null,
         };
@@ -203,15 +206,15 @@ internal static class AtomParser
     private static ImmutableArray<string> LinkUrlsWithRelation(
         Element[] links,
         string relation,
-        Uri at,
-        FeedParseContext reading
+        Uri baseUrl,
+        FeedParseContext context
     ) =>
         [
             .. links
                 .Where(it => (it["rel"] ?? "alternate") == relation)
                 .OrderBy(it => it["type"] is null or "text/html" ? 0 : 1)
                 .Select(it =>
-                    FeedUrls.ToAbsoluteWebUrl(it["href"], FeedUrls.ResolveBase(it["xml:base"], at), reading.Flaws)
+                    FeedUrls.ToAbsoluteWebUrl(it["href"], FeedUrls.ResolveBase(it["xml:base"], baseUrl), context.Flaws)
                 )
                 .OfType<string>(),
         ];

@@ -15,9 +15,9 @@ internal static class JsonFeedParser
         MaxDepth = 64,
     };
 
-    public static ParsedFeed Read(string text, FeedParseContext reading)
+    public static ParsedFeed Read(string text, FeedParseContext context)
     {
-        if (ParseOrRepair(text, reading) is not { } document)
+        if (ParseOrRepair(text, context) is not { } document)
         {
             return new();
         }
@@ -30,16 +30,16 @@ internal static class JsonFeedParser
                 || feed.FindProperty("items") is not { ValueKind: JsonValueKind.Array } items
             )
             {
-                reading.Flaws.Add(FlawCodes.NotAFeed, "The document is JSON, but not a JSON Feed.");
+                context.Flaws.Add(FlawCodes.NotAFeed, "The document is JSON, but not a JSON Feed.");
                 return new();
             }
 
             var language = FeedLanguages.PrimarySubtag(feed.TextProperty("language"));
-            if (items.GetArrayLength() > FeedReader.MostItems)
+            if (items.GetArrayLength() > FeedReader.MaxItems)
             {
-                reading.Flaws.Add(
+                context.Flaws.Add(
                     FlawCodes.TooManyItems,
-                    $"The feed has more than {FeedReader.MostItems} items; the others were ignored."
+                    $"The feed has more than {FeedReader.MaxItems} items; the others were ignored."
                 );
             }
 
@@ -51,15 +51,15 @@ internal static class JsonFeedParser
                 Language = language,
                 HomePageUrl = FeedUrls.ToAbsoluteWebUrl(
                     feed.TextProperty("home_page_url"),
-                    reading.FeedUrl,
-                    reading.Flaws
+                    context.FeedUrl,
+                    context.Flaws
                 ),
-                SelfUrl = FeedUrls.ToAbsoluteWebUrl(feed.TextProperty("feed_url"), reading.FeedUrl, reading.Flaws),
+                SelfUrl = FeedUrls.ToAbsoluteWebUrl(feed.TextProperty("feed_url"), context.FeedUrl, context.Flaws),
                 WebSubHubUrls =
                 [
                     .. feed.ObjectsInArray("hubs")
                         .Where(it => it.TextProperty("type")?.ToLowerInvariant() == "websub")
-                        .Select(it => FeedUrls.ToAbsoluteWebUrl(it.TextProperty("url"), reading.FeedUrl, reading.Flaws))
+                        .Select(it => FeedUrls.ToAbsoluteWebUrl(it.TextProperty("url"), context.FeedUrl, context.Flaws))
                         .OfType<string>(),
                 ],
                 Items =
@@ -67,14 +67,14 @@ internal static class JsonFeedParser
                     .. items
                         .EnumerateArray()
                         .Where(it => it.ValueKind == JsonValueKind.Object)
-                        .Take(FeedReader.MostItems)
-                        .Select(it => ReadItem(it, feed, language, reading)),
+                        .Take(FeedReader.MaxItems)
+                        .Select(it => ReadItem(it, feed, language, context)),
                 ],
             };
         }
     }
 
-    private static JsonDocument? ParseOrRepair(string text, FeedParseContext reading)
+    private static JsonDocument? ParseOrRepair(string text, FeedParseContext context)
     {
         try
         {
@@ -82,7 +82,7 @@ internal static class JsonFeedParser
         }
         catch (JsonException)
         {
-            reading.Flaws.Add(
+            context.Flaws.Add(
                 FlawCodes.NotQuiteJson,
                 "The feed is not valid JSON. Its errors were corrected where possible."
             );
@@ -94,7 +94,7 @@ internal static class JsonFeedParser
         }
         catch (JsonException)
         {
-            reading.Flaws.Add(FlawCodes.NotAFeed, "The document starts like JSON, but is not valid JSON.");
+            context.Flaws.Add(FlawCodes.NotAFeed, "The document starts like JSON, but is not valid JSON.");
             return null;
         }
     }
@@ -103,14 +103,14 @@ internal static class JsonFeedParser
         JsonElement item,
         JsonElement feed,
         string? feedsLanguage,
-        FeedParseContext reading
+        FeedParseContext context
     )
     {
         var language = FeedLanguages.PrimarySubtag(item.TextProperty("language")) ?? feedsLanguage;
         var address = FeedUrls.ToAbsoluteWebUrl(
             item.TextProperty("url") ?? item.TextProperty("external_url"),
-            reading.FeedUrl,
-            reading.Flaws
+            context.FeedUrl,
+            context.Flaws
         );
         return new()
         {
@@ -120,10 +120,10 @@ internal static class JsonFeedParser
             ContentHtml = item.TextProperty("content_html")
                 ?? (item.TextProperty("content_text") is { } plain ? FeedTitleText.PlainTextToHtml(plain) : null),
             SummaryHtml = item.TextProperty("summary") is { } summary ? FeedTitleText.PlainTextToHtml(summary) : null,
-            BaseUrl = address ?? reading.FeedUrl.AbsoluteUri,
+            BaseUrl = address ?? context.FeedUrl.AbsoluteUri,
             AuthorNames = AuthorNames.Extract(ReadAuthors(item) is { IsEmpty: false } own ? own : ReadAuthors(feed)),
-            Published = FeedDates.ParseDateOrAddFlaw(item.TextProperty("date_published"), language, reading),
-            Updated = FeedDates.ParseDateOrAddFlaw(item.TextProperty("date_modified"), language, reading),
+            Published = FeedDates.ParseDateOrAddFlaw(item.TextProperty("date_published"), language, context),
+            Updated = FeedDates.ParseDateOrAddFlaw(item.TextProperty("date_modified"), language, context),
             Language = language,
             Categories =
             [
@@ -132,7 +132,7 @@ internal static class JsonFeedParser
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
-            Media = ReadMedia(item, reading),
+            Media = ReadMedia(item, context),
         };
     }
 
@@ -144,19 +144,19 @@ internal static class JsonFeedParser
                 : [],
         ];
 
-    private static ImmutableArray<FeedMedia> ReadMedia(JsonElement item, FeedParseContext reading)
+    private static ImmutableArray<FeedMedia> ReadMedia(JsonElement item, FeedParseContext context)
     {
         var pictures = new[] { item.TextProperty("image"), item.TextProperty("banner_image") }
-            .Select(it => FeedUrls.ToAbsoluteWebUrl(it, reading.FeedUrl, reading.Flaws))
+            .Select(it => FeedUrls.ToAbsoluteWebUrl(it, context.FeedUrl, context.Flaws))
             .OfType<string>()
             .Select(it => new FeedMedia(it, MediaType: null, Length: null, IsImage: true, Title: null));
-        var files = item.ObjectsInArray("attachments").Select(it => ReadAttachment(it, reading));
+        var files = item.ObjectsInArray("attachments").Select(it => ReadAttachment(it, context));
         return [.. pictures.Concat(files.OfType<FeedMedia>()).DistinctBy(it => it.Url).Take(100)];
     }
 
-    private static FeedMedia? ReadAttachment(JsonElement json, FeedParseContext reading)
+    private static FeedMedia? ReadAttachment(JsonElement json, FeedParseContext context)
     {
-        if (FeedUrls.ToAbsoluteWebUrl(json.TextProperty("url"), reading.FeedUrl, reading.Flaws) is not { } address)
+        if (FeedUrls.ToAbsoluteWebUrl(json.TextProperty("url"), context.FeedUrl, context.Flaws) is not { } address)
         {
             return null;
         }

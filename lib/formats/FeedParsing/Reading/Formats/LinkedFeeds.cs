@@ -5,23 +5,27 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Finds the feeds that an HTML page links to.</summary>
 internal static class LinkedFeeds
 {
-    public static ParsedFeed ReadPageAsFeedLinks(Element root, FeedParseContext reading)
+    public static ParsedFeed ReadPageAsFeedLinks(Element root, FeedParseContext context)
     {
-        reading.Flaws.Add(
+        context.Flaws.Add(
             FlawCodes.IsAPage,
             "The document is a web page, not a feed. Use the URL of a feed; those that the page links to are listed."
         );
-        var all = Descendants(root).ToList();
-        var at = FeedUrls.ResolveBase(all.FirstOrDefault(it => it.Name == "base")?["href"], reading.FeedUrl);
+        var allElements = Descendants(root).ToList();
+        var baseUrl = FeedUrls.ResolveBase(
+            allElements.FirstOrDefault(it => it.Name == "base")?["href"],
+            context.FeedUrl
+        );
         return new()
         {
             Format = SourceFormat.Page,
-            Title = FeedTitleText.HtmlToPlainLine(all.FirstOrDefault(it => it.Name == "title")?.Text),
+            Title = FeedTitleText.HtmlToPlainLine(allElements.FirstOrDefault(it => it.Name == "title")?.Text),
             DiscoveredFeeds =
             [
-                .. all.Where(it => it.Name == "link" && IsFeedLink(it))
+                .. allElements
+                    .Where(it => it.Name == "link" && IsFeedLink(it))
                     .Select(element =>
-                        FeedUrls.ToAbsoluteWebUrl(element["href"], at, reading.Flaws) is { } address
+                        FeedUrls.ToAbsoluteWebUrl(element["href"], baseUrl, context.Flaws) is { } address
                             ? new LinkedFeed(address, FeedTitleText.HtmlToPlainLine(element["title"]), element["type"]!)
                             : null
                     )

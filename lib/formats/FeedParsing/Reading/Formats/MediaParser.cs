@@ -6,34 +6,36 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Finds the files of an item: enclosures, and Yahoo's media elements.</summary>
 internal static class MediaParser
 {
-    private const int MostMedia = 100;
+    private const int MaxMedia = 100;
 
     /// <summary>The longest sound or film in seconds: a week. Other numbers are no length.</summary>
-    private const int LongestPart = 7 * 24 * 60 * 60;
+    private const int MaxDurationSeconds = 7 * 24 * 60 * 60;
 
-    public static ImmutableArray<FeedMedia> ReadItemMedia(Element item, Uri at, FeedParseContext reading) =>
+    public static ImmutableArray<FeedMedia> ReadItemMedia(Element item, Uri baseUrl, FeedParseContext context) =>
         [
             .. item.ChildrenNamed("", "enclosure")
-                .Select(it => ReadMediaElement(item, it, it["url"], it["length"], at, reading))
+                .Select(it => ReadMediaElement(item, it, it["url"], it["length"], baseUrl, context))
                 .Concat(
                     item.ChildrenNamed("atom", "link")
                         .Where(it => it["rel"] == "enclosure")
-                        .Select(it => ReadMediaElement(item, it, it["href"], it["length"], at, reading))
+                        .Select(it => ReadMediaElement(item, it, it["href"], it["length"], baseUrl, context))
                 )
                 .Concat(
                     item.ChildrenNamed("media", "content")
                         .Concat(
                             item.ChildrenNamed("media", "group").SelectMany(it => it.ChildrenNamed("media", "content"))
                         )
-                        .Select(it => ReadMediaElement(item, it, it["url"], it["filesize"], at, reading))
+                        .Select(it => ReadMediaElement(item, it, it["url"], it["filesize"], baseUrl, context))
                 )
                 .Concat(
                     PreviewImageElements(item)
-                        .Select(it => ReadMediaElement(item, it, it["url"] ?? it["href"], length: null, at, reading))
+                        .Select(it =>
+                            ReadMediaElement(item, it, it["url"] ?? it["href"], length: null, baseUrl, context)
+                        )
                 )
                 .OfType<FeedMedia>()
                 .DistinctBy(it => it.Url)
-                .Take(MostMedia),
+                .Take(MaxMedia),
         ];
 
     /// <summary>The pictures that stand for a film or an episode.</summary>
@@ -48,11 +50,11 @@ internal static class MediaParser
         Element element,
         string? address,
         string? length,
-        Uri at,
-        FeedParseContext reading
+        Uri baseUrl,
+        FeedParseContext context
     )
     {
-        if (FeedUrls.ToAbsoluteWebUrl(address, at, reading.Flaws) is not { } whole)
+        if (FeedUrls.ToAbsoluteWebUrl(address, baseUrl, context.Flaws) is not { } whole)
         {
             return null;
         }
@@ -81,7 +83,7 @@ internal static class MediaParser
             if (
                 parts.Length > 3
                 || !int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                || number > LongestPart
+                || number > MaxDurationSeconds
             )
             {
                 return null;
@@ -90,17 +92,17 @@ internal static class MediaParser
             seconds = (seconds * 60) + number;
         }
 
-        return seconds is > 0 and <= LongestPart ? (int)seconds : null;
+        return seconds is > 0 and <= MaxDurationSeconds ? (int)seconds : null;
     }
 }
 
 /// <summary>Finds the names of authors, without their e-mail addresses.</summary>
 internal static class AuthorNames
 {
-    private const int MostNames = 20;
+    private const int MaxNames = 20;
 
     public static ImmutableArray<string> Extract(IEnumerable<string?> names) =>
-        [.. names.Select(Extract).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Take(MostNames)];
+        [.. names.Select(Extract).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Take(MaxNames)];
 
     /// <summary>Handles <c>address (name)</c>, as in RSS, and <c>name &lt;address&gt;</c>.</summary>
     private static string? Extract(string? name)

@@ -12,19 +12,19 @@ internal static class RssParser
 {
     private const string Rss = "";
 
-    public static ParsedFeed Read(Element root, SourceFormat format, FeedParseContext reading)
+    public static ParsedFeed Read(Element root, SourceFormat format, FeedParseContext context)
     {
         var channel = root.Children.FirstOrDefault(it => it.Name == "channel") ?? root;
         var language = FeedLanguages.PrimarySubtag(
             channel.ChildText(Rss, "language") ?? channel.ChildText("dc", "language") ?? root["xml:lang"]
         );
-        var at = FeedUrls.ResolveBase(channel.InheritedAttribute("xml:base"), reading.FeedUrl);
-        var written = FeedDates.ParseDateOrAddFlaw(
+        var baseUrl = FeedUrls.ResolveBase(channel.InheritedAttribute("xml:base"), context.FeedUrl);
+        var writtenDate = FeedDates.ParseDateOrAddFlaw(
             channel.ChildText(Rss, "lastbuilddate")
                 ?? channel.ChildText(Rss, "pubdate")
                 ?? channel.ChildText("dc", "date"),
             language,
-            reading
+            context
         );
         Element[] items =
         [
@@ -33,16 +33,16 @@ internal static class RssParser
                 .Concat(ReferenceEquals(root, channel) ? [] : root.ChildrenNamed(Rss, "item"))
                 .Concat(channel.ChildrenNamed(Rss, "items").SelectMany(it => it.ChildrenNamed(Rss, "item"))),
         ];
-        if (items.Length > FeedReader.MostItems)
+        if (items.Length > FeedReader.MaxItems)
         {
-            reading.Flaws.Add(
+            context.Flaws.Add(
                 FlawCodes.TooManyItems,
-                $"The feed has more than {FeedReader.MostItems} items; the others were ignored."
+                $"The feed has more than {FeedReader.MaxItems} items; the others were ignored."
             );
         }
 
         var links = channel.ChildrenNamed("atom", "link").ToArray();
-        var home = FeedUrls.ToAbsoluteWebUrl(channel.ChildText(Rss, "link"), at, reading.Flaws);
+        var home = FeedUrls.ToAbsoluteWebUrl(channel.ChildText(Rss, "link"), baseUrl, context.Flaws);
         return new()
         {
             Format = format,
@@ -51,11 +51,11 @@ internal static class RssParser
             Language = language,
             HomePageUrl = home,
             Generator = FeedTitleText.HtmlToPlainLine(channel.ChildText(Rss, "generator")),
-            SelfUrl = LinkUrlsWithRelation(links, "self", at, reading).FirstOrDefault(),
-            WebSubHubUrls = LinkUrlsWithRelation(links, "hub", at, reading),
+            SelfUrl = LinkUrlsWithRelation(links, "self", baseUrl, context).FirstOrDefault(),
+            WebSubHubUrls = LinkUrlsWithRelation(links, "hub", baseUrl, context),
             PollingLimits = FeedRhythmParser.ReadPollingLimits(channel),
-            GeneratedAt = written?.Instant,
-            Items = [.. items.Take(FeedReader.MostItems).Select(it => ReadItem(it, language, at, home, reading))],
+            GeneratedAt = writtenDate?.Instant,
+            Items = [.. items.Take(FeedReader.MaxItems).Select(it => ReadItem(it, language, baseUrl, home, context))],
         };
     }
 
@@ -64,12 +64,12 @@ internal static class RssParser
         string? feedsLanguage,
         Uri feedsBase,
         string? home,
-        FeedParseContext reading
+        FeedParseContext context
     )
     {
         var language = FeedLanguages.PrimarySubtag(item.ChildText("dc", "language") ?? item["xml:lang"])
             ?? feedsLanguage;
-        var at = FeedUrls.ResolveBase(item["xml:base"], feedsBase);
+        var baseUrl = FeedUrls.ResolveBase(item["xml:base"], feedsBase);
         var guid = item.FirstChildNamed(Rss, "guid");
         var id = guid?.Text.Trim() is { Length: > 0 } given ? given : item["rdf:about"];
         var isAddress =
@@ -83,10 +83,10 @@ internal static class RssParser
                     .Select(it => it["href"])
                     .FirstOrDefault()
                 ?? (isAddress ? id : null),
-            at,
-            reading.Flaws
+            baseUrl,
+            context.Flaws
         );
-        var within = FeedUrls.BaseForItemText(address, home, at, reading.FeedUrl);
+        var textBaseUrl = FeedUrls.BaseForItemText(address, home, baseUrl, context.FeedUrl);
         return new()
         {
             Id = id,
@@ -105,7 +105,7 @@ internal static class RssParser
                     ?? item.FirstChildNamed("atom", "summary")
                     ?? item.FirstChildNamed("dc", "description")
             ),
-            BaseUrl = within.AbsoluteUri,
+            BaseUrl = textBaseUrl.AbsoluteUri,
             AuthorNames = AuthorNames.Extract([
                 .. item.ChildrenNamed("dc", "creator")
                     .Concat(item.ChildrenNamed(Rss, "author"))
@@ -121,12 +121,12 @@ internal static class RssParser
                     ?? item.ChildText("dcterms", "created")
                     ?? item.ChildText("dcterms", "date"),
                 language,
-                reading
+                context
             ),
             Updated = FeedDates.ParseDateOrAddFlaw(
                 item.ChildText("atom", "updated") ?? item.ChildText("dcterms", "modified"),
                 language,
-                reading
+                context
             ),
             Language = language,
             Categories =
@@ -137,12 +137,12 @@ internal static class RssParser
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
-            Media = MediaParser.ReadItemMedia(item, within, reading),
+            Media = MediaParser.ReadItemMedia(item, textBaseUrl, context),
             OriginFeed = item.FirstChildNamed(Rss, "source") is { } source
                 ? new(
                     null,
                     FeedTitleText.HtmlToPlainLine(source.Text),
-                    FeedUrls.ToAbsoluteWebUrl(source["url"], at, reading.Flaws)
+                    FeedUrls.ToAbsoluteWebUrl(source["url"], baseUrl, context.Flaws)
                 )
                 : null,
         };
@@ -154,13 +154,13 @@ internal static class RssParser
     private static ImmutableArray<string> LinkUrlsWithRelation(
         Element[] links,
         string relation,
-        Uri at,
-        FeedParseContext reading
+        Uri baseUrl,
+        FeedParseContext context
     ) =>
         [
             .. links
                 .Where(it => it["rel"] == relation)
-                .Select(it => FeedUrls.ToAbsoluteWebUrl(it["href"], at, reading.Flaws))
+                .Select(it => FeedUrls.ToAbsoluteWebUrl(it["href"], baseUrl, context.Flaws))
                 .OfType<string>(),
         ];
 }

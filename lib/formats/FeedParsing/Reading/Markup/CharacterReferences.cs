@@ -11,7 +11,7 @@ namespace NetworkBackend.Sources.Reading.Markup;
 internal static class CharacterReferences
 {
     /// <summary>The maximum length of a name, longer than any in HTML.</summary>
-    private const int LongestName = 34;
+    private const int MaxNameLength = 34;
 
     /// <summary>Resolves all references, and removes characters that are not allowed in documents.</summary>
     public static string Resolve(string raw, FlawList flaws)
@@ -72,7 +72,7 @@ internal static class CharacterReferences
 
     private static int AppendResolvedReference(string raw, int at, StringBuilder text, FlawList flaws)
     {
-        var end = raw.IndexOf(';', at, Math.Min(LongestName, raw.Length - at));
+        var end = raw.IndexOf(';', at, Math.Min(MaxNameLength, raw.Length - at));
         var name = end < 0 ? "" : raw[(at + 1)..end];
         if (name.StartsWith('#') && ParseCodePoint(name.AsSpan(1)) is { } number)
         {

@@ -4,7 +4,7 @@ using System.Text;
 namespace NetworkBackend.Sources.Reading.Markup;
 
 /// <summary>
-/// An element of a feed, with its name in lower case. The depth is limited to <see cref="ElementTree.Deepest"/>, so
+/// An element of a feed, with its name in lower case. The depth is limited to <see cref="ElementTree.MaxDepth"/>, so
 /// recursion is safe.
 /// </summary>
 /// <param name="parent">The outer element.</param>

@@ -4,9 +4,9 @@ namespace NetworkBackend.Sources.Reading.Markup;
 internal sealed class ElementTree(FlawList flaws)
 {
     /// <summary>The maximum depth. Inner elements are read as text.</summary>
-    public const int Deepest = 64;
+    public const int MaxDepth = 64;
 
-    private const int MostElements = 500_000;
+    private const int MaxElements = 500_000;
 
     private readonly List<(Element Element, string Tag)> _open =
     [
@@ -32,7 +32,7 @@ internal sealed class ElementTree(FlawList flaws)
             {
                 flaws.Add(
                     FlawCodes.TooManyElements,
-                    $"The feed has more than {MostElements} elements; the others were ignored."
+                    $"The feed has more than {MaxElements} elements; the others were ignored."
                 );
                 break;
             }
@@ -53,7 +53,7 @@ internal sealed class ElementTree(FlawList flaws)
                 return true;
             default:
                 OpenElement(token);
-                return _count++ < MostElements;
+                return _count++ < MaxElements;
         }
     }
 
@@ -70,11 +70,11 @@ internal sealed class ElementTree(FlawList flaws)
     private void OpenElement(MarkupToken token)
     {
         CloseElementsThatCannotContain(token.Value);
-        if (_open.Count > Deepest)
+        if (_open.Count > MaxDepth)
         {
             flaws.Add(
                 FlawCodes.TooDeep,
-                $"The feed is nested deeper than {Deepest} elements; what is deeper was read as text."
+                $"The feed is nested deeper than {MaxDepth} elements; what is deeper was read as text."
             );
             if (!token.IsSelfClosing)
             {

@@ -8,7 +8,7 @@ namespace NetworkBackend.Sources.Reading.Markup;
 /// <param name="asHtml">True to skip scripts, styles and similar elements like HTML does.</param>
 internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
 {
-    private const int MostAttributes = 200;
+    private const int MaxAttributes = 200;
 
     private int _at;
 
@@ -189,7 +189,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
             value = ReadAttributeValue();
         }
 
-        if (attributes.Count < MostAttributes)
+        if (attributes.Count < MaxAttributes)
         {
             attributes.Add(new KeyValuePair<string, string>(name, value));
         }

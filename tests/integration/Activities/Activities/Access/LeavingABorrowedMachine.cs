@@ -15,7 +15,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         var (_, _, there) = await RegisteringByName.Open(gateway, 1);
         var address = gateway.Mailbox("solveig");
         using var solveig = await gateway.SignUp(there, "Solveig", address);
-        var oldLink = await gateway.MailedLink(address);
+        var oldLink = await gateway.WaitForMailedLink(address);
         var form = solveig.Page;
         Assert.Matches($"alle enheter.*ny lenke til {address}", Explanation(solveig));
 
@@ -24,9 +24,9 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         solveig.Page = form;
         await solveig.Press(Leave);
 
-        var newLink = await gateway.MailedLink(address, 2);
-        Assert.Null(await gateway.Behind(oldLink));
-        Assert.Matches("(?s)Du har plass.*Solveig", await gateway.Behind(newLink));
+        var newLink = await gateway.WaitForMailedLink(address, 2);
+        Assert.Null(await gateway.ReadPageBehind(oldLink));
+        Assert.Matches("(?s)Du har plass.*Solveig", await gateway.ReadPageBehind(newLink));
         foreach (var response in new[] { first, Response(solveig) })
         {
             Assert.Contains("Lenken er stengt", response, StringComparison.Ordinal);
@@ -65,10 +65,10 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     [Fact]
     public async Task revoking_a_seat_link_keeps_the_participants_own_link_and_promises_no_email()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 1);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 1);
         var email = gateway.Mailbox("solveig");
         var entered = await editor.Post(
-            $"{there}/registrations",
+            $"{path}/registrations",
             new
             {
                 mode = "physical",
@@ -76,22 +76,22 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
                 email,
             }
         );
-        var ownLink = await gateway.MailedLink(email);
+        var ownLink = await gateway.WaitForMailedLink(email);
         using var holder = await gateway.Visit(entered.Text("privateLink"));
         Assert.Contains("ingen ny lenke på e-post", Explanation(holder), StringComparison.Ordinal);
 
         await holder.Press(Leave);
 
-        Assert.Null(await gateway.Behind(entered.Text("privateLink")));
-        Assert.NotNull(await gateway.Behind(ownLink));
+        Assert.Null(await gateway.ReadPageBehind(entered.Text("privateLink")));
+        Assert.NotNull(await gateway.ReadPageBehind(ownLink));
     }
 
     [Fact]
     public async Task revoking_an_emailed_seat_link_sends_a_new_link_by_email()
     {
-        var partner = await gateway.Member();
-        var (_, _, there) = await RegisteringByName.Open(gateway, 1, new { id = partner, role = "co-organiser" });
-        var municipality = await gateway.KeyFor(partner, "editor");
+        var partner = await gateway.CreateMember();
+        var (_, _, path) = await RegisteringByName.Open(gateway, 1, new { id = partner, role = "co-organiser" });
+        var municipality = await gateway.IssueKeyFor(partner, "editor");
         var email = gateway.Mailbox("liv");
         var row = new
         {
@@ -100,21 +100,21 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
             phone = "912 34 567",
             externalId = "17",
         };
-        var entered = await municipality.Post($"{there}/registrations", row).IsStatus(201);
-        await municipality.Patch($"{there}/registrations/{entered.Text("id")}", new { email }).IsStatus(200);
-        using var liv = await gateway.Visit(await gateway.MailedLink(email));
+        var entered = await municipality.Post($"{path}/registrations", row).IsStatus(201);
+        await municipality.Patch($"{path}/registrations/{entered.Text("id")}", new { email }).IsStatus(200);
+        using var liv = await gateway.Visit(await gateway.WaitForMailedLink(email));
         Assert.Contains("til e-postadressen i påmeldingen", Explanation(liv), StringComparison.Ordinal);
 
         await liv.Press(Leave);
 
-        Assert.NotNull(await gateway.Behind(await gateway.MailedLink(email, 2)));
+        Assert.NotNull(await gateway.ReadPageBehind(await gateway.WaitForMailedLink(email, 2)));
     }
 
     [Fact]
     public async Task the_text_on_revoking_a_link_reveals_no_email_address_from_an_organisers_list()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        using var stranger = await gateway.SignUp(there, "Kari Hansen", "912 34 567");
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
+        using var stranger = await gateway.SignUp(path, "Kari Hansen", "912 34 567");
         var before = Explanation(stranger);
         var row = new
         {
@@ -124,7 +124,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
             email = gateway.Mailbox("kari"),
             externalId = "17",
         };
-        await editor.Post($"{there}/registrations", row).IsStatus(200);
+        await editor.Post($"{path}/registrations", row).IsStatus(200);
 
         await stranger.Open(stranger.Path);
 
@@ -137,7 +137,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var id = there.Split('/')[^1];
         using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         string[] publicPages = [solveig.Path, $"/pamelding/{id}", $"/pamelding/{id}/mistet-lenken"];
         string[] deskPages = [$"aktiviteter/{id}/folk", "innsyn", "saker", "svar?sok=lov"];
 

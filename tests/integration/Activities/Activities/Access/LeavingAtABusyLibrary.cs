@@ -33,6 +33,6 @@ public class LeavingAtABusyLibrary(LimitedGatewayWithoutMail gateway) : IClassFi
         await solveig.Press(LeavingABorrowedMachine.Leave);
 
         solveig.Shows("Lenken er stengt");
-        Assert.Null(await gateway.Behind(link));
+        Assert.Null(await gateway.ReadPageBehind(link));
     }
 }

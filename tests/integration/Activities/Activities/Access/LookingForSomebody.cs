@@ -16,10 +16,10 @@ public partial class LookingForSomebody(RunningGateway gateway)
 
     [Theory, OnDatabases]
     public Task outsiders_get_the_same_responses_whether_or_not_a_person_is_registered(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var without = await Seen(on, "Per Annen", "900 00 000", "m-2", Leaving.Stays);
-            Assert.Equal(without, await Seen(on, "Kari Prøve", KarisNumber, "m-1", Leaving.Stays));
+            var without = await Seen(host, "Per Annen", "900 00 000", "m-2", Leaving.Stays);
+            Assert.Equal(without, await Seen(host, "Kari Prøve", KarisNumber, "m-1", Leaving.Stays));
         });
 
     [Theory, InlineData(Leaving.SignsOff), InlineData(Leaving.ErasesHerself), InlineData(Leaving.IsTakenOff)]
@@ -46,7 +46,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
 
     /// <summary>Everything that the outsiders see, without ids and times.</summary>
     private static async Task<string> Seen(
-        RunningGateway on,
+        RunningGateway host,
         string name,
         string phone,
         string number,
@@ -54,20 +54,20 @@ public partial class LookingForSomebody(RunningGateway gateway)
         int seats = 12
     )
     {
-        var partner = await on.Member();
-        var (editor, centre, there) = await RegisteringByName.Open(
-            on,
+        var partner = await host.CreateMember();
+        var (editor, centre, path) = await RegisteringByName.Open(
+            host,
             seats,
             new { id = partner, role = "co-organiser" }
         );
         var (municipality, writer) = (
-            await on.KeyFor(partner, "editor"),
-            await on.KeyFor(centre, "editor", "registrations.write")
+            await host.IssueKeyFor(partner, "editor"),
+            await host.IssueKeyFor(centre, "editor", "registrations.write")
         );
-        using var participant = await on.SignUp(there, name, phone, "Går på metadon");
+        using var participant = await host.SignUp(path, name, phone, "Går på metadon");
         var hers = (
             await editor.Post(
-                $"{there}/registrations",
+                $"{path}/registrations",
                 new
                 {
                     mode = "physical",
@@ -81,12 +81,12 @@ public partial class LookingForSomebody(RunningGateway gateway)
         List<string> seen = [];
         void Note(Reply reply) =>
             seen.Add($"{reply.Status} {(reply.Status < 400 ? Encoding.UTF8.GetString(reply.Body) : reply.Said())}");
-        var (askers, offices) = (on.Mailbox("nysgjerrig"), on.Mailbox("kommunen"));
-        using var asker = await on.SignUp(there, "Kari", KarisNumber, "Er du her?");
+        var (askers, offices) = (host.Mailbox("nysgjerrig"), host.Mailbox("kommunen"));
+        using var asker = await host.SignUp(path, "Kari", KarisNumber, "Er du her?");
         await asker.Press("Lagre det jeg har rettet", ("epost", askers));
         Note(
             await municipality.Post(
-                $"{there}/registrations",
+                $"{path}/registrations",
                 new
                 {
                     mode = "physical",
@@ -121,26 +121,26 @@ public partial class LookingForSomebody(RunningGateway gateway)
             }
         )
         {
-            Note(await writer.Post($"{there}/registrations", row));
+            Note(await writer.Post($"{path}/registrations", row));
         }
 
-        seen.AddRange([(await on.Mail(askers)).Text, (await on.Mail(offices)).Text]);
-        await Leave(participant, editor, $"{there}/registrations/{hers}", leaving);
+        seen.AddRange([(await host.WaitForMail(askers)).Text, (await host.WaitForMail(offices)).Text]);
+        await Leave(participant, editor, $"{path}/registrations/{hers}", leaving);
         await asker.Open(asker.Path);
         seen.Add(asker.Text);
-        Note(await municipality.Get($"{there}/registrations"));
-        Note(await on.Public.Get(there));
+        Note(await municipality.Get($"{path}/registrations"));
+        Note(await host.Public.Get(path));
         Note(await writer.Get($"/v1/activities?centre={centre}"));
 
         if (leaving == Leaving.Stays)
         {
-            await PutOff(on, there);
-            seen.Add((await on.Mail(askers, 2)).Text);
-            await TakePlace(on, there);
-            await Evaluate(on, there, participant);
-            seen.AddRange([await Evaluate(on, there, asker), await Evaluate(on, there, asker)]);
-            await editor.Post($"{there}/hold", null, IfMatch.Any).IsStatus(200);
-            Note(await on.Public.Get($"/v1/evidence/attendance?centre={centre}"));
+            await PutOff(host, path);
+            seen.Add((await host.WaitForMail(askers, 2)).Text);
+            await TakePlace(host, path);
+            await Evaluate(host, path, participant);
+            seen.AddRange([await Evaluate(host, path, asker), await Evaluate(host, path, asker)]);
+            await editor.Post($"{path}/hold", null, IfMatch.Any).IsStatus(200);
+            Note(await host.Public.Get($"/v1/evidence/attendance?centre={centre}"));
         }
 
         return OfOneWorld().Replace(string.Join('\n', seen), "…");
@@ -161,12 +161,12 @@ public partial class LookingForSomebody(RunningGateway gateway)
     /// <summary>
     /// Far ahead, because the e-mail about a change no longer asks for a choice once the activity has begun.
     /// </summary>
-    private static async Task PutOff(RunningGateway on, string there)
+    private static async Task PutOff(RunningGateway host, string path)
     {
-        var to = (await on.Operator.Get(there)).Text("format");
-        await on
+        var to = (await host.Operator.Get(path)).Text("format");
+        await host
             .Operator.Post(
-                $"{there}/shape",
+                $"{path}/shape",
                 new
                 {
                     to,
@@ -178,21 +178,23 @@ public partial class LookingForSomebody(RunningGateway gateway)
             .IsStatus(200);
     }
 
-    private static async Task TakePlace(RunningGateway on, string there)
+    private static async Task TakePlace(RunningGateway host, string path)
     {
-        await on.Begin(there);
+        await host.Begin(path);
         object plan = new
         {
             questions = new[] { new { key = "best" } },
             until = "2099-12-31T23:59",
             hiddenBelow = 3,
         };
-        await on.Operator.Put($"{there}/evaluation", plan, ("If-None-Match", "*")).IsStatus(201);
+        await host.Operator.Put($"{path}/evaluation", plan, ("If-None-Match", "*")).IsStatus(201);
     }
 
-    private static async Task<string> Evaluate(RunningGateway on, string there, Visitor withLink)
+    private static async Task<string> Evaluate(RunningGateway host, string there, Visitor withLink)
     {
-        using var visitor = await on.Visit($"/evaluering/{there.Split('/')[^1]}?lenke={withLink.Path.Split('/')[^1]}");
+        using var visitor = await host.Visit(
+            $"/evaluering/{there.Split('/')[^1]}?lenke={withLink.Path.Split('/')[^1]}"
+        );
         await visitor.Press(visitor.Page.QuerySelector("main button")!.TextContent.Trim(), ("best", "Kaffen"));
         return $"{visitor.Status} {visitor.Text}";
     }

@@ -16,19 +16,19 @@ public class LosingAPrivateLink(RunningGateway gateway)
 
     [Theory, OnDatabases]
     public Task correcting_a_mistyped_email_address_revokes_the_link_sent_to_the_wrong_address(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var (_, _, there) = await RegisteringByName.Open(on, 5);
-            var (wrong, right) = (on.Mailbox("feil"), on.Mailbox("rett"));
-            using var kari = await on.SignUp(there, "Kari", wrong);
-            var strangers = await on.MailedLink(wrong);
+            var (_, _, there) = await RegisteringByName.Open(host, 5);
+            var (wrong, right) = (host.Mailbox("feil"), host.Mailbox("rett"));
+            using var kari = await host.SignUp(there, "Kari", wrong);
+            var strangers = await host.WaitForMailedLink(wrong);
 
             await kari.Press("Lagre det jeg har rettet", ("epost", right), ("merknad", Note));
 
             kari.Shows("ny lenke");
-            Assert.Null(await on.Behind(strangers));
-            Assert.Equal(kari.Path, await on.MailedLink(right));
-            Assert.Contains(Note, await on.Behind(kari.Path), StringComparison.Ordinal);
+            Assert.Null(await host.ReadPageBehind(strangers));
+            Assert.Equal(kari.Path, await host.WaitForMailedLink(right));
+            Assert.Contains(Note, await host.ReadPageBehind(kari.Path), StringComparison.Ordinal);
         });
 
     [Fact]
@@ -37,22 +37,22 @@ public class LosingAPrivateLink(RunningGateway gateway)
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var right = gateway.Mailbox("rett");
         using var kari = await gateway.SignUp(there, "Kari", gateway.Mailbox("feil"));
-        using var organiser = await Visitor.For(gateway, centre);
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
         await organiser.Follow("Rett");
         await kari.Press("Lagre det jeg har rettet", ("epost", right));
 
         await organiser.Press("Lagre endringen", ("merknad", Note));
 
-        Assert.Matches($"(?s){right}.*{Note}", await gateway.Behind(kari.Path));
+        Assert.Matches($"(?s){right}.*{Note}", await gateway.ReadPageBehind(kari.Path));
     }
 
     [Fact]
     public async Task details_from_an_organisers_list_stay_hidden_from_the_sign_ups_private_link()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
-        using var stranger = await gateway.SignUp(there, "Kari Hansen", address);
+        using var stranger = await gateway.SignUp(path, "Kari Hansen", address);
         object row = new
         {
             mode = "physical",
@@ -62,12 +62,12 @@ public class LosingAPrivateLink(RunningGateway gateway)
             note = Note,
             externalId = "medlem-17",
         };
-        var id = (await editor.Post($"{there}/registrations", row)).IsStatus(200).Text("id");
+        var id = (await editor.Post($"{path}/registrations", row)).IsStatus(200).Text("id");
 
         await stranger.Open(stranger.Path);
         Assert.DoesNotMatch($"{Note}|912 34 567|medlem-17", stranger.Page.DocumentElement.OuterHtml);
         await stranger.Press("Lagre det jeg har rettet");
-        Assert.Equal(Note, (await editor.Get($"{there}/registrations/{id}")).Text("note"));
+        Assert.Equal(Note, (await editor.Get($"{path}/registrations/{id}")).Text("note"));
     }
 
     [Fact]
@@ -100,9 +100,9 @@ public class LosingAPrivateLink(RunningGateway gateway)
         bool isReplaced
     )
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         var made = await editor.Post(
-            $"{there}/registrations",
+            $"{path}/registrations",
             new
             {
                 mode = "physical",
@@ -113,24 +113,24 @@ public class LosingAPrivateLink(RunningGateway gateway)
         );
 
         var corrected = await editor
-            .Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction))
+            .Send("PATCH", $"{path}/registrations/{made.Text("id")}", Client.Raw(correction))
             .IsStatus(200);
 
-        Assert.Equal(isReplaced, await gateway.Behind(made.Text("privateLink")) is null);
+        Assert.Equal(isReplaced, await gateway.ReadPageBehind(made.Text("privateLink")) is null);
         Assert.Equal(
             isReplaced,
             corrected.Json.TryGetProperty("privateLink", out var link)
-                && await gateway.Behind(link.GetString()!) is not null
+                && await gateway.ReadPageBehind(link.GetString()!) is not null
         );
     }
 
     [Fact]
     public async Task replacing_a_private_link_through_the_api_is_idempotent_and_audited()
     {
-        var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, centre, path) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
         var made = await editor.Post(
-            $"{there}/registrations",
+            $"{path}/registrations",
             new
             {
                 mode = "physical",
@@ -139,16 +139,26 @@ public class LosingAPrivateLink(RunningGateway gateway)
                 note = Note,
             }
         );
-        var (own, place) = (await gateway.MailedLink(address), $"{there}/registrations/{made.Text("id")}/private-link");
-        (string, string) key = ("Idempotency-Key", gateway.Name("link"));
+        var (own, place) = (
+            await gateway.WaitForMailedLink(address),
+            $"{path}/registrations/{made.Text("id")}/private-link"
+        );
+        (string, string) key = ("Idempotency-Key", gateway.UniqueName("link"));
 
         var replaced = (await editor.Post(place, null, key)).IsStatus(200).Text("privateLink");
 
         Assert.Equal(replaced, (await editor.Post(place, null, key)).Text("privateLink"));
-        Assert.Equal((null, null), (await gateway.Behind(own), await gateway.Behind(made.Text("privateLink"))));
-        Assert.DoesNotContain(Note, await gateway.Behind(replaced), StringComparison.Ordinal);
-        Assert.Contains(Note, await gateway.Behind(await gateway.MailedLink(address, 2)), StringComparison.Ordinal);
-        var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit?limit=100");
+        Assert.Equal(
+            (null, null),
+            (await gateway.ReadPageBehind(own), await gateway.ReadPageBehind(made.Text("privateLink")))
+        );
+        Assert.DoesNotContain(Note, await gateway.ReadPageBehind(replaced), StringComparison.Ordinal);
+        Assert.Contains(
+            Note,
+            await gateway.ReadPageBehind(await gateway.WaitForMailedLink(address, 2)),
+            StringComparison.Ordinal
+        );
+        var history = await (await gateway.IssueKeyFor(centre, "leader")).Get("/v1/audit?limit=100");
         Assert.Single(history.Items, it =>
             it.ToString().Contains($"replaced the private link of {made.Text("id")}", StringComparison.Ordinal)
         );
@@ -157,15 +167,15 @@ public class LosingAPrivateLink(RunningGateway gateway)
     [Fact]
     public async Task a_partners_seat_link_manages_the_seat_but_reveals_no_personal_details()
     {
-        var partner = await gateway.Member();
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
+        var partner = await gateway.CreateMember();
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
         var (municipality, hers, theirs) = (
-            await gateway.KeyFor(partner, "editor"),
+            await gateway.IssueKeyFor(partner, "editor"),
             gateway.Mailbox("liv"),
             gateway.Mailbox("kommunen")
         );
         var made = await municipality.Post(
-            $"{there}/registrations",
+            $"{path}/registrations",
             new
             {
                 mode = "physical",
@@ -174,48 +184,52 @@ public class LosingAPrivateLink(RunningGateway gateway)
                 externalId = "17",
             }
         );
-        var place = $"{there}/registrations/{made.Text("id")}";
-        await editor.Patch(place, new { name = "Liv Hemmelig", note = Note }).IsStatus(200);
-        Assert.Contains(Note, await gateway.Behind(await gateway.MailedLink(hers)), StringComparison.Ordinal);
-        Assert.DoesNotMatch($"Hemmelig|{Note}|{hers}", await gateway.Behind(made.Text("privateLink")));
+        var itemPath = $"{path}/registrations/{made.Text("id")}";
+        await editor.Patch(itemPath, new { name = "Liv Hemmelig", note = Note }).IsStatus(200);
+        Assert.Contains(
+            Note,
+            await gateway.ReadPageBehind(await gateway.WaitForMailedLink(hers)),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotMatch($"Hemmelig|{Note}|{hers}", await gateway.ReadPageBehind(made.Text("privateLink")));
 
         // Neither its own address nor a new link gives it more.
-        await municipality.Patch(place, new { email = theirs }).IsStatus(200);
-        using var visitor = await gateway.Visit(await gateway.MailedLink(theirs));
+        await municipality.Patch(itemPath, new { email = theirs }).IsStatus(200);
+        using var visitor = await gateway.Visit(await gateway.WaitForMailedLink(theirs));
         await visitor.Press("Lag ny lenke");
         visitor.Shows("Du har plass");
         Assert.DoesNotMatch($"Hemmelig|{Note}", visitor.Page.DocumentElement.OuterHtml);
 
         var link = PrivateLink.Of(visitor.Path.Split('/')[^1]);
         var corrected = await SendingPeopleWhoSignedUp
-            .Grain(gateway, there)
+            .Grain(gateway, path)
             .Correct(
-                new(link, gateway.Name("correct"), ""),
+                new(link, gateway.UniqueName("correct"), ""),
                 new(made.Text("id")),
                 new(null, hers, null, null, null),
                 default
             );
         Assert.Equal("registration.seat_only", corrected.Refusal?.Code);
-        await gateway.Begin(there);
-        await editor.Post($"{place}/attend", null).IsStatus(200);
-        await municipality.Get($"{place}/certificate.md").IsProblem(403, "registration.seat_only");
+        await gateway.Begin(path);
+        await editor.Post($"{itemPath}/attend", null).IsStatus(200);
+        await municipality.Get($"{itemPath}/certificate.md").IsProblem(403, "registration.seat_only");
         Assert.Contains(
             "Det går ikke med denne lenken",
-            await gateway.Behind($"{visitor.Path}/kursbevis.docx"),
+            await gateway.ReadPageBehind($"{visitor.Path}/kursbevis.docx"),
             StringComparison.Ordinal
         );
         await visitor.Press("Slett meg");
-        Assert.False((await editor.Get(place)).Json.TryGetProperty("name", out _));
+        Assert.False((await editor.Get(itemPath)).Json.TryGetProperty("name", out _));
     }
 
     [Fact]
     public async Task replacing_the_seat_link_leaves_the_participants_own_link_working()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
         var given = (
             await editor.Post(
-                $"{there}/registrations",
+                $"{path}/registrations",
                 new
                 {
                     mode = "physical",
@@ -228,8 +242,12 @@ public class LosingAPrivateLink(RunningGateway gateway)
 
         await former.Press("Lag ny lenke");
 
-        Assert.Null(await gateway.Behind(given));
-        Assert.Contains(address, await gateway.Behind(await gateway.MailedLink(address)), StringComparison.Ordinal);
+        Assert.Null(await gateway.ReadPageBehind(given));
+        Assert.Contains(
+            address,
+            await gateway.ReadPageBehind(await gateway.WaitForMailedLink(address)),
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>Before 0.4.0, only the person id stood for the link of somebody who signed up.</summary>
@@ -248,19 +266,19 @@ public class LosingAPrivateLink(RunningGateway gateway)
                 await session.Commit();
                 return true;
             });
-        using var organiser = await Visitor.For(gateway, centre);
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
         string Shown() =>
             new Uri(organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!).AbsolutePath;
         await organiser.Follow("Egen lenke");
         await organiser.Press("Vis personens egen lenke");
         var shown = Shown();
-        Assert.Contains("Du har plass", await gateway.Behind(shown), StringComparison.Ordinal);
-        Assert.Contains(Note, await gateway.Behind(kari.Path), StringComparison.Ordinal);
+        Assert.Contains("Du har plass", await gateway.ReadPageBehind(shown), StringComparison.Ordinal);
+        Assert.Contains(Note, await gateway.ReadPageBehind(kari.Path), StringComparison.Ordinal);
 
         await organiser.Press("Lag ny lenke");
 
-        Assert.Equal((null, null), (await gateway.Behind(kari.Path), await gateway.Behind(shown)));
-        Assert.Contains("Du har plass", await gateway.Behind(Shown()), StringComparison.Ordinal);
+        Assert.Equal((null, null), (await gateway.ReadPageBehind(kari.Path), await gateway.ReadPageBehind(shown)));
+        Assert.Contains("Du har plass", await gateway.ReadPageBehind(Shown()), StringComparison.Ordinal);
     }
 }

@@ -29,27 +29,28 @@ internal static class PrivatePages
     }
 
     /// <summary>The HTML of the page behind a private link; null if the link does not work.</summary>
-    public static async Task<string?> Behind(this RunningGateway gateway, string link)
+    public static async Task<string?> ReadPageBehind(this RunningGateway gateway, string link)
     {
         using var visitor = await gateway.Visit(link);
         return visitor.Path == link ? visitor.Page.DocumentElement.OuterHtml : null;
     }
 
     /// <summary>Waits for an e-mail to an address, counted from 1.</summary>
-    public static async Task<MailMessage> Mail(this RunningGateway gateway, string address, int number = 1)
+    public static async Task<MailMessage> WaitForMail(this RunningGateway gateway, string address, int number = 1)
     {
         await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.LookNow(CancellationToken.None);
-        await Waiting.Until(() => gateway.Post.Sent.Count(it => it.RecipientAddress == address) >= number);
-        return gateway.Post.Sent.Where(it => it.RecipientAddress == address).ElementAt(number - 1);
+        await Waiting.Until(() => gateway.MailRecorder.Sent.Count(it => it.RecipientAddress == address) >= number);
+        return gateway.MailRecorder.Sent.Where(it => it.RecipientAddress == address).ElementAt(number - 1);
     }
 
     /// <summary>The private link in that e-mail.</summary>
-    public static async Task<string> MailedLink(this RunningGateway gateway, string address, int number = 1)
+    public static async Task<string> WaitForMailedLink(this RunningGateway gateway, string address, int number = 1)
     {
-        var text = (await gateway.Mail(address, number)).Text;
+        var text = (await gateway.WaitForMail(address, number)).Text;
         return text[text.IndexOf("/pamelding/", StringComparison.Ordinal)..].Split('\n')[0];
     }
 
     /// <summary>An address that no other test has.</summary>
-    public static string Mailbox(this RunningGateway gateway, string name) => $"{gateway.Name(name)}@senteret.example";
+    public static string Mailbox(this RunningGateway gateway, string name) =>
+        $"{gateway.UniqueName(name)}@senteret.example";
 }

@@ -14,16 +14,18 @@ public class SharingAMailbox(RunningGateway gateway)
         using var kari = await gateway.SignUp(there, "Kari", address);
         using var ola = await gateway.SignUp(there, "Ola", address);
         using var stranger = await gateway.SignUp(there, "Kari", gateway.Mailbox("annen"));
-        await gateway.Mail(address, 2);
+        await gateway.WaitForMail(address, 2);
 
         await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendLink(address.ToUpperInvariant(), default);
 
-        var links = Regex.Matches((await gateway.Mail(address, 3)).Text, @"/pamelding/\S+").Select(it => it.Value);
+        var links = Regex
+            .Matches((await gateway.WaitForMail(address, 3)).Text, @"/pamelding/\S+")
+            .Select(it => it.Value);
         Assert.Equal([kari.Path, ola.Path], links);
 
         // A participant's messages come in order, so one more about the lost link would come before this.
         await ola.Press("Lag ny lenke");
-        Assert.StartsWith("Ny lenke", (await gateway.Mail(address, 4)).Subject, StringComparison.Ordinal);
+        Assert.StartsWith("Ny lenke", (await gateway.WaitForMail(address, 4)).Subject, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -35,17 +37,17 @@ public class SharingAMailbox(RunningGateway gateway)
         bool isMentioned
     )
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
         var confirmations = isShared ? 2 : 1;
-        using var ended = await gateway.SignUp(there, "Kari", address);
-        using var remaining = await gateway.SignUp(there, name, isShared ? address : gateway.Mailbox("annen"));
-        await gateway.Mail(address, confirmations);
-        var id = (await editor.Get($"{there}/registrations")).Json.GetProperty("items")[0].GetProperty("id");
+        using var ended = await gateway.SignUp(path, "Kari", address);
+        using var remaining = await gateway.SignUp(path, name, isShared ? address : gateway.Mailbox("annen"));
+        await gateway.WaitForMail(address, confirmations);
+        var id = (await editor.Get($"{path}/registrations")).Json.GetProperty("items")[0].GetProperty("id");
 
-        await editor.Post($"{there}/registrations/{id}/cancel", null).IsStatus(200);
+        await editor.Post($"{path}/registrations/{id}/cancel", null).IsStatus(200);
 
-        var mail = await gateway.Mail(address, confirmations + 1);
+        var mail = await gateway.WaitForMail(address, confirmations + 1);
         Assert.StartsWith(isMentioned ? "Fortsatt påmeldt" : "Avsluttet", mail.Subject, StringComparison.Ordinal);
         Assert.Equal(isMentioned, mail.Text.Contains(remaining.Path, StringComparison.Ordinal));
     }

@@ -16,50 +16,50 @@ public class BeingCertified
         DatabaseKind kind
     )
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Open(silo);
+        var activity = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var (hers, his) = (await Come(there, 1), await Come(there, 2));
+        var (hers, his) = (await Come(activity, 1), await Come(activity, 2));
         clock.Now = Starts.AddHours(1);
-        Assert.Equal("certificate.not_attended", await Code(there, Person(1), hers));
-        await there.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
+        Assert.Equal("certificate.not_attended", await Code(activity, Person(1), hers));
+        await activity.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
 
-        var file = (await there.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
+        var file = (await activity.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
         var text = Encoding.UTF8.GetString([.. file.Content]);
         Assert.Contains("**Deltaker:** Kari Nordmann\n", text, StringComparison.Ordinal);
         Assert.Contains("**Arrangører:** Sagatun", text, StringComparison.Ordinal);
         Assert.Equal(
             text,
             Encoding.UTF8.GetString([
-                .. (await there.Certificate(Editor(Kbt), hers, ActivityFileFormat.Markdown, none)).Value!.Content,
+                .. (await activity.Certificate(Editor(Kbt), hers, ActivityFileFormat.Markdown, none)).Value!.Content,
             ])
         );
         foreach (var by in new[] { Person(2), Editor(Bikuben), Reader(Sagatun), Caller.Public })
         {
             Assert.Equal(
-                (await there.Certificate(by, new("reg-nnnnnnnnnnnn"), ActivityFileFormat.Html, none)).Refusal,
-                (await there.Certificate(by, hers, ActivityFileFormat.Html, none)).Refusal
+                (await activity.Certificate(by, new("reg-nnnnnnnnnnnn"), ActivityFileFormat.Html, none)).Refusal,
+                (await activity.Certificate(by, hers, ActivityFileFormat.Html, none)).Refusal
             );
-            Assert.Equal("registration.not_found", await Code(there, by, hers));
+            Assert.Equal("registration.not_found", await Code(activity, by, hers));
         }
 
-        Assert.Equal("certificate.not_attended", await Code(there, Editor(Sagatun), his));
+        Assert.Equal("certificate.not_attended", await Code(activity, Editor(Sagatun), his));
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(30);
-        await there.Act(none);
-        Assert.Equal("certificate.erased", await Code(there, Editor(Sagatun), hers));
-        Assert.Equal("registration.not_found", await Code(there, Person(1), hers));
+        await activity.Act(none);
+        Assert.Equal("certificate.erased", await Code(activity, Editor(Sagatun), hers));
+        Assert.Equal("registration.not_found", await Code(activity, Person(1), hers));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_certificate_needs_the_minimum_attendance_and_states_the_days_attended(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Open(
+        var activity = await Open(
             silo,
             Conference with
             {
@@ -69,18 +69,18 @@ public class BeingCertified
         );
         var person = silo.Grains.Person(Person(1).Person!.Value);
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = await Come(there, 1);
+        var hers = await Come(activity, 1);
         foreach (var day in new[] { 0, 1 })
         {
             clock.Now = Starts.AddDays(day);
-            await there.Attend(new(Editor(Sagatun), $"attend-{day}", ""), hers, none).Succeeds();
+            await activity.Attend(new(Editor(Sagatun), $"attend-{day}", ""), hers, none).Succeeds();
         }
 
-        Assert.Equal("certificate.too_few_days", await Code(there, Person(1), hers));
-        await there.AttendOn(new(Editor(Sagatun), "attend-late", ""), hers, new(2026, 9, 15), none).Succeeds();
+        Assert.Equal("certificate.too_few_days", await Code(activity, Person(1), hers));
+        await activity.AttendOn(new(Editor(Sagatun), "attend-late", ""), hers, new(2026, 9, 15), none).Succeeds();
         clock.Now = Starts.AddDays(5);
-        await there.Attend(new(Editor(Sagatun), "attend-last", ""), hers, none).Succeeds();
-        var file = (await there.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
+        await activity.Attend(new(Editor(Sagatun), "attend-last", ""), hers, none).Succeeds();
+        var file = (await activity.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
         Assert.Contains(
             "**Til stede:** 3 av 4 dager\n",
             Encoding.UTF8.GetString([.. file.Content]),
@@ -91,37 +91,37 @@ public class BeingCertified
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task erasing_the_person_makes_the_certificate_unavailable(DatabaseKind kind)
     {
-        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Open(silo);
+        var activity = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = await Come(there, 1);
+        var hers = await Come(activity, 1);
         clock.Now = Starts.AddHours(1);
-        await there.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
-        Assert.Null(await Code(there, Editor(Sagatun), hers));
+        await activity.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
+        Assert.Null(await Code(activity, Editor(Sagatun), hers));
 
         await person.Erase(new(Person(1), "erase", "e"), none).Succeeds();
-        Assert.Equal("certificate.erased", await Code(there, Editor(Sagatun), hers));
-        Assert.Equal("registration.not_found", await Code(there, Person(1), hers));
+        Assert.Equal("certificate.erased", await Code(activity, Editor(Sagatun), hers));
+        Assert.Equal("registration.not_found", await Code(activity, Person(1), hers));
     }
 
-    private static async Task<string?> Code(IActivityGrain there, Caller by, RegistrationId id) =>
-        (await there.Certificate(by, id, ActivityFileFormat.Html, none)).Refusal?.Code;
+    private static async Task<string?> Code(IActivityGrain activity, Caller by, RegistrationId id) =>
+        (await activity.Certificate(by, id, ActivityFileFormat.Html, none)).Refusal?.Code;
 
     private static async Task<IActivityGrain> Open(SiloHost silo, NewActivity? plan = null)
     {
-        var there = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
-        await there.Propose(Does("propose"), plan ?? Conference, none).Succeeds();
-        await there.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await there.Confirm(Does("confirm"), null, none).Succeeds();
-        await there.Open(Does("open"), null, none).Succeeds();
-        return there;
+        var activity = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
+        await activity.Propose(Does("propose"), plan ?? Conference, none).Succeeds();
+        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.Confirm(Does("confirm"), null, none).Succeeds();
+        await activity.Open(Does("open"), null, none).Succeeds();
+        return activity;
     }
 
-    private static async Task<RegistrationId> Come(IActivityGrain there, int person) =>
-        (await there.Register(new(Person(person), $"come-{person}", ""), Example.Come(), none)).Value!.Id;
+    private static async Task<RegistrationId> Come(IActivityGrain activity, int person) =>
+        (await activity.Register(new(Person(person), $"come-{person}", ""), Example.RegisterEach(), none)).Value!.Id;
 
     private static Command Does(string what) => new(Editor(Sagatun), what, "");
 }

@@ -10,8 +10,8 @@ public class AnsweringQuestions(RunningGateway gateway)
     [Fact]
     public async Task organisers_see_a_summary_of_food_overnight_and_transport_answers()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",

@@ -9,30 +9,30 @@ namespace NetworkBackend.Tests.Activities.Desk;
 [Trait("Size", "rest")]
 public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposable
 {
-    private Visitor staff = null!;
-    private string page = "";
+    private Visitor _staff = null!;
+    private string _page = "";
 
-    private string Id => page.Split('/')[^1];
+    private string Id => _page.Split('/')[^1];
 
-    public void Dispose() => staff?.Dispose();
+    public void Dispose() => _staff?.Dispose();
 
     [Fact]
     public async Task the_form_reports_all_missing_and_contradictory_answers_together()
     {
         await Begin();
-        await staff.Press("Publiser", ("tittel", "Lesestund"));
-        Says("Skriv når den begynner og slutter. Velg hvor det er. Velg hvordan folk blir med.");
-        await staff.Press("Publiser", ("fra", "2099-01-19T18:00"), ("hvor", "nett"), ("adgang", "WalkIn"));
-        Says("de trenger lenken");
-        await staff.Press("Publiser", ("hvor", "annet"), ("sted", "Biblioteket"), ("frist", "2099-01-10"));
-        Says("Hvilken by eller kommune");
-        Says("«Bare kom» har ingen påmelding");
-        await staff.Press("Publiser", ("sted", "Nyhavn 17, København"), ("frist", ""));
-        await staff.Press("Ja, det stemmer");
+        await _staff.Press("Publiser", ("tittel", "Lesestund"));
+        AssertPageShows("Skriv når den begynner og slutter. Velg hvor det er. Velg hvordan folk blir med.");
+        await _staff.Press("Publiser", ("fra", "2099-01-19T18:00"), ("hvor", "nett"), ("adgang", "WalkIn"));
+        AssertPageShows("de trenger lenken");
+        await _staff.Press("Publiser", ("hvor", "annet"), ("sted", "Biblioteket"), ("frist", "2099-01-10"));
+        AssertPageShows("Hvilken by eller kommune");
+        AssertPageShows("«Bare kom» har ingen påmelding");
+        await _staff.Press("Publiser", ("sted", "Nyhavn 17, København"), ("frist", ""));
+        await _staff.Press("Ja, det stemmer");
 
-        Assert.Equal("2099-01-19T20:00", Typist.ValueOf(staff, "til"));
-        await staff.Press("Lagre", ("pris", "50 kroner"));
-        Says("Aktiviteten er oppdatert.");
+        Assert.Equal("2099-01-19T20:00", Typist.ValueOf(_staff, "til"));
+        await _staff.Press("Lagre", ("pris", "50 kroner"));
+        AssertPageShows("Aktiviteten er oppdatert.");
     }
 
     [Theory]
@@ -53,10 +53,10 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public async Task changing_the_access_answer_closes_and_reopens_sign_up(string access, string start)
     {
         await Publish();
-        await staff.Press("Lagre", ("adgang", access), ("fra", start));
+        await _staff.Press("Lagre", ("adgang", access), ("fra", start));
         Assert.Equal("confirmed", await Stored("state"));
 
-        await staff.Press("Lagre", ("adgang", "SignUp"));
+        await _staff.Press("Lagre", ("adgang", "SignUp"));
         Assert.Equal("open", await Stored("state"));
     }
 
@@ -64,8 +64,8 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public async Task saving_a_drop_in_keeps_a_sign_up_that_staff_opened_manually()
     {
         await Publish(("adgang", "WalkIn"));
-        await staff.Press("Åpne påmeldingen");
-        await staff.Press("Lagre", ("pris", "50 kroner"));
+        await _staff.Press("Åpne påmeldingen");
+        await _staff.Press("Lagre", ("pris", "50 kroner"));
 
         Assert.Equal("open", await Stored("state"));
     }
@@ -75,11 +75,11 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     {
         await Publish(("plasser", "1"));
         using var guest = await SignUp();
-        await staff.Press("Lagre", ("adgang", "WalkIn"));
-        Says("«Bare kom» har ingen påmelding");
-        await staff.Press("Lagre", ("plasser", ""));
-        Says("Påmeldingene gjelder fortsatt");
-        await staff.Press("Ja, det stemmer");
+        await _staff.Press("Lagre", ("adgang", "WalkIn"));
+        AssertPageShows("«Bare kom» har ingen påmelding");
+        await _staff.Press("Lagre", ("plasser", ""));
+        AssertPageShows("Påmeldingene gjelder fortsatt");
+        await _staff.Press("Ja, det stemmer");
 
         Assert.Equal(("open", "walk-in"), (await Stored("state"), await Stored("access")));
     }
@@ -88,11 +88,11 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public async Task a_move_without_participants_needs_no_confirmation_and_keeps_the_other_fields()
     {
         await Publish(("program", "18.00–19.00 Te"), ("format", "Hybrid"), ("nettplasser", "40"));
-        await staff.Press("Lagre", ("fra", "2099-04-02T10:00"));
+        await _staff.Press("Lagre", ("fra", "2099-04-02T10:00"));
 
-        Says("Aktiviteten er oppdatert.");
+        AssertPageShows("Aktiviteten er oppdatert.");
         Shows(("til", "2099-04-02T12:00"), ("program", "10.00–11.00 Te"), ("nettplasser", "40"));
-        await staff.Press("Lagre", ("fra", "2099-04-02T09:30"), ("slutt-folger", null));
+        await _staff.Press("Lagre", ("fra", "2099-04-02T09:30"), ("slutt-folger", null));
         Shows(("fra", "2099-04-02T09:30"), ("til", "2099-04-02T12:00"), ("program", "10.00–11.00 Te"));
     }
 
@@ -101,20 +101,20 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     {
         await Publish(("program", "18.00–20.00 Te"), ("sporsmal", "Food"));
         using var guest = await SignUp();
-        await staff.Press(
+        await _staff.Press(
             "Lagre",
             ("tittel", "Kort"),
             ("til", "2099-01-19T19:00"),
             ("program", "18.00–19.00 Saft"),
             ("hvor", "nett")
         );
-        Says("Ola");
-        await staff.Press("Lagre og gi beskjed", ("grunn", " "));
+        AssertPageShows("Ola");
+        await _staff.Press("Lagre og gi beskjed", ("grunn", " "));
         Assert.Equal("Kaffe", await Stored("title"));
 
-        await staff.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
+        await _staff.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
 
-        await staff.Open(page);
+        await _staff.Open(_page);
         Shows(("tittel", "Kort"), ("til", "2099-01-19T19:00"), ("program", "18.00–19.00 Saft"));
         Assert.Equal(("digital", "Snøstorm"), (await Stored("format"), await Stored("reason")));
         await guest.Open($"/pamelding/{Id}");
@@ -125,7 +125,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public async Task a_refused_field_also_prevents_the_move_in_the_same_save()
     {
         await Publish();
-        await staff.Press("Lagre", ("fra", "2099-02-02T10:00"), ("bevis", "9"));
+        await _staff.Press("Lagre", ("fra", "2099-02-02T10:00"), ("bevis", "9"));
 
         Assert.StartsWith("2099-01-19", await Stored("starts"), StringComparison.Ordinal);
         Shows(("fra", "2099-02-02T10:00"));
@@ -135,15 +135,15 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public async Task a_cancelled_activity_stays_cancelled_after_a_corrected_reason_until_staff_undo_it()
     {
         await Publish(("ganger", "3"));
-        await staff.Press("Avlys");
-        await staff.Press("Gå videre", ("avlyst-dag", "alle"));
+        await _staff.Press("Avlys");
+        await _staff.Press("Gå videre", ("avlyst-dag", "alle"));
         Assert.Equal("open", await Stored("state"));
-        await staff.Press("Avlys aktiviteten", ("grunn", "Snø"));
-        await staff.Press("Lagre", ("siste-grunn", "Regn"), ("slett-gammelt", "on"));
+        await _staff.Press("Avlys aktiviteten", ("grunn", "Snø"));
+        await _staff.Press("Lagre", ("siste-grunn", "Regn"), ("slett-gammelt", "on"));
         Assert.Equal(("cancelled", "Regn"), (await Stored("state"), await Stored("reason")));
 
-        await staff.Press("Angre avlysningen");
-        await staff.Press("Gjør endringen");
+        await _staff.Press("Angre avlysningen");
+        await _staff.Press("Gjør endringen");
 
         Assert.Equal("open", await Stored("state"));
         Shows(("siste-grunn", null));
@@ -153,15 +153,15 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public async Task a_new_date_reopens_a_postponed_course_and_the_programme_can_add_a_day()
     {
         await Publish(("ganger", "2"));
-        await staff.Press("Utsett");
-        await staff.Press("Gjør endringen");
+        await _staff.Press("Utsett");
+        await _staff.Press("Gjør endringen");
         Assert.Equal("postponed", await Stored("state"));
-        await staff.Press("Lagre", ("dag-2099-01-19", "2099-03-24"));
-        await staff.Press("Gjør endringen");
+        await _staff.Press("Lagre", ("dag-2099-01-19", "2099-03-24"));
+        await _staff.Press("Gjør endringen");
         Shows(("slutt-2099-03-31", "20:00"));
 
-        var longer = $"{Typist.ValueOf(staff, "program")}\n7. april\n10.00–12.00 Fest";
-        await staff.Press("Lagre", ("program", longer));
+        var longer = $"{Typist.ValueOf(_staff, "program")}\n7. april\n10.00–12.00 Fest";
+        await _staff.Press("Lagre", ("program", longer));
 
         var course = await gateway.Public.Get($"/v1/activities/{Id}");
         Assert.Equal(("open", 3), (course.Text("state"), course.Json.GetProperty("days").GetArrayLength()));
@@ -172,15 +172,15 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     {
         await Publish();
         using var guest = await SignUp();
-        using var colleague = await Visitor.For(gateway, page.Split('/')[2]);
-        await staff.Press("Lagre", ("fra", "2099-02-02T10:00"));
-        await colleague.Open(page);
+        using var colleague = await Visitor.SignInAt(gateway, _page.Split('/')[2]);
+        await _staff.Press("Lagre", ("fra", "2099-02-02T10:00"));
+        await colleague.Open(_page);
         await colleague.Press("Avlys");
         await colleague.Press("Avlys aktiviteten", ("grunn", "Snø"));
 
-        await staff.Press("Lagre og gi beskjed", ("grunn", "Regn"));
+        await _staff.Press("Lagre og gi beskjed", ("grunn", "Regn"));
 
-        Says("Den blir noe av likevel");
+        AssertPageShows("Den blir noe av likevel");
         Assert.Equal("cancelled", await Stored("state"));
     }
 
@@ -188,40 +188,40 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public async Task moving_a_draft_shifts_the_times_in_its_programme()
     {
         await Begin();
-        await staff.Press("Lagre utkastet", ("tittel", "Te"), ("fra", "2099-01-19T18:00"), ("program", "18–19 Te"));
-        await staff.Press("Lagre utkastet", ("fra", "2099-01-20T10:00"), ("format", "Hybrid"), ("nettplasser", "5"));
+        await _staff.Press("Lagre utkastet", ("tittel", "Te"), ("fra", "2099-01-19T18:00"), ("program", "18–19 Te"));
+        await _staff.Press("Lagre utkastet", ("fra", "2099-01-20T10:00"), ("format", "Hybrid"), ("nettplasser", "5"));
 
-        Says("Utkastet er lagret.");
+        AssertPageShows("Utkastet er lagret.");
         Shows(("program", "10.00–11.00 Te"), ("nettplasser", "5"));
     }
 
     [Fact]
     public async Task unsaved_answers_from_an_earlier_version_of_the_form_are_restored()
     {
-        var host = $"hos-{await gateway.Centre()}";
+        var host = $"hos-{await gateway.CreateCentre()}";
         await Begin("?ganger=flere");
-        staff.Page.QuerySelector<IHtmlInputElement>("[name=hvor]")!.IsChecked = true;
-        await Typist.Type(staff, "tittel", ("hvor", host), ("format", "Digital"), ("dato-5", "2099-03-03"));
+        _staff.Page.QuerySelector<IHtmlInputElement>("[name=hvor]")!.IsChecked = true;
+        await Typist.Type(_staff, "tittel", ("hvor", host), ("format", "Digital"), ("dato-5", "2099-03-03"));
 
-        await staff.Open(staff.Page.QuerySelector("form.writing")!.GetAttribute("action")!);
+        await _staff.Open(_staff.Page.QuerySelector("form.writing")!.GetAttribute("action")!);
 
-        var chosen = staff.Page.QuerySelectorAll("[name=hvor][checked], [name=format][checked]");
+        var chosen = _staff.Page.QuerySelectorAll("[name=hvor][checked], [name=format][checked]");
         Assert.Equal([host, "Digital"], chosen.Select(it => it.GetAttribute("value")));
         Shows(("dato-5", "2099-03-03"));
     }
 
     private async Task Begin(string query = "")
     {
-        var centre = await gateway.Centre();
-        staff = await Visitor.For(gateway, centre);
-        await staff.Open($"/desk/{centre}/aktiviteter/ny{query}");
+        var centre = await gateway.CreateCentre();
+        _staff = await Visitor.SignInAt(gateway, centre);
+        await _staff.Open($"/desk/{centre}/aktiviteter/ny{query}");
     }
 
     private async Task Publish(params (string, object?)[] typed)
     {
         await Begin();
-        await staff.PublishActivity([("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), .. typed]);
-        page = staff.Path;
+        await _staff.PublishActivity([("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), .. typed]);
+        _page = _staff.Path;
     }
 
     private async Task<Visitor> SignUp()
@@ -235,8 +235,8 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     private async Task<string> Stored(string field) =>
         (await gateway.Public.Get($"/v1/activities/{Id}")).IsStatus(200).Text(field);
 
-    private void Says(string text) => staff.Shows(text);
+    private void AssertPageShows(string text) => _staff.Shows(text);
 
     private void Shows(params (string Name, string? Value)[] fields) =>
-        Assert.All(fields, it => Assert.Equal(it.Value, Typist.ValueOf(staff, it.Name)?.Trim()));
+        Assert.All(fields, it => Assert.Equal(it.Value, Typist.ValueOf(_staff, it.Name)?.Trim()));
 }

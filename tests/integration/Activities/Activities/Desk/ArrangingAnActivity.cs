@@ -11,8 +11,8 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 {
     private async Task<(Visitor Organiser, string Path, string Activity)> Open(string seats)
     {
-        var centre = await gateway.Centre();
-        var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -107,7 +107,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
             organiser.Page.QuerySelectorAll("#liste .panel:not(#avmeldt) .name").Select(it => it.TextContent)
         );
         await Waiting.Until(() =>
-            gateway.Post.Sent.Any(message =>
+            gateway.MailRecorder.Sent.Any(message =>
                 message.RecipientAddress == "eva@senteret.example"
                 && message.Text.Contains($"/pamelding/{activity}/", StringComparison.Ordinal)
             )
@@ -134,12 +134,12 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task an_activity_without_hours_asks_for_them_before_sign_up_can_open()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var created = await gateway
             .Operator.Post("/v1/activities", ExampleItems.Activity(centre, period: "2099-01-19"))
             .IsStatus(201);
         await gateway.Operator.Post($"{created.Header("Location")}/confirm", null, IfMatch.Any).IsStatus(200);
-        using var organiser = await Visitor.For(gateway, centre);
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{created.Text("id")}");
         Assert.Null(organiser.Page.QuerySelector("button[value=apne]"));
 
@@ -154,8 +154,8 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task publishing_includes_the_unsaved_changes_in_the_form()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Tur"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
         await organiser.PublishActivity(("om", "Ta med gode sko."));
@@ -194,9 +194,9 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task two_centres_choose_a_date_through_a_date_poll()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var organiser = await Visitor.For(gateway, centre);
-        using var asked = await Visitor.For(gateway, other);
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        using var asked = await Visitor.SignInAt(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -220,9 +220,13 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task two_centres_and_a_partner_take_an_activity_from_proposal_to_published_report()
     {
-        var (centre, other, partner) = (await gateway.Centre(), await gateway.Centre(), await gateway.Member());
-        using var organiser = await Visitor.For(gateway, centre);
-        using var asked = await Visitor.For(gateway, other);
+        var (centre, other, partner) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateMember()
+        );
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        using var asked = await Visitor.SignInAt(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -254,8 +258,8 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task a_hybrid_activity_keeps_separate_seat_counts_for_the_room_and_online()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -299,8 +303,8 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task moving_a_draft_to_another_day_keeps_its_programme()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -323,8 +327,8 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Theory, InlineData(true), InlineData(false)]
     public async Task a_programme_begun_in_another_desk_language_saves_without_a_conflict(bool inOldWindow)
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -391,7 +395,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         var (organiser, path, activity) = await Open("10");
         using var disposed = organiser;
         using var somebody = await SignUp(activity, "Hemmelig Person", "912 34 567");
-        using var stranger = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        using var stranger = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
         foreach (
             var address in new[]
             {

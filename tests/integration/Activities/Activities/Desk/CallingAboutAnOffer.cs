@@ -27,7 +27,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
 
     public async Task InitializeAsync()
     {
-        _centre = await MailedCentre.WithStaff(gateway, "Fyret", "AtOnce");
+        _centre = await MailedCentre.CreateWithStaff(gateway, "Fyret", "AtOnce");
         _starts = new(gateway.Clock.Now.UtcDateTime.Date.AddDays(20).AddHours(10), TimeSpan.Zero);
         var course = ExampleItems.Activity(_centre.Id, _starts, _starts.AddHours(2), seats: 2);
         _id = (await _centre.Key.Post("/v1/activities", course).IsStatus(201)).Text("id");
@@ -74,7 +74,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         using var vera = await gateway.SignUp(ApiPath, "Vera", Phone);
         await FreeSeat();
         await PassHours(47);
-        using var staff = await Visitor.For(gateway, _centre.Id);
+        using var staff = await Visitor.SignInAt(gateway, _centre.Id);
         await staff.Open($"/desk/{_centre.Id}/meg");
         await staff.Press("Lagre", ("epost", $"ola@{_centre.Id}.example"), ("epostvalg", "AtOnce"));
         await staff.Open($"/desk/{_centre.Id}");
@@ -110,7 +110,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         var address = gateway.Mailbox("vera");
         if (isRefused)
         {
-            gateway.Post.Refused[address] = MailFault.Refused;
+            gateway.MailRecorder.Refused[address] = MailFault.Refused;
         }
 
         using var vera = await gateway.SignUp(ApiPath, "Vera", address);
@@ -188,7 +188,9 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
     }
 
     private Task<Reply> FreeSeat() =>
-        _centre.Does(it => it.Post($"{ApiPath}/registrations/{_seated.Dequeue()}/cancel", null, IfMatch.Any));
+        _centre.SendAndWaitForMail(it =>
+            it.Post($"{ApiPath}/registrations/{_seated.Dequeue()}/cancel", null, IfMatch.Any)
+        );
 
     private async Task PassHours(int hours)
     {
@@ -206,7 +208,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
 
     private async Task<Visitor> OpenList()
     {
-        var staff = await Visitor.For(gateway, _centre.Id);
+        var staff = await Visitor.SignInAt(gateway, _centre.Id);
         await staff.Open($"{DeskPath}/folk");
         return staff;
     }

@@ -13,10 +13,10 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
 {
     private const string Unchanged = "19.3 18-20, 26.3 18-20, 2.4 18-20";
 
-    private Visitor staff = null!;
-    private string centre = "";
+    private Visitor _staff = null!;
+    private string _centre = "";
 
-    public void Dispose() => staff?.Dispose();
+    public void Dispose() => _staff?.Dispose();
 
     [Theory]
     [InlineData("start-2099-03-19=17:00&senere-dager=on", "19.3 17-20, 26.3 17-20, 2.4 17-20")]
@@ -38,11 +38,11 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     public async Task one_save_stores_all_edited_course_days(string typed, string days)
     {
         await Publish();
-        Assert.Null(staff.Page.QuerySelector("[name=til]"));
+        Assert.Null(_staff.Page.QuerySelector("[name=til]"));
 
-        await staff.Press("Lagre", Fields(typed));
+        await _staff.Press("Lagre", Fields(typed));
 
-        Says("Aktiviteten er oppdatert.");
+        AssertPageShows("Aktiviteten er oppdatert.");
         Assert.Equal(days, await Agenda());
     }
 
@@ -54,10 +54,10 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     {
         await Publish();
 
-        await staff.Press("Lagre", Fields(typed));
+        await _staff.Press("Lagre", Fields(typed));
 
-        Says(message);
-        Assert.Equal(Fields(typed)[0].Value, Typist.ValueOf(staff, Fields(typed)[0].Name)?.Trim());
+        AssertPageShows(message);
+        Assert.Equal(Fields(typed)[0].Value, Typist.ValueOf(_staff, Fields(typed)[0].Name)?.Trim());
         Assert.Equal(Unchanged, await Agenda());
     }
 
@@ -75,36 +75,36 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         await Publish();
         foreach (var typed in saves)
         {
-            await staff.Press("Lagre", Fields(typed));
-            Says("Aktiviteten er oppdatert.");
+            await _staff.Press("Lagre", Fields(typed));
+            AssertPageShows("Aktiviteten er oppdatert.");
         }
 
-        await staff.Follow("Vis på nettstedet");
+        await _staff.Follow("Vis på nettstedet");
 
-        Assert.Equal(isMoved, staff.Text.Contains("Flyttet fra"));
-        Assert.Equal(isMoved, staff.Text.Contains("Flyttet fra torsdag 19. mars 2099 kl. 18."));
+        Assert.Equal(isMoved, _staff.Text.Contains("Flyttet fra"));
+        Assert.Equal(isMoved, _staff.Text.Contains("Flyttet fra torsdag 19. mars 2099 kl. 18."));
     }
 
     [Fact]
     public async Task a_course_in_the_past_needs_confirmation_and_is_shown_as_over()
     {
         await Publish(("fra", "2020-03-05T18:00"), ("adgang", "WalkIn"));
-        Says("Starten har allerede vært");
+        AssertPageShows("Starten har allerede vært");
 
-        await staff.Press("Ja, det stemmer");
-        await staff.Follow("Vis på nettstedet");
+        await _staff.Press("Ja, det stemmer");
+        await _staff.Follow("Vis på nettstedet");
 
-        Says("Dette er over");
-        staff.ShowsNo("Bare kom");
+        AssertPageShows("Dette er over");
+        _staff.ShowsNo("Bare kom");
     }
 
     [Theory, InlineData("Ja, det stemmer", "9.4"), InlineData("Nei, hopp over fridagene", "16.4")]
     public async Task staff_choose_whether_a_new_course_keeps_a_day_on_a_public_holiday(string answer, string lastDay)
     {
         await Publish(("ganger", "4"));
-        Says("torsdag 9. april 2099 (Skjærtorsdag)");
+        AssertPageShows("torsdag 9. april 2099 (Skjærtorsdag)");
 
-        await staff.Press(answer);
+        await _staff.Press(answer);
 
         Assert.Equal($"{Unchanged}, {lastDay} 18-20", await Agenda());
     }
@@ -114,10 +114,10 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     {
         await Publish();
 
-        await staff.Press("Lagre", Fields("dag-2099-03-19=2099-03-26&senere-dager=on"));
+        await _staff.Press("Lagre", Fields("dag-2099-03-19=2099-03-26&senere-dager=on"));
 
-        Says("(Skjærtorsdag)");
-        await staff.Press("Ja, det stemmer");
+        AssertPageShows("(Skjærtorsdag)");
+        await _staff.Press("Ja, det stemmer");
         Assert.Equal("26.3 18-20, 2.4 18-20, 9.4 18-20", await Agenda());
     }
 
@@ -125,13 +125,13 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     public async Task a_copied_course_warns_of_a_public_holiday_and_staff_can_remove_that_day()
     {
         await Publish();
-        await staff.Press("Lag den", ("dag", "2099-05-07"));
+        await _staff.Press("Lag den", ("dag", "2099-05-07"));
 
-        await staff.Press("Publiser");
+        await _staff.Press("Publiser");
 
-        Says("holder stengt: torsdag 21. mai 2099 (Kristi himmelfartsdag)");
-        await staff.Press("Tilbake til skjemaet");
-        await staff.Press("Publiser", ("dag-2099-05-21", ""));
+        AssertPageShows("holder stengt: torsdag 21. mai 2099 (Kristi himmelfartsdag)");
+        await _staff.Press("Tilbake til skjemaet");
+        await _staff.Press("Publiser", ("dag-2099-05-21", ""));
         Assert.Equal($"{Unchanged}, 7.5 18-20, 14.5 18-20", await Agenda());
     }
 
@@ -139,31 +139,31 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     public async Task choosing_a_proposed_start_date_moves_all_days_of_a_draft()
     {
         await Publish();
-        await staff.Press("Lag den", ("dag", "2099-09-03"));
+        await _staff.Press("Lag den", ("dag", "2099-09-03"));
 
-        await staff.PressEnter(("dato-fra", "2099-10-15T17:00"));
-        await staff.Press("Velg torsdag 15. oktober 2099 kl. 17");
+        await _staff.PressEnter(("dato-fra", "2099-10-15T17:00"));
+        await _staff.Press("Velg torsdag 15. oktober 2099 kl. 17");
 
-        Assert.Equal("19:00", Typist.ValueOf(staff, "slutt-2099-10-29"));
+        Assert.Equal("19:00", Typist.ValueOf(_staff, "slutt-2099-10-29"));
     }
 
     [Fact]
     public async Task a_cancelled_day_stays_on_the_page_until_it_is_added_again()
     {
         await Publish();
-        var form = staff.Address;
-        await staff.Press("Avlys");
-        await staff.Press("Gå videre", ("avlyst-dag", "2099-03-26"));
-        await staff.PressEnter(("grunn", "Snøstorm"));
+        var form = _staff.Address;
+        await _staff.Press("Avlys");
+        await _staff.Press("Gå videre", ("avlyst-dag", "2099-03-26"));
+        await _staff.PressEnter(("grunn", "Snøstorm"));
 
-        await staff.Follow("Vis på nettstedet");
+        await _staff.Follow("Vis på nettstedet");
 
-        Says("Avlyst: torsdag 26. mars 2099 kl. 18–20");
-        Says("Snøstorm");
-        await staff.Open(form);
-        await staff.Press("Lagre", ("dag-ny", "2099-03-26"));
-        await staff.Follow("Vis på nettstedet");
-        staff.ShowsNo("Avlyst");
+        AssertPageShows("Avlyst: torsdag 26. mars 2099 kl. 18–20");
+        AssertPageShows("Snøstorm");
+        await _staff.Open(form);
+        await _staff.Press("Lagre", ("dag-ny", "2099-03-26"));
+        await _staff.Follow("Vis på nettstedet");
+        _staff.ShowsNo("Avlyst");
     }
 
     [Fact]
@@ -184,13 +184,13 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     )
     {
         await Publish();
-        using var colleague = await Visitor.For(gateway, centre);
-        await colleague.Open(staff.Address);
+        using var colleague = await Visitor.SignInAt(gateway, _centre);
+        await colleague.Open(_staff.Address);
         await colleague.Press("Lagre", ("dag-2099-03-26", "2099-03-27"));
 
-        await staff.Press("Lagre", Fields(typed));
+        await _staff.Press("Lagre", Fields(typed));
 
-        Says(message);
+        AssertPageShows(message);
         Assert.Equal(days, await Agenda());
     }
 
@@ -203,11 +203,11 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
             ("program", "19.3. 18–19 A\n19.3. 20–21 B\n20.3. 9–12 C")
         );
 
-        await staff.Press("Lagre", ("slutt-2099-03-19", "19:00"));
+        await _staff.Press("Lagre", ("slutt-2099-03-19", "19:00"));
 
-        Says("rett programmet");
-        Assert.True(staff.Page.QuerySelector("[name=program]")!.Closest("details")!.HasAttribute("open"));
-        await staff.Press("Lagre", ("program", "18–19 A"));
+        AssertPageShows("rett programmet");
+        Assert.True(_staff.Page.QuerySelector("[name=program]")!.Closest("details")!.HasAttribute("open"));
+        await _staff.Press("Lagre", ("program", "18–19 A"));
         Assert.Equal("19.3 18-19", await Agenda());
     }
 
@@ -216,15 +216,15 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
 
     private async Task Publish(params (string, object?)[] typed)
     {
-        centre = await gateway.Centre();
-        staff = await Visitor.For(gateway, centre);
-        await staff.Open($"/desk/{centre}/aktiviteter/ny");
-        await staff.PublishActivity([("tittel", "Mestring"), ("fra", "2099-03-19T18:00"), ("ganger", "3"), .. typed]);
+        _centre = await gateway.CreateCentre();
+        _staff = await Visitor.SignInAt(gateway, _centre);
+        await _staff.Open($"/desk/{_centre}/aktiviteter/ny");
+        await _staff.PublishActivity([("tittel", "Mestring"), ("fra", "2099-03-19T18:00"), ("ganger", "3"), .. typed]);
     }
 
     private async Task<string> Agenda()
     {
-        var agenda = await gateway.Public.Get($"/v1/agenda?centre={centre}&from=2099-01-01&to=2099-12-01");
+        var agenda = await gateway.Public.Get($"/v1/agenda?centre={_centre}&from=2099-01-01&to=2099-12-01");
         var days =
             from day in agenda.IsStatus(200).Items
             let starts = Oslo.ToLocalTime(day.GetProperty("starts").GetDateTimeOffset())
@@ -232,5 +232,5 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         return string.Join(", ", days);
     }
 
-    private void Says(string text) => staff.Shows(text);
+    private void AssertPageShows(string text) => _staff.Shows(text);
 }

@@ -25,7 +25,7 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     [Fact]
     public async Task retrying_a_half_finished_colleague_creation_returns_the_sign_in_link()
     {
-        var (centre, command, id) = (await gateway.Centre(), NewCommand(), Guid.NewGuid().ToString("N")[..24]);
+        var (centre, command, id) = (await gateway.CreateCentre(), NewCommand(), Guid.NewGuid().ToString("N")[..24]);
         NewColleague colleague = new(
             new($"per-{id}"),
             new("Kari", Email: null),
@@ -48,7 +48,7 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     [Fact]
     public async Task retrying_a_half_finished_admission_records_attendance_but_not_for_a_future_day()
     {
-        var (centre, command, starts) = (await gateway.Centre(), NewCommand(), TestClock.Now.AddHours(2));
+        var (centre, command, starts) = (await gateway.CreateCentre(), NewCommand(), TestClock.Now.AddHours(2));
         var physical = new { capacity = 5, shares = new[] { new { centre, seats = 2 } } };
         var course = await gateway.Operator.Post(
             "/v1/activities",
@@ -107,19 +107,19 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
                 note = "Nei",
             }
         );
-        var registration = $"{path}/registrations/{entered.Text("id")}";
+        var registrationPath = $"{path}/registrations/{entered.Text("id")}";
         Dictionary<string, object> Change(int party) => new() { [field] = value, ["party"] = party };
 
-        await editor.Patch(registration, Change(party: 3)).IsProblem(409, "registration.group_full");
-        Assert.Equal(entered.Text(field), (await editor.Get(registration)).Text(field));
-        await editor.Patch(registration, Change(party: 2)).IsStatus(200);
+        await editor.Patch(registrationPath, Change(party: 3)).IsProblem(409, "registration.group_full");
+        Assert.Equal(entered.Text(field), (await editor.Get(registrationPath)).Text(field));
+        await editor.Patch(registrationPath, Change(party: 2)).IsStatus(200);
 
-        var stored = await editor.Get(registration);
+        var stored = await editor.Get(registrationPath);
         Assert.Equal((value, 2), (stored.Text(field), stored.Json.GetProperty("party").GetInt32()));
         var stream = SendingPeopleWhoSignedUp.Grain(gateway, path).GetGrainId().ToString();
         var log = await gateway.Services.GetRequiredService<IEventStore>().Read(stream, 0, 100, default);
         Assert.Single(log.TakeLast(events).DistinctBy(it => it.At));
     }
 
-    private Command NewCommand() => new(Caller.System, gateway.Name("command"), "");
+    private Command NewCommand() => new(Caller.System, gateway.UniqueName("command"), "");
 }

@@ -16,7 +16,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     /// <summary>An activity that is open for registration, of a centre with a telephone.</summary>
     private async Task<(string Centre, string Activity)> Open(int? seats = null)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         object profile = new
         {
             kind = "local",
@@ -87,7 +87,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         eva.Shows("Du er slettet");
         await eva.Open(link);
         Assert.Contains("/mistet-lenken", eva.Address, StringComparison.Ordinal);
-        using var organiser = await Visitor.For(gateway, centre);
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{activity}/folk");
         organiser.ShowsNo("Eva");
     }
@@ -97,16 +97,16 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     {
         var (centre, activity) = await Open();
         using var eva = await SignUp(activity, "eva", "Bruker rullestol");
-        using var organiser = await Visitor.For(gateway, centre);
-        var list = $"/desk/{centre}/aktiviteter/{activity}/folk";
-        await organiser.Open(list);
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        var listPath = $"/desk/{centre}/aktiviteter/{activity}/folk";
+        await organiser.Open(listPath);
         await organiser.Follow("Rett");
         await organiser.Press("Lagre endringen", ("navn", "Eva Riktig"), ("telefon", "912 34 567"));
         Assert.Equal("Eva Riktig", organiser.Page.QuerySelector("#liste .panel:not(#avmeldt) .name")!.TextContent);
 
         await eva.Open(eva.Path);
         await eva.Press("Jeg kan ikke komme");
-        await organiser.Open(list);
+        await organiser.Open(listPath);
         organiser.Shows("Kommer ikke likevel");
         organiser.Shows("Eva Riktig");
         organiser.ShowsNo("rullestol");
@@ -123,14 +123,14 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     )
     {
         var (_, activity) = await Open(seats: 1);
-        var there = $"/v1/activities/{activity}/registrations";
-        var first = (await gateway.Operator.Post(there, new { mode = "physical", name = "Ola" }))
+        var path = $"/v1/activities/{activity}/registrations";
+        var first = (await gateway.Operator.Post(path, new { mode = "physical", name = "Ola" }))
             .IsStatus(201)
             .Text("id");
-        var address = $"{gateway.Name("eva")}@example.org";
+        var address = $"{gateway.UniqueName("eva")}@example.org";
         var second = (
             await gateway.Operator.Post(
-                there,
+                path,
                 new
                 {
                     mode = "physical",
@@ -149,12 +149,12 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
                 await session.Commit();
                 return true;
             });
-        await gateway.Operator.Post($"{there}/{first}/cancel", null).IsStatus(200);
+        await gateway.Operator.Post($"{path}/{first}/cancel", null).IsStatus(200);
 
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        var offer = gateway.Post.Sent.Last(it => it.RecipientAddress == address);
+        var offer = gateway.MailRecorder.Sent.Last(it => it.RecipientAddress == address);
         Assert.Equal("Ledig plass: avtale 19.1.2099 kl. 18.00", offer.Subject);
         Assert.Contains("Si ja eller nei her", offer.Text, StringComparison.Ordinal);
 
@@ -169,18 +169,21 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     public async Task an_undelivered_email_is_shown_on_both_pages_and_resent_to_the_corrected_address()
     {
         var (centre, activity) = await Open();
-        var (typo, right) = ($"{gateway.Name("eva")}@gmial.example", $"{gateway.Name("eva")}@gmail.example");
-        gateway.Post.Refused[typo] = MailFault.Refused;
+        var (typo, right) = (
+            $"{gateway.UniqueName("eva")}@gmial.example",
+            $"{gateway.UniqueName("eva")}@gmail.example"
+        );
+        gateway.MailRecorder.Refused[typo] = MailFault.Refused;
         using Visitor eva = new(gateway.Public.Http.BaseAddress!);
         await eva.Open($"/pamelding/{activity}");
         await eva.Press("Meld meg på", ("navn", "Eva"), ("kontakt", typo));
-        await Waiting.Until(() => gateway.Post.Tried.Contains(typo));
+        await Waiting.Until(() => gateway.MailRecorder.Tried.Contains(typo));
 
-        using var organiser = await Visitor.For(gateway, centre);
-        var list = $"/desk/{centre}/aktiviteter/{activity}/folk";
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        var listPath = $"/desk/{centre}/aktiviteter/{activity}/folk";
         await Waiting.Until(async () =>
         {
-            await organiser.Open(list);
+            await organiser.Open(listPath);
             return organiser.Text.Contains($"E-posten til {typo} kom ikke fram", StringComparison.Ordinal);
         });
         await eva.Open(eva.Path);
@@ -189,7 +192,11 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         await organiser.Follow("Rett adressen");
         await organiser.Press("Lagre endringen", ("epost", right));
         organiser.ShowsNo("kom ikke fram");
-        Assert.Contains(right, await gateway.Behind(await gateway.MailedLink(right)), StringComparison.Ordinal);
+        Assert.Contains(
+            right,
+            await gateway.ReadPageBehind(await gateway.WaitForMailedLink(right)),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -11,8 +11,8 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
     [Fact]
     public async Task only_organisers_with_access_to_the_details_can_show_a_seat_link_again()
     {
-        var (centre, later) = (await gateway.Centre(), await gateway.Centre());
-        using var organiser = await Visitor.For(gateway, centre);
+        var (centre, later) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -38,14 +38,14 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         visitor.Shows("Du har plass");
         Assert.DoesNotContain("912 34 567", visitor.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
         var registration = organiser.Page.QuerySelector("[name=hvem]")!.GetAttribute("value");
-        var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit");
+        var history = await (await gateway.IssueKeyFor(centre, "leader")).Get("/v1/audit");
         Assert.Contains(
             $"saw the private link of {registration}",
             history.IsStatus(200).Json.ToString(),
             StringComparison.Ordinal
         );
 
-        using var joined = await Visitor.For(gateway, later);
+        using var joined = await Visitor.SignInAt(gateway, later);
         await joined.Open($"/desk/{later}");
         await joined.Press("Ja, vi er med og arrangerer");
         await joined.Open($"/desk/{later}/aktiviteter/{id}/folk");

@@ -11,8 +11,8 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     {
         var starts = isSoon ? TypedTime.Soon : new(2099, 1, 19, 17, 0, 0, TimeSpan.Zero);
         string Local(int hours) => TypedTime.Of(starts.AddHours(hours));
-        var centre = await gateway.Centre();
-        var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -141,12 +141,12 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         var (organiser, activity) = await Open(isSoon: false);
         using var disposed = organiser;
         var centre = organiser.CurrentOrganisation;
-        var there = $"/v1/activities/{activity}/door-link";
-        await (await gateway.KeyFor(centre, "editor", "activities.write"))
-            .Post(there, null)
+        var path = $"/v1/activities/{activity}/door-link";
+        await (await gateway.IssueKeyFor(centre, "editor", "activities.write"))
+            .Post(path, null)
             .IsProblem(403, "registration.names_out_of_scope");
-        var key = await gateway.KeyFor(centre, "editor", "activities.write", "registrations.read");
-        var link = (await key.Post(there, null)).IsStatus(201).Text("link");
+        var key = await gateway.IssueKeyFor(centre, "editor", "activities.write", "registrations.read");
+        var link = (await key.Post(path, null)).IsStatus(201).Text("link");
         using var volunteer = await Volunteer(link);
         Assert.Equal(200, volunteer.Status);
 

@@ -10,8 +10,8 @@ public class MovingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task a_move_shows_the_former_date_and_counts_participants_without_an_answer()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
         await organiser.PublishActivity();
@@ -39,8 +39,8 @@ public class MovingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task a_person_on_the_waiting_list_is_notified_of_a_move_and_promised_no_seat()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -79,9 +79,9 @@ public class MovingAnActivity(RunningGateway gateway)
     public async Task a_move_or_cancellation_is_a_task_for_the_other_organisers_until_dismissed()
     {
         const string Changed = "En aktivitet dere arrangerer, er endret";
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var owner = await Visitor.For(gateway, centre);
-        using var partner = await Visitor.For(gateway, other);
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var owner = await Visitor.SignInAt(gateway, centre);
+        using var partner = await Visitor.SignInAt(gateway, other);
         await owner.Open($"/desk/{centre}/aktiviteter/ny");
         await owner.Press(
             "Lagre",
@@ -128,8 +128,8 @@ public class MovingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task a_move_shifts_the_sign_up_deadline_and_the_desk_refuses_a_past_deadline()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -146,8 +146,8 @@ public class MovingAnActivity(RunningGateway gateway)
         await organiser.Press("Lagre", ("fra", "2099-01-21T18:00"));
         Assert.Equal("2099-01-12", Typist.ValueOf(organiser, "frist"));
 
-        var activity = $"/v1/activities/{path.Split('/')[^1]}";
-        await gateway.Operator.Patch(activity, new { signUpUntil = "2020-01-10" }, IfMatch.Any).IsStatus(200);
+        var activityPath = $"/v1/activities/{path.Split('/')[^1]}";
+        await gateway.Operator.Patch(activityPath, new { signUpUntil = "2020-01-10" }, IfMatch.Any).IsStatus(200);
         await organiser.Open(path);
         organiser.Shows("Påmeldingen er stengt");
     }
@@ -155,8 +155,8 @@ public class MovingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task the_call_button_shows_a_centres_phone_number_with_that_centres_name()
     {
-        var other = await gateway.Centre();
-        var owner = await gateway.Centre();
+        var other = await gateway.CreateCentre();
+        var owner = await gateway.CreateCentre();
         var created = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(
@@ -193,9 +193,9 @@ public class MovingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task an_invited_centre_can_publish_the_activity_only_after_accepting()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var organiser = await Visitor.For(gateway, centre);
-        using var asked = await Visitor.For(gateway, other, "leader");
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        using var asked = await Visitor.SignInAt(gateway, other, "leader");
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -221,8 +221,8 @@ public class MovingAnActivity(RunningGateway gateway)
     {
         var soon = TypedTime.Soon;
         string Local(int hours) => TypedTime.Of(soon.AddHours(hours));
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kurs"), ("fra", Local(0)), ("til", Local(2)));
         await organiser.PublishActivity();

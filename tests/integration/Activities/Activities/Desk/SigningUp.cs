@@ -11,8 +11,8 @@ public class SigningUp(RunningGateway gateway)
         params (string, object?)[] more
     )
     {
-        var centre = await gateway.Centre();
-        var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -183,9 +183,9 @@ public class SigningUp(RunningGateway gateway)
     [Fact]
     public async Task a_seat_reserved_for_a_centre_is_kept_when_the_activity_moves_online()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var organiser = await Visitor.For(gateway, centre);
-        using var asked = await Visitor.For(gateway, other);
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        using var asked = await Visitor.SignInAt(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -226,7 +226,7 @@ public class SigningUp(RunningGateway gateway)
     {
         var (organiser, path, _) = await Open("8");
         using var disposed = organiser;
-        using var colleague = await Visitor.For(gateway, path.Split('/')[2]);
+        using var colleague = await Visitor.SignInAt(gateway, path.Split('/')[2]);
         await organiser.Open(path);
         await colleague.Open(path);
 
@@ -246,8 +246,8 @@ public class SigningUp(RunningGateway gateway)
     [Fact]
     public async Task a_two_day_programme_is_shown_under_a_heading_for_each_date()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         const string programme = "27. april\n10.00–11.00 Velkommen\n\n28. april\n09.00–11.00 Gruppearbeid";
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
@@ -272,8 +272,8 @@ public class SigningUp(RunningGateway gateway)
     [InlineData("2099-03-29T02:30", "klokka stilt fram"), InlineData("2099-10-25T02:30", "klokka stilt tilbake")]
     public async Task a_start_time_in_a_daylight_saving_change_gets_an_explanation(string begins, string explanation)
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Nattåpent"), ("fra", begins), ("til", begins[..11] + "05:00"));
         organiser.Shows(explanation);
@@ -303,7 +303,7 @@ public class SigningUp(RunningGateway gateway)
     {
         var (organiser, path, activity) = await Open("9");
         using var disposed = organiser;
-        var address = $"{gateway.Name("all")}@senteret.example";
+        var address = $"{gateway.UniqueName("all")}@senteret.example";
         using var reached = await SignUp(activity, "Ola", address);
         using var called = await SignUp(activity, "Eva", "923 45 678");
         await organiser.Open($"{path}/folk");
@@ -317,7 +317,7 @@ public class SigningUp(RunningGateway gateway)
 
         organiser.Shows("Beskjeden er på vei");
         await Waiting.Until(() =>
-            gateway.Post.Sent.Any(it =>
+            gateway.MailRecorder.Sent.Any(it =>
                 it.RecipientAddress == address && it.Text.Contains("Ta med varme klær", StringComparison.Ordinal)
             )
         );
@@ -326,9 +326,9 @@ public class SigningUp(RunningGateway gateway)
     [Fact]
     public async Task a_date_poll_works_for_a_draft_without_a_date()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var organiser = await Visitor.For(gateway, centre);
-        using var asked = await Visitor.For(gateway, other);
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var organiser = await Visitor.SignInAt(gateway, centre);
+        using var asked = await Visitor.SignInAt(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Fagdag"), ("spor", new[] { other }));
         await organiser.Press("Legg til datoen", ("dato-fra", "2099-02-19T18:00"), ("dato-til", "2099-02-20T20:00"));

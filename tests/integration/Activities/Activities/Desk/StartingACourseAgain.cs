@@ -10,8 +10,8 @@ public class StartingACourseAgain(RunningGateway gateway)
     [Fact]
     public async Task a_course_is_copied_to_a_new_date_also_at_another_centre_of_the_same_editor()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var organiser = await Visitor.For(gateway, centre);
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -35,7 +35,7 @@ public class StartingACourseAgain(RunningGateway gateway)
         );
         organiser.Shows("Bare for dem som har lenken");
 
-        await organiser.Open($"/logg-inn?kode={await Visitor.Link(gateway, other, "editor")}");
+        await organiser.Open($"/logg-inn?kode={await Visitor.IssueLink(gateway, other, "editor")}");
         await organiser.Press("Logg inn");
         await organiser.Open(first);
         await organiser.Press("Lag den", ("dag", "2099-04-02"), ("hos", other));

@@ -16,18 +16,18 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     private const string Sensitive = "Kari er syk";
     private const string Counts = "2 får e-post. 1 må ringes.";
 
-    private Visitor staff = null!;
-    private string owner = "",
-        partner = "",
-        id = "";
+    private Visitor _staff = null!;
+    private string _owner = "",
+        _partner = "",
+        _id = "";
 
-    private string Desk => $"/desk/{owner}/aktiviteter/{id}";
+    private string Desk => $"/desk/{_owner}/aktiviteter/{_id}";
 
-    private string Api => $"/v1/activities/{id}";
+    private string Api => $"/v1/activities/{_id}";
 
-    private IActivityGrain Grain => gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(id));
+    private IActivityGrain Grain => gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(_id));
 
-    public void Dispose() => staff?.Dispose();
+    public void Dispose() => _staff?.Dispose();
 
     /// <summary>The last column is what page, feed and calendar begin to show, stop ("!") or keep ("=").</summary>
     [Theory]
@@ -56,7 +56,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         }
 
         await AssertPublic(shows, isDone: false);
-        await staff.Open(Desk);
+        await _staff.Open(Desk);
 
         await (
             action switch
@@ -71,7 +71,11 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
             }
         );
 
-        Assert.StartsWith(says, staff.Page.QuerySelector(".done")?.TextContent ?? staff.Text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            says,
+            _staff.Page.QuerySelector(".done")?.TextContent ?? _staff.Text,
+            StringComparison.Ordinal
+        );
         await AssertPublic(shows, isDone: true);
     }
 
@@ -79,11 +83,11 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     public async Task choosing_only_save_abandons_a_begun_cancellation_and_keeps_the_edits()
     {
         await PublishCourse();
-        await staff.Press("Avlys", ("pris", "50 kroner"));
-        await staff.Press("Tilbake til skjemaet");
-        Says("Ingenting er avlyst ennå");
+        await _staff.Press("Avlys", ("pris", "50 kroner"));
+        await _staff.Press("Tilbake til skjemaet");
+        AssertPageShows("Ingenting er avlyst ennå");
 
-        await staff.Press("Bare lagre endringene");
+        await _staff.Press("Bare lagre endringene");
 
         var stored = await gateway.Public.Get(Api);
         Assert.Equal(("open", "50 kroner"), (stored.Text("state"), stored.Text("price")));
@@ -131,7 +135,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         foreach (var (name, _) in filled)
         {
             // Another person each time, because a refused form comes back as unsaved text.
-            using var colleague = await Visitor.For(gateway, owner);
+            using var colleague = await Visitor.SignInAt(gateway, _owner);
             await colleague.Open(Desk);
             Assert.NotEmpty(Typist.ValueOf(colleague, name)!);
             await colleague.Press("Lagre", (name, ""));
@@ -149,7 +153,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         if (meetsHoliday)
         {
             await MeetFormQuestions(button, ("dag-2099-01-19", "2099-03-30"), ("senere-dager", "on"));
-            Says("(2. påskedag)");
+            AssertPageShows("(2. påskedag)");
         }
         else
         {
@@ -157,23 +161,23 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         }
 
         await ToPreview();
-        await staff.Press("Tilbake til skjemaet", ("grunn", Sensitive));
+        await _staff.Press("Tilbake til skjemaet", ("grunn", Sensitive));
         await PressMain();
         await ToPreview();
         await PressMain();
-        await staff.Press("Rett teksten");
-        Assert.Equal(Sensitive, Typist.ValueOf(staff, "grunn"));
+        await _staff.Press("Rett teksten");
+        Assert.Equal(Sensitive, Typist.ValueOf(_staff, "grunn"));
         await PressMain(("grunn", "Snøstorm"));
 
         async Task ToPreview()
         {
-            await staff.Press("Ja, det stemmer");
+            await _staff.Press("Ja, det stemmer");
             if (day is not null)
             {
-                await staff.Press("Gå videre", ("avlyst-dag", day));
+                await _staff.Press("Gå videre", ("avlyst-dag", day));
             }
 
-            Says(Counts);
+            AssertPageShows(Counts);
         }
     }
 
@@ -183,41 +187,41 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     private async Task MeetFormQuestions(string button, params (string, object?)[] typed)
     {
         await gateway.Operator.Patch(Api, new { price = "Gratis" }, IfMatch.Any).IsStatus(200);
-        await staff.Press(button, [("pris", "50 kroner"), ("om", Sensitive), .. typed]);
-        Assert.NotNull(staff.Page.QuerySelector("[name=velg-pris]"));
+        await _staff.Press(button, [("pris", "50 kroner"), ("om", Sensitive), .. typed]);
+        Assert.NotNull(_staff.Page.QuerySelector("[name=velg-pris]"));
         await PressMain();
-        await staff.Press("Rett teksten");
+        await _staff.Press("Rett teksten");
         await PressMain(("om", "Vi maler."), ("frist", "2020-01-01"));
-        Says("Siste dag for påmelding har vært");
-        await staff.PressEnter(("frist", ""));
+        AssertPageShows("Siste dag for påmelding har vært");
+        await _staff.PressEnter(("frist", ""));
     }
 
     private async Task LeaveAsHost()
     {
-        staff.Dispose();
-        staff = await Visitor.For(gateway, partner);
-        await staff.Open($"/desk/{partner}/aktiviteter/{id}");
-        Says("Dette er i huset deres. Sier dere nei");
-        await staff.Press("Ta bort navnet vårt");
+        _staff.Dispose();
+        _staff = await Visitor.SignInAt(gateway, _partner);
+        await _staff.Open($"/desk/{_partner}/aktiviteter/{_id}");
+        AssertPageShows("Dette er i huset deres. Sier dere nei");
+        await _staff.Press("Ta bort navnet vårt");
         Assert.Single((await gateway.Public.Get(Api)).Json.GetProperty("organisers").EnumerateArray());
     }
 
     /// <summary>Presses the highlighted button, as somebody does who does not read it.</summary>
     private Task PressMain(params (string, object?)[] typed)
     {
-        var button = staff.Page.QuerySelector(".send button:not(.quiet), .theirs .answers button:not(.quiet)")!;
-        return staff.Press(button.TextContent.Trim(), typed);
+        var button = _staff.Page.QuerySelector(".send button:not(.quiet), .theirs .answers button:not(.quiet)")!;
+        return _staff.Press(button.TextContent.Trim(), typed);
     }
 
     private async Task AssertPublic(string shows, bool isDone)
     {
         await Waiting.Until(() => Grain.Tell(default));
-        using var guest = await gateway.Visit($"/aktiviteter/{id}");
+        using var guest = await gateway.Visit($"/aktiviteter/{_id}");
         string[] outputs =
         [
             guest.Text,
-            await Read($"/feeds/centres/{owner}.rss"),
-            await Read($"/calendars/appointments/{id}.ics"),
+            await Read($"/feeds/centres/{_owner}.rss"),
+            await Read($"/calendars/appointments/{_id}.ics"),
         ];
         Assert.All(outputs.Zip(shows.Split('|')), pair =>
         {
@@ -236,27 +240,27 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
 
     private async Task Publish(params (string, object?)[] typed)
     {
-        owner = await gateway.Centre();
-        staff = await Visitor.For(gateway, owner);
-        await staff.Open($"/desk/{owner}/aktiviteter/ny");
-        await staff.PublishActivity(typed);
-        id = staff.CurrentId;
+        _owner = await gateway.CreateCentre();
+        _staff = await Visitor.SignInAt(gateway, _owner);
+        await _staff.Open($"/desk/{_owner}/aktiviteter/ny");
+        await _staff.PublishActivity(typed);
+        _id = _staff.CurrentId;
     }
 
     private async Task PublishCourse()
     {
-        partner = await gateway.Centre();
+        _partner = await gateway.CreateCentre();
         await Publish(("tittel", "Malekurs"), ("fra", "2099-01-19T18:00"), ("ganger", "3"));
-        var together = new { organisers = new[] { partner }, location = new { kind = "house", centre = partner } };
+        var together = new { organisers = new[] { _partner }, location = new { kind = "house", centre = _partner } };
         await gateway.Operator.Patch(Api, together, IfMatch.Any).IsStatus(200);
-        await gateway.Operator.Post($"{Api}/organisers/{partner}/accept", null).IsStatus(200);
+        await gateway.Operator.Post($"{Api}/organisers/{_partner}/accept", null).IsStatus(200);
         foreach (var contact in new[] { gateway.Mailbox("ola"), gateway.Mailbox("per"), "912 34 567" })
         {
             using var guest = await gateway.SignUp(Api, "Ola", contact);
         }
 
-        await staff.Open(Desk);
+        await _staff.Open(Desk);
     }
 
-    private void Says(string text) => staff.Shows(text);
+    private void AssertPageShows(string text) => _staff.Shows(text);
 }

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// <summary>A calendar program. Like real ones, it keeps its last good copy when an address gives an error.</summary>
 internal sealed class CalendarSubscriber(RunningGateway gateway)
 {
-    private readonly Dictionary<string, byte[]> copies = [];
+    private readonly Dictionary<string, byte[]> _copies = [];
 
     /// <summary>
     /// Refreshes some calendars, and compares what each copy invites to during a period with the agenda.
@@ -18,10 +18,10 @@ internal sealed class CalendarSubscriber(RunningGateway gateway)
             var response = await gateway.Public.Get(address);
             if (response.Status == 200)
             {
-                copies[address] = response.Body;
+                _copies[address] = response.Body;
             }
 
-            Assert.Equal(expected, NotCancelled(AgendaOutputs.EntriesIn(copies[address], from, until)));
+            Assert.Equal(expected, NotCancelled(AgendaOutputs.EntriesIn(_copies[address], from, until)));
         }
     }
 

@@ -8,18 +8,18 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// <summary>The announcement of a course, to which staff, a member and networks do random things.</summary>
 internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse course, Random random)
 {
-    private readonly string member = gateway.Name("lag");
-    private readonly List<string> addedNetworks = [];
-    private readonly List<string> erased = [];
-    private Queue<Func<Task>> steps = [];
-    private string centreName = "";
-    private string memberName = "";
-    private string speaker = "";
-    private string? network;
-    private bool hasMember;
+    private readonly string _member = gateway.UniqueName("lag");
+    private readonly List<string> _addedNetworks = [];
+    private readonly List<string> _erased = [];
+    private Queue<Func<Task>> _steps = [];
+    private string _centreName = "";
+    private string _memberName = "";
+    private string _speaker = "";
+    private string? _network;
+    private bool _hasMember;
 
     /// <summary>What was true when staff edited the text; null if they have not.</summary>
-    private CoursePlan? editedAt;
+    private CoursePlan? _editedAt;
 
     private UpdateId Id => ActivityAnnouncement.IdFor(new(course.Id));
 
@@ -27,8 +27,8 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
 
     public async Task Open()
     {
-        memberName = NewWord();
-        await Create($"/v1/members/{member}", new { kind = "ngo", name = memberName });
+        _memberName = NewWord();
+        await Create($"/v1/members/{_member}", new { kind = "ngo", name = _memberName });
         await RenameCentre();
         await JoinOrLeave();
         await ChangeNetwork();
@@ -38,7 +38,7 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
     /// <summary>Takes every kind of step before any comes again, so that a short run has them all.</summary>
     public Task Step()
     {
-        if (steps.Count == 0)
+        if (_steps.Count == 0)
         {
             Func<Task>[] all =
             [
@@ -52,32 +52,32 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
                 Edit,
             ];
             random.Shuffle(all);
-            steps = new(all);
+            _steps = new(all);
         }
 
-        return course.Plan.IsCancelled ? RenameCentre() : steps.Dequeue()();
+        return course.Plan.IsCancelled ? RenameCentre() : _steps.Dequeue()();
     }
 
     public async Task Check(DateOnly today)
     {
         var update = (await Grains.Update(Id).Get(Caller.Public, default)).Value!;
-        string?[] networks = [network, .. addedNetworks];
+        string?[] networks = [_network, .. _addedNetworks];
         Assert.Equal(networks.OfType<string>().Order(), update.Content.Networks.Select(it => it.Value).Order());
-        Assert.Equal(addedNetworks.Count > 0, update.Content.Topics.Contains("hope"));
-        Assert.Equal(hasMember, update.Centres.Any(it => it.Id.Value == member));
+        Assert.Equal(_addedNetworks.Count > 0, update.Content.Topics.Contains("hope"));
+        Assert.Equal(_hasMember, update.Centres.Any(it => it.Id.Value == _member));
 
         var stream = $"update/u:{Id}";
         var stored = await gateway
             .Services.GetRequiredService<IReadModel>()
             .Query($"SELECT body FROM content WHERE stream = {stream}", row => row.Text("body"), default);
-        Assert.DoesNotContain(stored, body => erased.Any(body.Contains));
+        Assert.DoesNotContain(stored, body => _erased.Any(body.Contains));
 
         var text = Assert.Single(update.Content.Texts);
         if (text.Title == "Egne ord")
         {
-            Assert.NotNull(editedAt);
-            Assert.Equal(Outline(editedAt), Outline(course.Plan));
-            Assert.Empty(course.Plan.InDoubt(today).Except(editedAt.InDoubt(today)));
+            Assert.NotNull(_editedAt);
+            Assert.Equal(Outline(_editedAt), Outline(course.Plan));
+            Assert.Empty(course.Plan.InDoubt(today).Except(_editedAt.InDoubt(today)));
             return;
         }
 
@@ -99,9 +99,9 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
             text.Body.Split('\n').FirstOrDefault(it => it.StartsWith(label, StringComparison.Ordinal)) ?? "";
 
         Assert.Equal(plan.IsCancelled ? "Avlyst: Kurs" : "Kurs", text.Title);
-        Assert.Equal($"Sted: {(plan.IsOnline ? "digitalt" : plan.Elsewhere ?? centreName)}.", Line("Sted:"));
+        Assert.Equal($"Sted: {(plan.IsOnline ? "digitalt" : plan.Elsewhere ?? _centreName)}.", Line("Sted:"));
         Assert.Equal(
-            hasMember ? $"Arrangører: {centreName} og {memberName}." : $"Arrangør: {centreName}.",
+            _hasMember ? $"Arrangører: {_centreName} og {_memberName}." : $"Arrangør: {_centreName}.",
             Line("Arrangør")
         );
         Assert.Matches($"{Written(plan.Days.Min)}.*{Written(plan.Days.Max)}", Line("Tid:"));
@@ -115,12 +115,12 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
             Assert.Equal(plan.Days.Select(Written), named);
         }
 
-        Assert.Contains(speaker, text.Body, StringComparison.Ordinal);
+        Assert.Contains(_speaker, text.Body, StringComparison.Ordinal);
     }
 
     private string NewWord() => $"Navn{random.Next():D10}";
 
-    private Command NewCommand() => new(Caller.System, gateway.Name("step"), "");
+    private Command NewCommand() => new(Caller.System, gateway.UniqueName("step"), "");
 
     private async Task Create(string path, object body) =>
         await gateway.Operator.Put(path, body, ("If-None-Match", "*")).IsStatus(201);
@@ -130,35 +130,35 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
 
     private Task RenameCentre()
     {
-        centreName = NewWord();
-        return Patch($"/v1/centres/{course.Centre}", new { name = centreName });
+        _centreName = NewWord();
+        return Patch($"/v1/centres/{course.Centre}", new { name = _centreName });
     }
 
     private async Task RenameMember()
     {
-        memberName = NewWord();
-        var profile = new { kind = "ngo", name = memberName };
-        await gateway.Operator.Put($"/v1/members/{member}", profile, IfMatch.Any).IsStatus(200);
+        _memberName = NewWord();
+        var profile = new { kind = "ngo", name = _memberName };
+        await gateway.Operator.Put($"/v1/members/{_member}", profile, IfMatch.Any).IsStatus(200);
     }
 
     private async Task JoinOrLeave()
     {
-        editedAt = null;
-        hasMember = !hasMember;
-        if (!hasMember)
+        _editedAt = null;
+        _hasMember = !_hasMember;
+        if (!_hasMember)
         {
-            Assert.Null((await course.Grain.Leave(NewCommand(), new(member), default)).Refusal);
+            Assert.Null((await course.Grain.Leave(NewCommand(), new(_member), default)).Refusal);
             return;
         }
 
-        var invitation = ActivityChange.None with { InviteMembers = [new(member)] };
+        var invitation = ActivityChange.None with { InviteMembers = [new(_member)] };
         Assert.Null((await course.Grain.Change(NewCommand(), null, invitation, default)).Refusal);
-        Assert.Null((await course.Grain.Accept(NewCommand(), new(member), default)).Refusal);
+        Assert.Null((await course.Grain.Accept(NewCommand(), new(_member), default)).Refusal);
     }
 
     private async Task<string> NewNetwork()
     {
-        var id = gateway.Name("nett");
+        var id = gateway.UniqueName("nett");
         await Create($"/v1/networks/{id}", new { kind = "regional", name = id });
         var membership = Grains.Membership(new(id), new(course.Centre));
         Assert.Null((await membership.Invite(NewCommand(), "member", default)).Refusal);
@@ -168,47 +168,47 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
 
     private async Task ChangeNetwork()
     {
-        editedAt = null;
-        network = await NewNetwork();
-        await Patch(course.Path, new { network });
+        _editedAt = null;
+        _network = await NewNetwork();
+        await Patch(course.Path, new { network = _network });
     }
 
     private async Task RemoveFromNetwork()
     {
-        if (network is not null)
+        if (_network is not null)
         {
-            var path = $"/v1/networks/{network}/activities/{course.Id}/remove";
+            var path = $"/v1/networks/{_network}/activities/{course.Id}/remove";
             Assert.InRange((await gateway.Operator.Post(path, new { reason = "Passer ikke" })).Status, 200, 204);
-            network = null;
+            _network = null;
         }
     }
 
     private Task ReplaceSpeaker()
     {
-        if (speaker.Length > 0)
+        if (_speaker.Length > 0)
         {
-            erased.Add(speaker);
+            _erased.Add(_speaker);
         }
 
-        speaker = NewWord();
-        return Patch(course.Path, new { summary = $"{speaker} forteller.", eraseEarlier = true });
+        _speaker = NewWord();
+        return Patch(course.Path, new { summary = $"{_speaker} forteller.", eraseEarlier = true });
     }
 
     private async Task AddLabels()
     {
-        addedNetworks.Add(await NewNetwork());
-        var networks = addedNetworks.Append(network).OfType<string>();
+        _addedNetworks.Add(await NewNetwork());
+        var networks = _addedNetworks.Append(_network).OfType<string>();
         await Patch($"/v1/updates/{Id}", new { networks, topics = new[] { "hope" } });
     }
 
     private Task Edit()
     {
-        editedAt = course.Plan;
+        _editedAt = course.Plan;
         var text = new
         {
             language = "nb",
             title = "Egne ord",
-            body = $"Hør på {speaker}.",
+            body = $"Hør på {_speaker}.",
         };
         return Patch($"/v1/updates/{Id}", new { texts = new[] { text } });
     }

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// </summary>
 internal sealed class RandomCourse(RunningGateway gateway, Random random)
 {
-    private int addresses;
+    private int _addresses;
 
     public string Centre { get; private set; } = "";
 
@@ -24,7 +24,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
 
     public async Task Open(DateOnly[] days)
     {
-        Centre = await gateway.Centre();
+        Centre = await gateway.CreateCentre();
         Plan = new([.. days], NewAddress());
         await SaveHouse("If-None-Match");
         var programme = days.Select(date => new
@@ -86,7 +86,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
         };
     }
 
-    private string NewAddress() => $"Prøvegata {++addresses}, 2317 Hamar";
+    private string NewAddress() => $"Prøvegata {++_addresses}, 2317 Hamar";
 
     /// <summary>All who give a number give the same one, and the same name.</summary>
     private async Task SignUp(bool byMail)
@@ -110,7 +110,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
         {
             var seen = (await Grain.Registration(Caller.System, call.Id, default)).Value!.Changed!.Count;
             Assert.Null(
-                await Grain.CompleteFollowUp(new(Caller.System, gateway.Name("call"), ""), call, seen, default)
+                await Grain.CompleteFollowUp(new(Caller.System, gateway.UniqueName("call"), ""), call, seen, default)
             );
             Guests.Single(it => it.Id == call.Id.Value).Told = Plan;
         }

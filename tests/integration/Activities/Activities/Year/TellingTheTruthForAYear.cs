@@ -21,7 +21,7 @@ public class TellingTheTruthForAYear
     [Theory, OnDatabases]
     public async Task agenda_calendars_pages_and_emails_are_correct_after_each_random_change(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await Databases.CreateWithSchema(kind);
         AgreeingOnWhatIsOn.MondayMorning gateway = new(database, new(2027, 1, 4));
         await gateway.InitializeAsync();
         try
@@ -58,11 +58,11 @@ public class TellingTheTruthForAYear
             }
 
             await Settle(gateway, course);
-            var sent = gateway.Post.Sent.Count;
+            var sent = gateway.MailRecorder.Sent.Count;
             await announcement.Step();
             await Settle(gateway, course);
             await announcement.Check(today);
-            Assert.Empty(gateway.Post.Sent.Skip(sent));
+            Assert.Empty(gateway.MailRecorder.Sent.Skip(sent));
 
             var before = course.Plan;
             clock.Now += TimeSpan.FromMinutes(1);
@@ -77,7 +77,7 @@ public class TellingTheTruthForAYear
             await announcement.Check(today);
             foreach (var guest in course.Guests.Where(it => !isSame && it.Email is not null))
             {
-                var mail = gateway.Post.Sent.Skip(sent).First(it => it.RecipientAddress == guest.Email);
+                var mail = gateway.MailRecorder.Sent.Skip(sent).First(it => it.RecipientAddress == guest.Email);
                 CheckSubject(mail.Subject, before, course.Plan, today);
                 var lead = course.Plan.Coming(today).Take(1).Select(it => $"Neste gang: {it:d.M.yyyy}");
                 Assert.All(lead, it => Assert.Contains(it, mail.Text.Split('\n')[0], StringComparison.Ordinal));
@@ -149,12 +149,12 @@ public class TellingTheTruthForAYear
     )
     {
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
-        var days = (await grains.AgendaQueries.OfActivity(new(course.Id), default)).Value;
-        Assert.Equal(days[0].Activity!.Starts, days[0].Starts);
-        Assert.Equal(days[0].Activity!.Ends, days[^1].Ends);
+        var occurrences = (await grains.AgendaQueries.OfActivity(new(course.Id), default)).Value;
+        Assert.Equal(occurrences[0].Activity!.Starts, occurrences[0].Starts);
+        Assert.Equal(occurrences[0].Activity!.Ends, occurrences[^1].Ends);
 
         var until = today.AddDays(300);
-        var agenda = await new AgendaOutputs(gateway).Api(
+        var agenda = await new AgendaOutputs(gateway).ReadApi(
             $"/v1/agenda?centre={course.Centre}&from={today:O}&to={until:O}"
         );
         await subscriber.Check(
@@ -173,7 +173,7 @@ public class TellingTheTruthForAYear
             );
         foreach (var guest in course.Guests.Where(it => it.Email is not null))
         {
-            var mail = gateway.Post.Sent.Last(it => it.RecipientAddress == guest.Email);
+            var mail = gateway.MailRecorder.Sent.Last(it => it.RecipientAddress == guest.Email);
             Assert.All(hours, it => Assert.Matches(it, mail.Text));
         }
     }
@@ -224,7 +224,7 @@ public class TellingTheTruthForAYear
             else
             {
                 CheckMail(
-                    gateway.Post.Sent.Last(it => it.RecipientAddress == guest.Email).Text,
+                    gateway.MailRecorder.Sent.Last(it => it.RecipientAddress == guest.Email).Text,
                     plan,
                     list[guest.Id],
                     today

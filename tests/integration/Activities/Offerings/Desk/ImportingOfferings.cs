@@ -14,7 +14,7 @@ public class ImportingOfferings(RunningGateway gateway)
     [Fact]
     public async Task the_import_preview_stores_nothing_and_asks_about_unclear_rows()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, List);
 
         writer.Shows("2 rader er lest. Én trenger svar.");
@@ -26,7 +26,7 @@ public class ImportingOfferings(RunningGateway gateway)
     [Fact]
     public async Task clear_rows_are_published_first_and_unclear_rows_after_an_answer()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, List);
 
         await writer.Press("Publiser 1 tilbud");
@@ -40,7 +40,7 @@ public class ImportingOfferings(RunningGateway gateway)
     [Fact]
     public async Task an_already_imported_offering_is_recognised_and_not_added_again()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using (var first = await Read(centre, List))
         {
             await first.Press("Publiser 1 tilbud");
@@ -61,7 +61,7 @@ public class ImportingOfferings(RunningGateway gateway)
     public async Task a_leading_blank_line_loses_no_row_and_a_resubmitted_import_is_idempotent()
     {
         const string TwoRows = "Navn;Når;Sted\nKafé;mandag 10-14;Hamar\nKor;tirsdag 18-20;Hamar";
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, TwoRows);
         await writer.Press("Les på nytt", ("liste", $"\n{TwoRows}"));
         var preview = writer.Page;
@@ -77,8 +77,8 @@ public class ImportingOfferings(RunningGateway gateway)
     [Fact]
     public async Task a_windows_1252_csv_file_is_imported_without_the_excluded_rows()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Open($"/desk/{centre}/tilbud/liste");
         await writer.Press(
             "Les listen",
@@ -100,7 +100,7 @@ public class ImportingOfferings(RunningGateway gateway)
     [Fact]
     public async Task the_personal_data_check_stops_an_import_and_keeps_the_corrections()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, "Navn\tNår\tSted\tKontakt\nKafé\tmandag 10-14\tHamar\tKari, 912 34 567");
 
         await writer.Press("Publiser 1 tilbud", ("navn-2", "Kveldskafé"));
@@ -117,7 +117,7 @@ public class ImportingOfferings(RunningGateway gateway)
     public async Task the_import_preview_shows_every_parsed_field_and_the_skipped_rows()
     {
         using var writer = await Read(
-            await gateway.Centre(),
+            await gateway.CreateCentre(),
             """
             Navn;Når;Kommune;Pris;For hvem;Status
             Natt;fredag 22-02 fra 8.1.2100 til 26.3.2100;Elverum;1.200;pårørende
@@ -143,7 +143,7 @@ public class ImportingOfferings(RunningGateway gateway)
     [Fact]
     public async Task an_ambiguous_place_name_must_be_chosen_and_is_stored_with_its_county()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, "Navn;Når;Kommune\nKafé;tirsdag 11-13;Våler");
         writer.Shows("«Våler, Innlandet»");
 
@@ -161,7 +161,7 @@ public class ImportingOfferings(RunningGateway gateway)
     ]
     public async Task a_changed_list_or_default_is_previewed_again_before_publishing(string field, string value)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var writer = await Read(centre, List);
 
         await writer.Press("Publiser 1 tilbud", (field, value));
@@ -176,7 +176,7 @@ public class ImportingOfferings(RunningGateway gateway)
     [InlineData("Kafé\tmandag", "Vi fant ikke overskriftene.")]
     public async Task an_empty_list_or_missing_headings_get_an_error_and_the_text_stays(string list, string said)
     {
-        using var writer = await Read(await gateway.Centre(), list);
+        using var writer = await Read(await gateway.CreateCentre(), list);
 
         writer.Shows(said);
         Assert.Equal(list, writer.Page.QuerySelector("textarea")!.TextContent.Trim());
@@ -184,7 +184,7 @@ public class ImportingOfferings(RunningGateway gateway)
 
     private async Task<Visitor> Read(string centre, string list)
     {
-        var writer = await Visitor.For(gateway, centre);
+        var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Open($"/desk/{centre}/tilbud/liste");
         await writer.Press("Les listen", ("liste", list));
         return writer;

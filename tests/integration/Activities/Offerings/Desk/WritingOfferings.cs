@@ -21,7 +21,7 @@ public class WritingOfferings(RunningGateway gateway)
     [Fact]
     public async Task an_offerings_yearly_visit_totals_show_at_the_desk_but_not_on_the_site()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         var times = new[]
         {
             new
@@ -49,7 +49,7 @@ public class WritingOfferings(RunningGateway gateway)
                 .IsStatus(200);
         }
 
-        using var reader = await Visitor.For(gateway, owner);
+        using var reader = await Visitor.SignInAt(gateway, owner);
         await reader.Open($"/desk/{owner}/tilbud/{id}");
 
         reader.Shows("2025: 24 besøk på 2 dager");
@@ -62,7 +62,7 @@ public class WritingOfferings(RunningGateway gateway)
     public async Task a_name_a_weekday_and_a_time_are_enough_to_publish_an_offering()
     {
         var centre = await Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Det som skjer");
         await kari.Follow("Hver uke");
 
@@ -83,7 +83,7 @@ public class WritingOfferings(RunningGateway gateway)
     public async Task an_offering_without_a_weekday_is_refused_and_the_form_keeps_its_input()
     {
         var centre = await Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/ny");
 
         await kari.Press(
@@ -106,7 +106,7 @@ public class WritingOfferings(RunningGateway gateway)
     public async Task a_fortnightly_offering_starts_on_its_chosen_weekday()
     {
         var centre = await Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/ny");
 
         await kari.Press("Lagre uten å publisere", [.. cafe, ("ofte-0", "Annenhver uke")]);
@@ -209,7 +209,7 @@ public class WritingOfferings(RunningGateway gateway)
     {
         var centre = await Centre();
         using var one = await Published(centre);
-        using var other = await Visitor.For(gateway, centre);
+        using var other = await Visitor.SignInAt(gateway, centre);
         await one.Follow("Kafé");
         await other.Open(one.Address);
 
@@ -245,7 +245,7 @@ public class WritingOfferings(RunningGateway gateway)
             },
         };
         await gateway.Operator.Post("/v1/offerings", old).IsStatus(201);
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         kari.Shows("Turgruppa");
 
         await kari.Press("Ja, alt stemmer");
@@ -261,8 +261,8 @@ public class WritingOfferings(RunningGateway gateway)
         using var kari = await Published(centre);
         await kari.Follow("Kafé");
         var id = kari.CurrentId;
-        using var reader = await Visitor.For(gateway, centre, "reader");
-        using var stranger = await Visitor.For(gateway, elsewhere);
+        using var reader = await Visitor.SignInAt(gateway, centre, "reader");
+        using var stranger = await Visitor.SignInAt(gateway, elsewhere);
 
         foreach (var page in new[] { "", $"/{id}" })
         {
@@ -301,7 +301,7 @@ public class WritingOfferings(RunningGateway gateway)
 
     private async Task<string> Centre()
     {
-        var id = await gateway.Centre();
+        var id = await gateway.CreateCentre();
         var profile = new
         {
             kind = "local",
@@ -316,15 +316,15 @@ public class WritingOfferings(RunningGateway gateway)
     /// <summary>Somebody who has just published a café that is also open on holidays, and sees the list.</summary>
     private async Task<Visitor> Published(string centre)
     {
-        var kari = await Visitor.For(gateway, centre);
+        var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/ny");
         await kari.Press("Publiser", [.. cafe, ("helligdag", "on")]);
         return kari;
     }
 
     /// <summary>The button has the day in it.</summary>
-    private static string CancelButton(Visitor who) =>
-        who.Page.QuerySelector("button[value=avlys]")!.TextContent.Trim();
+    private static string CancelButton(Visitor visitor) =>
+        visitor.Page.QuerySelector("button[value=avlys]")!.TextContent.Trim();
 
-    private static string Field(Visitor who, string name) => Typist.ValueOf(who, name) ?? "";
+    private static string Field(Visitor visitor, string name) => Typist.ValueOf(visitor, name) ?? "";
 }

@@ -12,36 +12,36 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     private const string Question = "Kan alle lese dette?";
     private const string Present = "Til stede: Torunn Vikesland og Geir";
 
-    private SmallNetwork network = null!;
-    private Visitor staff = null!;
-    private string id = "";
+    private SmallNetwork _network = null!;
+    private Visitor _staff = null!;
+    private string _id = "";
 
-    private string AtDesk => $"/desk/{network.Centre}/aktiviteter/{id}";
+    private string AtDesk => $"/desk/{_network.Centre}/aktiviteter/{_id}";
 
-    private IEnumerable<string> MarkedWords => staff.Page.QuerySelectorAll("mark").Select(it => it.TextContent);
+    private IEnumerable<string> MarkedWords => _staff.Page.QuerySelectorAll("mark").Select(it => it.TextContent);
 
-    public void Dispose() => staff?.Dispose();
+    public void Dispose() => _staff?.Dispose();
 
     [Theory, InlineData(3, true), InlineData(100, false)]
     public async Task a_past_activity_is_listed_and_its_page_becomes_the_report(int daysAgo, bool keepsDetails)
     {
         await Publish(daysAgo);
-        await staff.Open($"{AtDesk}/referat");
-        await staff.Press("Lagre", ("tekst-tekst", "# Dagen\n\nVi snakket om **håp**."));
-        await staff.Open($"/nettverk/{network.Id}");
-        await staff.Follow("Høstsamling");
-        staff.Shows("Dette er over");
-        staff.ShowsNo("Vi snakket");
+        await _staff.Open($"{AtDesk}/referat");
+        await _staff.Press("Lagre", ("tekst-tekst", "# Dagen\n\nVi snakket om **håp**."));
+        await _staff.Open($"/nettverk/{_network.Id}");
+        await _staff.Follow("Høstsamling");
+        _staff.Shows("Dette er over");
+        _staff.ShowsNo("Vi snakket");
 
         await Report(count: "");
 
-        await staff.Open($"/aktiviteter/{id}");
-        staff.Shows("Vi snakket om håp.");
-        Assert.Single(staff.Page.QuerySelectorAll("h1"));
-        Assert.Equal("Dagen", staff.Page.QuerySelector("article.text h3")?.TextContent);
-        Assert.NotNull(staff.Page.QuerySelector("meta[content*=noindex]"));
-        Assert.Equal(keepsDetails, staff.Text.Contains("Mistet lenken?", StringComparison.Ordinal));
-        await SmallNetwork.Expect(gateway, id, isListed: false, "/sitemap-sider.xml");
+        await _staff.Open($"/aktiviteter/{_id}");
+        _staff.Shows("Vi snakket om håp.");
+        Assert.Single(_staff.Page.QuerySelectorAll("h1"));
+        Assert.Equal("Dagen", _staff.Page.QuerySelector("article.text h3")?.TextContent);
+        Assert.NotNull(_staff.Page.QuerySelector("meta[content*=noindex]"));
+        Assert.Equal(keepsDetails, _staff.Text.Contains("Mistet lenken?", StringComparison.Ordinal));
+        await SmallNetwork.Expect(gateway, _id, isListed: false, "/sitemap-sider.xml");
     }
 
     [Theory]
@@ -55,11 +55,11 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await Publish();
         await Report(first);
 
-        await staff.Press("Oppdater rapporten", ("kom", corrected));
+        await _staff.Press("Oppdater rapporten", ("kom", corrected));
 
-        await SmallNetwork.Expect(gateway, $"Vi talte {people} ", isListed: people > 0, $"/aktiviteter/{id}");
-        await SmallNetwork.Expect(gateway, $"| {people} |", isListed: people > 0, $"/v1/activities/{id}/report.md");
-        var figures = await gateway.Public.Get($"/v1/evidence/attendance?centre={network.Centre}");
+        await SmallNetwork.Expect(gateway, $"Vi talte {people} ", isListed: people > 0, $"/aktiviteter/{_id}");
+        await SmallNetwork.Expect(gateway, $"| {people} |", isListed: people > 0, $"/v1/activities/{_id}/report.md");
+        var figures = await gateway.Public.Get($"/v1/evidence/attendance?centre={_network.Centre}");
         Assert.Equal(people > 0 ? 1 : 0, Assert.Single(figures.Items).GetProperty("counted").GetInt32());
     }
 
@@ -67,35 +67,35 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task news_made_from_minutes_links_to_the_activity_only_while_the_activity_is_listed()
     {
         await Publish();
-        await staff.Open($"{AtDesk}/referat");
-        await staff.Press("Lagre", ("tekst-tekst", "Vi snakket om håp."));
-        await staff.Press("Lag en sak av teksten");
-        var update = staff.CurrentId;
-        await network.Coordinator.Post($"/v1/updates/{update}/publish", null, IfMatch.Any).IsStatus(200);
+        await _staff.Open($"{AtDesk}/referat");
+        await _staff.Press("Lagre", ("tekst-tekst", "Vi snakket om håp."));
+        await _staff.Press("Lag en sak av teksten");
+        var update = _staff.CurrentId;
+        await _network.Coordinator.Post($"/v1/updates/{update}/publish", null, IfMatch.Any).IsStatus(200);
         string[] outputs = [$"/nyheter/{update}", $"/v1/updates/{update}"];
         await SmallNetwork.Expect(gateway, "samling: Referat", isListed: true, outputs);
-        await SmallNetwork.Expect(gateway, id, isListed: true, outputs);
+        await SmallNetwork.Expect(gateway, _id, isListed: true, outputs);
 
-        await network.Coordinator.Patch($"/v1/activities/{id}", new { listed = false }, IfMatch.Any).IsStatus(200);
+        await _network.Coordinator.Patch($"/v1/activities/{_id}", new { listed = false }, IfMatch.Any).IsStatus(200);
 
-        await SmallNetwork.Expect(gateway, id, isListed: false, [.. outputs, $"/nettverk/{network.Id}"]);
+        await SmallNetwork.Expect(gateway, _id, isListed: false, [.. outputs, $"/nettverk/{_network.Id}"]);
     }
 
     [Fact]
     public async Task a_report_with_names_is_published_only_after_the_question_is_answered()
     {
         await Publish();
-        await staff.Press("Publiser rapporten", ("kom", "2"), ("tekst-tekst", Present));
+        await _staff.Press("Publiser rapporten", ("kom", "2"), ("tekst-tekst", Present));
 
         Assert.Equal(["Torunn Vikesland", "Geir"], MarkedWords);
-        await SmallNetwork.Expect(gateway, "Slik gikk det", isListed: false, $"/aktiviteter/{id}");
-        await staff.Press("Rett teksten");
-        await staff.Press("Publiser rapporten");
-        await staff.Press("Dette kan stå, publiser");
+        await SmallNetwork.Expect(gateway, "Slik gikk det", isListed: false, $"/aktiviteter/{_id}");
+        await _staff.Press("Rett teksten");
+        await _staff.Press("Publiser rapporten");
+        await _staff.Press("Dette kan stå, publiser");
 
-        await staff.Open($"/aktiviteter/{id}");
-        staff.Shows(Present);
-        staff.Shows("Vi talte 2 deltakere.");
+        await _staff.Open($"/aktiviteter/{_id}");
+        _staff.Shows(Present);
+        _staff.Shows("Vi talte 2 deltakere.");
     }
 
     [Fact]
@@ -103,11 +103,11 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     {
         await PublishReportWithNames();
 
-        await staff.Press("Oppdater rapporten", ("tekst-tekst", $"{Present}\n\nVi takker Kari Hansen."));
+        await _staff.Press("Oppdater rapporten", ("tekst-tekst", $"{Present}\n\nVi takker Kari Hansen."));
         Assert.Equal(["Kari Hansen"], MarkedWords);
 
-        await staff.Open($"{AtDesk}/referat/1");
-        await staff.Press("Lagre", ("tittel-tekst", "Hva nå?"), ("tekst-tekst", "Det sa Torunn Vikesland."));
+        await _staff.Open($"{AtDesk}/referat/1");
+        await _staff.Press("Lagre", ("tittel-tekst", "Hva nå?"), ("tekst-tekst", "Det sa Torunn Vikesland."));
         Assert.Equal(["Torunn Vikesland"], MarkedWords);
     }
 
@@ -115,10 +115,10 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task restoring_minutes_with_names_asks_again()
     {
         await PublishReportWithNames();
-        await staff.Press("Oppdater rapporten", ("tekst-tekst", "Vi var to."));
+        await _staff.Press("Oppdater rapporten", ("tekst-tekst", "Vi var to."));
 
-        await staff.Open($"/desk/{network.Centre}/versjoner/referat/{id}/tekst/1");
-        await staff.Press(staff.Page.QuerySelector("main form button")!.TextContent.Trim());
+        await _staff.Open($"/desk/{_network.Centre}/versjoner/referat/{_id}/tekst/1");
+        await _staff.Press(_staff.Page.QuerySelector("main form button")!.TextContent.Trim());
 
         Assert.Equal(["Torunn Vikesland", "Geir"], MarkedWords);
     }
@@ -127,38 +127,38 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task group_work_is_checked_with_the_report_and_shown_on_its_page()
     {
         await Publish();
-        await staff.Open($"{AtDesk}/referat/1");
-        await staff.Press("Lagre", ("tittel-tekst", "Hva gir håp?"), ("tekst-tekst", "Ledet av Kari Hansen."));
-        await staff.Open($"{AtDesk}/referat/1-1");
-        await staff.Press("Lagre", ("tekst-tekst", "Et tydelig mandat."));
+        await _staff.Open($"{AtDesk}/referat/1");
+        await _staff.Press("Lagre", ("tittel-tekst", "Hva gir håp?"), ("tekst-tekst", "Ledet av Kari Hansen."));
+        await _staff.Open($"{AtDesk}/referat/1-1");
+        await _staff.Press("Lagre", ("tekst-tekst", "Et tydelig mandat."));
 
         await Report(count: "");
         Assert.Equal(["Kari Hansen"], MarkedWords);
-        await staff.Press("Dette kan stå, publiser");
+        await _staff.Press("Dette kan stå, publiser");
 
-        await staff.Open($"/aktiviteter/{id}");
-        Assert.Matches(@"(?s)Hva gir håp\?.*Bord 1.*Et tydelig mandat", staff.Text);
+        await _staff.Open($"/aktiviteter/{_id}");
+        Assert.Matches(@"(?s)Hva gir håp\?.*Bord 1.*Et tydelig mandat", _staff.Text);
     }
 
     [Fact]
     public async Task news_made_from_a_report_asks_about_names_and_is_linked_while_it_is_public()
     {
         await PublishReportWithNames();
-        await staff.Press("Lag en sak med bilder");
-        var update = staff.CurrentId;
-        await staff.Open(AtDesk);
-        await staff.Follow("Fortsett på saken");
-        await SmallNetwork.Expect(gateway, update, isListed: false, $"/aktiviteter/{id}");
+        await _staff.Press("Lag en sak med bilder");
+        var update = _staff.CurrentId;
+        await _staff.Open(AtDesk);
+        await _staff.Follow("Fortsett på saken");
+        await SmallNetwork.Expect(gateway, update, isListed: false, $"/aktiviteter/{_id}");
 
-        await staff.Press("Publiser");
+        await _staff.Press("Publiser");
         Assert.Equal(["Torunn Vikesland", "Geir"], MarkedWords);
-        await staff.Press("Dette kan stå, publiser");
-        await SmallNetwork.Expect(gateway, update, isListed: true, $"/aktiviteter/{id}");
+        await _staff.Press("Dette kan stå, publiser");
+        await SmallNetwork.Expect(gateway, update, isListed: true, $"/aktiviteter/{_id}");
 
-        await network
+        await _network
             .Coordinator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, IfMatch.Any)
             .IsStatus(200);
-        await SmallNetwork.Expect(gateway, update, isListed: false, $"/aktiviteter/{id}");
+        await SmallNetwork.Expect(gateway, update, isListed: false, $"/aktiviteter/{_id}");
     }
 
     [Fact]
@@ -167,45 +167,45 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await Publish();
         await Report(count: "8");
 
-        await staff.Press("Lag en sak med bilder");
+        await _staff.Press("Lag en sak med bilder");
 
-        Assert.StartsWith("upd-", staff.CurrentId, StringComparison.Ordinal);
+        Assert.StartsWith("upd-", _staff.CurrentId, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task a_colleagues_head_count_survives_a_form_that_was_opened_earlier()
     {
         await Publish();
-        using var colleague = await Visitor.For(gateway, network.Centre);
+        using var colleague = await Visitor.SignInAt(gateway, _network.Centre);
         await colleague.Open(AtDesk);
         await colleague.Press("Lagre utkastet", ("kom", "14"));
 
-        await staff.Press("Publiser rapporten", ("tekst-tekst", "Vi snakket om håp."));
+        await _staff.Press("Publiser rapporten", ("tekst-tekst", "Vi snakket om håp."));
 
-        await SmallNetwork.Expect(gateway, "Vi talte 14 ", isListed: true, $"/aktiviteter/{id}");
+        await SmallNetwork.Expect(gateway, "Vi talte 14 ", isListed: true, $"/aktiviteter/{_id}");
     }
 
     [Fact]
     public async Task a_running_activity_is_ended_by_its_own_button_and_never_by_a_draft()
     {
         await Publish(daysAgo: -3);
-        await gateway.Begin($"/v1/activities/{id}");
-        await staff.Open(AtDesk);
+        await gateway.Begin($"/v1/activities/{_id}");
+        await _staff.Open(AtDesk);
 
-        await staff.Press("Lagre utkastet");
-        staff.Shows("Utkastet er lagret");
-        await staff.Press("Lagre utkastet", ("tekst-tekst", "Vi begynte med kaffe."));
-        staff.Shows("Utkastet er lagret");
-        await staff.Press("Lagre utkastet", ("kom", "9"), ("tekst-tekst", "Så gikk vi tur."));
-        staff.Shows("antallet kan ikke lagres ennå");
-        Assert.Equal("open", (await gateway.Public.Get($"/v1/activities/{id}")).Text("state"));
+        await _staff.Press("Lagre utkastet");
+        _staff.Shows("Utkastet er lagret");
+        await _staff.Press("Lagre utkastet", ("tekst-tekst", "Vi begynte med kaffe."));
+        _staff.Shows("Utkastet er lagret");
+        await _staff.Press("Lagre utkastet", ("kom", "9"), ("tekst-tekst", "Så gikk vi tur."));
+        _staff.Shows("antallet kan ikke lagres ennå");
+        Assert.Equal("open", (await gateway.Public.Get($"/v1/activities/{_id}")).Text("state"));
 
-        await staff.Press("Avslutt uten rapport");
+        await _staff.Press("Avslutt uten rapport");
 
-        staff.Shows("Aktiviteten er avsluttet");
-        Assert.Equal("held", (await gateway.Public.Get($"/v1/activities/{id}")).Text("state"));
-        Assert.Equal("9", staff.Page.QuerySelector("[name=kom]")!.GetAttribute("value"));
-        Assert.Contains("Så gikk vi tur.", staff.Page.QuerySelector("[name=tekst-tekst]")!.TextContent);
+        _staff.Shows("Aktiviteten er avsluttet");
+        Assert.Equal("held", (await gateway.Public.Get($"/v1/activities/{_id}")).Text("state"));
+        Assert.Equal("9", _staff.Page.QuerySelector("[name=kom]")!.GetAttribute("value"));
+        Assert.Contains("Så gikk vi tur.", _staff.Page.QuerySelector("[name=tekst-tekst]")!.TextContent);
     }
 
     [Fact]
@@ -213,13 +213,13 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     {
         await Publish();
         await Report(count: "");
-        await staff.Follow("Hvem kom?");
+        await _staff.Follow("Hvem kom?");
 
-        await staff.Press("Legg til", ("navn", "Liv Prøve"));
-        staff.Shows("Skriv ut kursbevis til alle");
+        await _staff.Press("Legg til", ("navn", "Liv Prøve"));
+        _staff.Shows("Skriv ut kursbevis til alle");
         await Waiting.Until(() => PublicPageHas("Vi talte 1 deltaker."));
 
-        await staff.Press("Fjern fra lista");
+        await _staff.Press("Fjern fra lista");
         await Waiting.Until(async () => !await PublicPageHas("Vi talte"));
     }
 
@@ -233,9 +233,9 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
             await Report(count: "");
         }
 
-        await staff.Follow("Hvem kom?");
-        await staff.Press("Legg til", ("navn", "Liv Prøve"), ("kontakt", address));
-        await staff.Press("Send til alle", ("beskjed", "Noen glemte et skjerf."));
+        await _staff.Follow("Hvem kom?");
+        await _staff.Press("Legg til", ("navn", "Liv Prøve"), ("kontakt", address));
+        await _staff.Press("Send til alle", ("beskjed", "Noen glemte et skjerf."));
 
         await Waiting.Until(() => MailsTo(address).Any(it => it.Contains("skjerf", StringComparison.Ordinal)));
         Assert.Single(MailsTo(address));
@@ -245,14 +245,14 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task a_guest_counts_although_every_seat_was_taken()
     {
         await Publish();
-        await staff.Press("Lagre", ("plasser", "1"));
+        await _staff.Press("Lagre", ("plasser", "1"));
         await Report(count: "");
-        await staff.Follow("Hvem kom?");
+        await _staff.Follow("Hvem kom?");
 
-        await staff.Press("Legg til", ("navn", "Liv Prøve"));
-        await staff.Press("Legg til", ("navn", "Eva Prøve"));
+        await _staff.Press("Legg til", ("navn", "Liv Prøve"));
+        await _staff.Press("Legg til", ("navn", "Eva Prøve"));
 
-        staff.Shows("Har plass (2)");
+        _staff.Shows("Har plass (2)");
         await Waiting.Until(() => PublicPageHas("Vi talte 2 deltakere."));
     }
 
@@ -261,9 +261,9 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     {
         await Publish(daysAgo: 100);
 
-        await staff.Follow("Hvem kom?");
+        await _staff.Follow("Hvem kom?");
 
-        Assert.Null(staff.Page.QuerySelector("[name=navn]"));
+        Assert.Null(_staff.Page.QuerySelector("[name=navn]"));
     }
 
     [Theory]
@@ -275,11 +275,11 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task an_address_in_an_invitation_is_a_link_and_the_other_text_stays(string summary, string link)
     {
         await Publish(daysAgo: -3);
-        await network.Coordinator.Patch($"/v1/activities/{id}", new { summary }, IfMatch.Any).IsStatus(200);
+        await _network.Coordinator.Patch($"/v1/activities/{_id}", new { summary }, IfMatch.Any).IsStatus(200);
 
-        await staff.Open($"/aktiviteter/{id}");
+        await _staff.Open($"/aktiviteter/{_id}");
 
-        var invitation = staff.Page.QuerySelector(".as-written")!;
+        var invitation = _staff.Page.QuerySelector(".as-written")!;
         Assert.Equal(summary, invitation.TextContent);
         Assert.Equal(link.TrimEnd('/'), Assert.Single(invitation.Children).GetAttribute("href")!.TrimEnd('/'));
     }
@@ -288,9 +288,9 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task a_networks_report_does_not_count_announcements_as_news()
     {
         await Publish(daysAgo: -3);
-        await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?network={network.Id}")).Items.Any());
+        await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?network={_network.Id}")).Items.Any());
 
-        var report = await gateway.Public.Get($"{network.Path}/report").IsStatus(200);
+        var report = await gateway.Public.Get($"{_network.Path}/report").IsStatus(200);
 
         Assert.Equal(0, report.Json.GetProperty("updates").GetProperty("count").GetInt32());
     }
@@ -301,10 +301,10 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         const string Programme = "Høstsamling\nTa med matpakke\n12.00 Avgang";
         await Publish(daysAgo: -3);
 
-        await staff.Press("Lagre", ("program", Programme));
+        await _staff.Press("Lagre", ("program", Programme));
 
-        staff.Shows("«Ta med matpakke»");
-        var input = staff.Page.QuerySelector("[name=program]")!;
+        _staff.Shows("«Ta med matpakke»");
+        var input = _staff.Page.QuerySelector("[name=program]")!;
         Assert.Equal(Programme, input.TextContent.Trim());
         Assert.Null(input.Closest("details:not([open])"));
     }
@@ -313,14 +313,14 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     public async Task making_an_update_does_not_drop_a_typed_head_count()
     {
         await Publish();
-        await staff.Open($"{AtDesk}/referat");
-        await staff.Press("Lagre utkastet", ("tekst-tekst", "Vi snakket om håp."));
+        await _staff.Open($"{AtDesk}/referat");
+        await _staff.Press("Lagre utkastet", ("tekst-tekst", "Vi snakket om håp."));
 
-        await staff.Press("Lag en sak av teksten", ("kom", "9"));
+        await _staff.Press("Lag en sak av teksten", ("kom", "9"));
 
-        staff.Shows("Du har endret antallet");
-        await staff.Press("Publiser rapporten");
-        await SmallNetwork.Expect(gateway, "Vi talte 9 ", isListed: true, $"/aktiviteter/{id}");
+        _staff.Shows("Du har endret antallet");
+        await _staff.Press("Publiser rapporten");
+        await SmallNetwork.Expect(gateway, "Vi talte 9 ", isListed: true, $"/aktiviteter/{_id}");
     }
 
     [Fact]
@@ -328,9 +328,9 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     {
         await Publish(daysAgo: -3);
 
-        await staff.Press("Lagre", ("program", "12.00–13.00 Kaffe\n08.00–09.00 Frokost"));
+        await _staff.Press("Lagre", ("program", "12.00–13.00 Kaffe\n08.00–09.00 Frokost"));
 
-        staff.Shows("Se på «08.00–09.00 Frokost».");
+        _staff.Shows("Se på «08.00–09.00 Frokost».");
     }
 
     [Theory, InlineData("2020-01"), InlineData("2020-01-06/2020-01-07")]
@@ -338,7 +338,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     {
         var course = new
         {
-            owner = await gateway.Centre(),
+            owner = await gateway.CreateCentre(),
             kind = "course",
             title = "Kurs",
             format = "digital",
@@ -346,52 +346,52 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
             pools = new { digital = new { } },
             signUpUrl = "https://kurs.example/",
         };
-        id = (await gateway.Operator.Post("/v1/activities", course)).IsStatus(201).Text("id");
+        _id = (await gateway.Operator.Post("/v1/activities", course)).IsStatus(201).Text("id");
 
-        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Post($"/v1/activities/{_id}/confirm", null, IfMatch.Any).IsStatus(200);
 
-        await SmallNetwork.Expect(gateway, "Dette er over", isListed: true, $"/aktiviteter/{id}");
-        await SmallNetwork.Expect(gateway, "kurs.example", isListed: false, $"/aktiviteter/{id}");
+        await SmallNetwork.Expect(gateway, "Dette er over", isListed: true, $"/aktiviteter/{_id}");
+        await SmallNetwork.Expect(gateway, "kurs.example", isListed: false, $"/aktiviteter/{_id}");
     }
 
     private async Task Publish(int daysAgo = 3)
     {
-        network = await SmallNetwork.Start(gateway);
-        staff = await Visitor.For(gateway, network.Centre);
-        await staff.Open($"/desk/{network.Centre}/aktiviteter/ny?nettverk={network.Id}");
-        await staff.PublishActivity(
+        _network = await SmallNetwork.Start(gateway);
+        _staff = await Visitor.SignInAt(gateway, _network.Centre);
+        await _staff.Open($"/desk/{_network.Centre}/aktiviteter/ny?nettverk={_network.Id}");
+        await _staff.PublishActivity(
             ("tittel", "Høstsamling"),
             ("fra", $"{TestClock.Now.AddDays(-daysAgo):yyyy-MM-dd}T12:00")
         );
         if (daysAgo > 0)
         {
-            await staff.Press("Ja, det stemmer");
+            await _staff.Press("Ja, det stemmer");
         }
 
-        id = staff.CurrentId;
+        _id = _staff.CurrentId;
     }
 
     private async Task PublishReportWithNames()
     {
         await Publish();
-        await staff.Press("Publiser rapporten", ("tekst-tekst", Present));
-        staff.Shows(Question);
-        await staff.Press("Dette kan stå, publiser");
+        await _staff.Press("Publiser rapporten", ("tekst-tekst", Present));
+        _staff.Shows(Question);
+        await _staff.Press("Dette kan stå, publiser");
     }
 
     /// <summary>Changes to the list do not wait for the cache of public pages.</summary>
     private async Task<bool> PublicPageHas(string text)
     {
-        var page = await gateway.Public.Http.GetStringAsync(new Uri($"/aktiviteter/{id}", UriKind.Relative));
+        var page = await gateway.Public.Http.GetStringAsync(new Uri($"/aktiviteter/{_id}", UriKind.Relative));
         return page.Contains(text, StringComparison.Ordinal);
     }
 
     private IEnumerable<string> MailsTo(string address) =>
-        gateway.Post.Sent.Where(it => it.RecipientAddress == address).Select(it => it.Text);
+        gateway.MailRecorder.Sent.Where(it => it.RecipientAddress == address).Select(it => it.Text);
 
     private async Task Report(string count)
     {
-        await staff.Open(AtDesk);
-        await staff.Press("Publiser rapporten", ("kom", count));
+        await _staff.Open(AtDesk);
+        await _staff.Press("Publiser rapporten", ("kom", count));
     }
 }

@@ -16,7 +16,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     [Fact]
     public async Task the_personal_data_warning_precedes_publishing_and_keeps_text_and_picture()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press(
             "Publiser",
@@ -44,7 +44,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     [Fact]
     public async Task the_personal_data_warning_returns_only_for_new_findings()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Publiser", ("tittel-nb", "Møte"), ("tekst-nb", Diagnosis));
         await writer.Press(Yes);
@@ -67,8 +67,8 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     [Fact]
     public async Task drafts_and_the_centres_public_contact_details_trigger_no_personal_data_warning()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Open($"/desk/{centre}/senteret");
         await writer.Press(
             "Lagre",
@@ -96,8 +96,8 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     [Fact]
     public async Task centre_profiles_opening_hours_and_pages_get_the_personal_data_warning()
     {
-        var centre = await gateway.Centre("regional");
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre("regional");
+        using var writer = await Visitor.SignInAt(gateway, centre);
         foreach (
             var (page, button, field) in new[]
             {
@@ -121,8 +121,8 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     [Fact]
     public async Task an_activity_and_its_minutes_get_the_personal_data_warning_before_becoming_public()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -156,12 +156,12 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     [Fact]
     public async Task a_joint_text_gets_the_personal_data_warning_before_signing_begins()
     {
-        var centre = await gateway.Centre();
-        using var lead = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press(
             "Lagre",
-            ("tittel", gateway.Name("Ny lov")),
+            ("tittel", gateway.UniqueName("Ny lov")),
             ("fra", "Departementet"),
             ("frist", "2099-03-01"),
             ("sporsmal", "Hva mener dere?")
@@ -190,12 +190,12 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     [Fact]
     public async Task a_locked_joint_text_can_be_corrected_from_the_personal_data_warning()
     {
-        var centre = await gateway.Centre();
-        using var lead = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press(
             "Lagre",
-            ("tittel", gateway.Name("Ny lov")),
+            ("tittel", gateway.UniqueName("Ny lov")),
             ("fra", "Departementet"),
             ("frist", "2099-03-01"),
             ("sporsmal", "Hva mener dere?")

@@ -18,7 +18,7 @@ public class TakingOutAName(RunningGateway gateway)
     public async Task an_erased_name_is_removed_from_unsaved_text_sent_by_an_older_page()
     {
         var (centre, resource, page) = await Offering();
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open(page);
         var openPage = kari.Page;
         await gateway.Operator.Patch(resource, new { firstTime = $"{Named} Velkommen!" }, IfMatch.Any).IsStatus(200);
@@ -42,7 +42,7 @@ public class TakingOutAName(RunningGateway gateway)
         await kari.Open(page);
         Assert.Equal("Du møter […] i døra. Ta med sko.", Typist.ValueOf(kari, "forste-gang"));
 
-        using var ola = await Visitor.For(gateway, centre);
+        using var ola = await Visitor.SignInAt(gateway, centre);
         await ola.Open(page);
         await Typist.Type(ola, "forste-gang", ("forste-gang", Named));
         await ola.Open(page);
@@ -53,16 +53,16 @@ public class TakingOutAName(RunningGateway gateway)
     public async Task an_erased_name_is_removed_from_an_unsaved_programme_sent_by_an_older_page()
     {
         var (centre, id) = await Activity();
-        var page = $"/desk/{centre}/aktiviteter/{id}";
-        using var kari = await Visitor.For(gateway, centre);
-        using var ola = await Visitor.For(gateway, centre);
-        await ola.Open(page);
+        var pagePath = $"/desk/{centre}/aktiviteter/{id}";
+        using var kari = await Visitor.SignInAt(gateway, centre);
+        using var ola = await Visitor.SignInAt(gateway, centre);
+        await ola.Open(pagePath);
         await ola.Press("Lagre", ("program", "10:00 Innlegg ved Navngitt"));
-        await kari.Open(page);
+        await kari.Open(pagePath);
         await ola.Press("Lagre", ("program", "10:00 Innlegg"), ("slett-gammelt", "on"));
 
         await Typist.Type(kari, "program", ("program", $"{Typist.ValueOf(kari, "program")!.Trim()}\n11:00 Lunsj"));
-        await kari.Open(page);
+        await kari.Open(pagePath);
 
         Assert.EndsWith("Innlegg […] […]\n11:00 Lunsj", Typist.ValueOf(kari, "program"), StringComparison.Ordinal);
     }
@@ -73,7 +73,7 @@ public class TakingOutAName(RunningGateway gateway)
         var (centre, resource, page) = await Offering();
         await gateway.Operator.Put($"{resource}/dates/2098-03-03", new { reason = "Navngitt er syk" }).IsStatus(200);
         await gateway.Operator.Post($"{resource}/end", null).IsStatus(200);
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open(page);
 
         await gateway.Operator.Patch(resource, new { price = "20 kroner" }, IfMatch.Any).IsStatus(200);
@@ -94,15 +94,15 @@ public class TakingOutAName(RunningGateway gateway)
     {
         const string Answer = "Per Navngitt og Åse\r\nlyttet til Ola.";
         var (centre, id) = await Activity();
-        var evaluation = $"/v1/activities/{id}/evaluation";
+        var evaluationPath = $"/v1/activities/{id}/evaluation";
         await gateway.Begin($"/v1/activities/{id}");
-        using var kari = await Visitor.For(gateway, centre);
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/{id}/lapper");
         await kari.Press("Lag lapper", ("antall", "3"));
         foreach (var code in kari.Page.QuerySelectorAll(".slips span + span").Select(it => it.TextContent))
         {
             var answers = new[] { new { key = "best", text = Answer } };
-            await gateway.Public.Post($"{evaluation}/answers", new { code, answers }).IsStatus(200);
+            await gateway.Public.Post($"{evaluationPath}/answers", new { code, answers }).IsStatus(200);
         }
 
         await kari.Open(kari.Address);
@@ -113,10 +113,10 @@ public class TakingOutAName(RunningGateway gateway)
 
         const string Left = "[…] og […]\nlyttet til Ola.";
         string[] words = ["Ola"];
-        await gateway.Operator.Post($"{evaluation}/redactions", new { words, reason = "Et navn" }).IsStatus(422);
+        await gateway.Operator.Post($"{evaluationPath}/redactions", new { words, reason = "Et navn" }).IsStatus(422);
         await gateway
             .Operator.Post(
-                $"{evaluation}/redactions",
+                $"{evaluationPath}/redactions",
                 new
                 {
                     text = "Ola var flink",
@@ -127,7 +127,7 @@ public class TakingOutAName(RunningGateway gateway)
             .IsStatus(422);
         await gateway
             .Operator.Post(
-                $"{evaluation}/redactions",
+                $"{evaluationPath}/redactions",
                 new
                 {
                     text = Left,
@@ -158,7 +158,7 @@ public class TakingOutAName(RunningGateway gateway)
 
     private async Task<(string Centre, string Id)> Activity()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var id = (
             await gateway.Operator.Post(
                 "/v1/activities",
@@ -180,7 +180,7 @@ public class TakingOutAName(RunningGateway gateway)
 
     private async Task<(string Centre, string Resource, string Page)> Offering()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         string[] days = ["mon"],
             forWhom = ["relatives"],
             tags = ["kaffe"];

@@ -48,8 +48,8 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
                 StringComparison.Ordinal
             );
             await gateway.Operator.Get($"/v1/pictures/{picture}").IsStatus(404);
-            var now = await gateway.Public.Get($"/v1/updates/{update}");
-            await gateway.Public.Get($"/pictures/{now.Text("picture")}-960.jpg").IsStatus(200);
+            var current = await gateway.Public.Get($"/v1/updates/{update}");
+            await gateway.Public.Get($"/pictures/{current.Text("picture")}-960.jpg").IsStatus(200);
         }
     }
 
@@ -116,8 +116,8 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     [Fact]
     public async Task a_drafts_picture_is_served_only_at_the_owning_centres_desk()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Follow("Skriv en sak");
         await writer.Press(
             "Lagre uten å publisere",
@@ -136,7 +136,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
         using Visitor nobody = new(gateway.Public.Http.BaseAddress!);
         await nobody.Open(address);
         Assert.StartsWith("/logg-inn", nobody.Address, StringComparison.Ordinal);
-        using var others = await Visitor.For(gateway, await gateway.Centre());
+        using var others = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await others.Open(address.Replace(centre, others.CurrentOrganisation, StringComparison.Ordinal));
         Assert.Equal(404, others.Status);
     }
@@ -144,8 +144,8 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     [Fact]
     public async Task the_erase_checkbox_erases_earlier_versions_of_the_minutes()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         var activity = (
             await gateway.Operator.Post(
                 "/v1/activities",
@@ -171,7 +171,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     /// <summary>An item with a picture that names a person, on its page at the desk.</summary>
     private async Task<(Visitor Writer, string Update)> Published()
     {
-        var writer = await Visitor.For(gateway, await gateway.Centre());
+        var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press(
             "Publiser",

@@ -11,13 +11,13 @@ public class TakingBackAVersion(RunningGateway gateway)
     [Fact]
     public async Task a_centre_whose_section_was_overwritten_is_notified_and_can_revert()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        using var lead = await Visitor.For(gateway, centre, "leader");
-        using var colleague = await Visitor.For(gateway, other, "leader");
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
+        using var colleague = await Visitor.SignInAt(gateway, other, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press(
             "Lagre",
-            ("tittel", gateway.Name("Ny lov")),
+            ("tittel", gateway.UniqueName("Ny lov")),
             ("fra", "Departementet"),
             ("frist", "2099-03-01"),
             ("sporsmal", "Hva mener dere?")
@@ -47,8 +47,8 @@ public class TakingBackAVersion(RunningGateway gateway)
     [Fact]
     public async Task the_history_of_minutes_shows_authors_and_differences_but_no_erased_text()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         var activity = (
             await gateway.Operator.Post(
                 "/v1/activities",
@@ -84,7 +84,7 @@ public class TakingBackAVersion(RunningGateway gateway)
         await writer.Press("Ta tilbake");
         await writer.Open($"/desk/{centre}/aktiviteter/{activity}/referat");
         Assert.Equal("Vi var mange.", Field(writer, "tekst-tekst"));
-        using var stranger = await Visitor.For(gateway, await gateway.Centre());
+        using var stranger = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await stranger.Open(list.Replace(centre, stranger.CurrentOrganisation, StringComparison.Ordinal));
         stranger.ShowsNo("Tidligere versjoner");
     }
@@ -92,8 +92,8 @@ public class TakingBackAVersion(RunningGateway gateway)
     [Fact]
     public async Task a_centres_profile_can_be_reverted_to_an_earlier_version()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Open($"/desk/{centre}/senteret");
         await writer.Press("Lagre", ("om", "Et hus med kaffe."), ("sted", "Hamar"));
         await writer.Press("Lagre", ("om", "Et hus."), ("sted", "Hamar"));
@@ -104,7 +104,7 @@ public class TakingBackAVersion(RunningGateway gateway)
         await writer.Press("Ta tilbake");
 
         Assert.Equal("Et hus med kaffe.", Field(writer, "om"));
-        using var stranger = await Visitor.For(gateway, await gateway.Centre());
+        using var stranger = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await stranger.Open($"/desk/{stranger.CurrentOrganisation}/versjoner/senteret/{centre}/alt");
         stranger.ShowsNo("Et hus");
     }
@@ -112,8 +112,8 @@ public class TakingBackAVersion(RunningGateway gateway)
     [Fact]
     public async Task reverting_an_activity_restores_its_texts_and_keeps_the_seat_count()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre",
@@ -150,7 +150,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     [Fact]
     public async Task a_site_page_can_be_reverted_unless_the_version_was_erased()
     {
-        var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
+        var (centre, national) = (await gateway.CreateCentre(), gateway.UniqueName("nasjonalt"));
         await gateway
             .Operator.Put(
                 $"/v1/networks/{national}",
@@ -164,29 +164,29 @@ public class TakingBackAVersion(RunningGateway gateway)
                 new { members = new[] { new { member = centre, role = "coordinator" } } }
             )
             .IsStatus(200);
-        using var editor = await Visitor.For(gateway, centre);
-        var page = gateway.Name("side");
+        using var editor = await Visitor.SignInAt(gateway, centre);
+        var page = gateway.UniqueName("side");
         await editor.Open($"/desk/{centre}/sider/ny");
         await editor.Press("Publiser", ("tittel-side", page), ("tekst-side", "Ring Kari."));
         await editor.Open($"/desk/{centre}/sider/{page}");
         await editor.Press("Publiser", ("tekst-side", "Ring oss."));
 
-        var versions = $"/desk/{centre}/versjoner/side/{page}/alt";
-        await editor.Open($"{versions}/1");
+        var versionsPath = $"/desk/{centre}/versjoner/side/{page}/alt";
+        await editor.Open($"{versionsPath}/1");
         await editor.Press("Ta tilbake");
         Assert.Equal("Ring Kari.", Field(editor, "tekst-side"));
         await editor.Press("Publiser", ("tekst-side", "Ring oss."), ("slett-gammelt", "on"));
-        await editor.Open($"{versions}/1");
+        await editor.Open($"{versionsPath}/1");
         editor.ShowsNo("Ring Kari");
-        await editor.Open(versions);
+        await editor.Open(versionsPath);
         Assert.Equal(2, editor.Page.QuerySelectorAll(".found a").Length);
     }
 
     [Fact]
     public async Task a_draft_update_can_be_reverted_to_an_earlier_version()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Follow("Skriv en sak");
         await writer.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Lang og god tekst."));
         await writer.Press("Lagre uten å publisere", ("tekst-nb", "Oi."));
@@ -201,7 +201,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     [Fact]
     public async Task reverting_a_scheduled_update_to_personal_data_shows_the_personal_data_warning()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press(
             "Lagre uten å publisere",

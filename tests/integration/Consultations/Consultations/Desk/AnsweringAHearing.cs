@@ -9,12 +9,12 @@ public class AnsweringAHearing(RunningGateway gateway)
 {
     private async Task<(Visitor Lead, Visitor Other, string Path)> Begun(params string[] partners)
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        var lead = await Visitor.For(gateway, centre, "leader");
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press(
             "Lagre",
-            ("tittel", gateway.Name("Ny lov")),
+            ("tittel", gateway.UniqueName("Ny lov")),
             ("fra", "Departementet"),
             ("frist", "2099-03-01"),
             ("sporsmal", "Hva mener dere?")
@@ -22,7 +22,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         var path = lead.Path[$"/desk/{centre}".Length..];
         await PlannedText.Begin(gateway, lead, [other, .. partners]);
         lead.Shows("Teksten skrives");
-        var colleague = await Visitor.For(gateway, other, "leader");
+        var colleague = await Visitor.SignInAt(gateway, other, "leader");
         await colleague.Open($"/desk/{other}{path}");
         return (lead, colleague, path);
     }
@@ -143,7 +143,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     [Fact]
     public async Task two_centres_and_a_member_follow_their_tasks_to_a_response_with_three_signatures()
     {
-        var organisation = gateway.Name("kommune");
+        var organisation = gateway.UniqueName("kommune");
         Assert.Equal(
             201,
             (
@@ -157,7 +157,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         var (lead, other, path) = await Begun(organisation);
         using var disposed = lead;
         using var alsoDisposed = other;
-        using var partner = await Visitor.For(gateway, organisation, "leader");
+        using var partner = await Visitor.SignInAt(gateway, organisation, "leader");
         Assert.Contains("Skriv deres del av høringssvaret", await Waiting(partner), StringComparison.Ordinal);
         partner.ShowsNo("Skriv en sak");
         await lead.Follow("Hva mener dere?");
@@ -267,7 +267,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         using var alsoDisposed = other;
         await lead.Follow("Ny del");
         other.ShowsNo("Ny del"); // only the lead can save one
-        using var colleague = await Visitor.For(gateway, lead.CurrentOrganisation);
+        using var colleague = await Visitor.SignInAt(gateway, lead.CurrentOrganisation);
         await colleague.Open(lead.Address);
 
         await lead.Press("Lagre", ("tittel-del", "Innledning"), ("tekst-del", "Vi er fem sentre."));
@@ -300,9 +300,9 @@ public class AnsweringAHearing(RunningGateway gateway)
     [Fact]
     public async Task concurrent_corrections_of_different_consultation_fields_are_merged()
     {
-        var centre = await gateway.Centre();
-        using var one = await Visitor.For(gateway, centre);
-        using var other = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var one = await Visitor.SignInAt(gateway, centre);
+        using var other = await Visitor.SignInAt(gateway, centre);
         await one.Open($"/desk/{centre}/svar/ny");
         await one.Press(
             "Lagre",
@@ -326,7 +326,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         var (lead, other, path) = await Begun();
         using var disposed = lead;
         using var alsoDisposed = other;
-        var there = $"/desk/{lead.CurrentOrganisation}{path}";
+        var itemPath = $"/desk/{lead.CurrentOrganisation}{path}";
         foreach (
             var (title, text) in new[]
             {
@@ -336,14 +336,14 @@ public class AnsweringAHearing(RunningGateway gateway)
             }
         )
         {
-            await lead.Open(there);
+            await lead.Open(itemPath);
             await lead.Follow("Ny del");
             await lead.Press("Lagre", ("tittel-del", title), ("tekst-del", text));
         }
 
-        await lead.Open($"{there}/del/1");
+        await lead.Open($"{itemPath}/del/1");
         await lead.Press("Lagre", ("tekst-del", "Vi sier ja."));
-        await lead.Open(there);
+        await lead.Open(itemPath);
         await lead.Press("Opp"); // the first button is that of the second section
         await lead.Press("Slett", ("del", "4"));
         lead.Shows("Hent tilbake");
@@ -362,14 +362,14 @@ public class AnsweringAHearing(RunningGateway gateway)
             await leader.Press("Gi svar", ("svar", "Sign"));
         }
 
-        await lead.Open(there);
+        await lead.Open(itemPath);
         await lead.Press(
             "Lag det ferdige svaret",
             ("kanal", "E-post"),
             ("kontakt", "Ola Nordmann"),
             ("telefon", "73 00 00 00")
         );
-        await lead.Open($"{there}/brev");
+        await lead.Open($"{itemPath}/brev");
 
         Assert.StartsWith("Høringssvar: ", lead.Page.QuerySelector("h1")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(

@@ -9,45 +9,45 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
 {
     private const string Draft = "Vi ber om tjue millioner.";
-    private string leadId = "";
-    private string partyId = "";
-    private string network = "";
-    private string id = "";
-    private Visitor lead = null!;
-    private Visitor party = null!;
+    private string _leadId = "";
+    private string _partyId = "";
+    private string _network = "";
+    private string _id = "";
+    private Visitor _lead = null!;
+    private Visitor _party = null!;
 
-    private string Response => $"/v1/consultations/{id}/response";
+    private string Response => $"/v1/consultations/{_id}/response";
 
     public async Task InitializeAsync()
     {
-        leadId = await gateway.Centre();
-        partyId = await gateway.Centre();
-        network = await gateway.Network();
-        await AddMembers(leadId, partyId);
-        lead = await Visitor.For(gateway, leadId, "leader");
-        party = await Visitor.For(gateway, partyId, "leader");
+        _leadId = await gateway.CreateCentre();
+        _partyId = await gateway.CreateCentre();
+        _network = await gateway.CreateNetwork();
+        await AddMembers(_leadId, _partyId);
+        _lead = await Visitor.SignInAt(gateway, _leadId, "leader");
+        _party = await Visitor.SignInAt(gateway, _partyId, "leader");
     }
 
     public Task DisposeAsync()
     {
-        lead.Dispose();
-        party.Dispose();
+        _lead.Dispose();
+        _party.Dispose();
         return Task.CompletedTask;
     }
 
     [Fact]
     public async Task inviting_a_whole_network_skips_closed_centres_former_members_and_non_centres()
     {
-        var closed = await gateway.Centre();
-        var former = await gateway.Centre();
-        await AddMembers(closed, former, await gateway.Member());
-        await gateway.Operator.Post($"/v1/networks/{network}/members/{former}/leave", null).IsStatus(200);
+        var closed = await gateway.CreateCentre();
+        var former = await gateway.CreateCentre();
+        await AddMembers(closed, former, await gateway.CreateMember());
+        await gateway.Operator.Post($"/v1/networks/{_network}/members/{former}/leave", null).IsStatus(200);
         await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, IfMatch.Any).IsStatus(200);
 
         await Ask();
 
         var centres = (await gateway.Operator.Get(Response)).Json.GetProperty("centres");
-        Assert.Equal([leadId, partyId], centres.EnumerateArray().Select(it => it.GetString()));
+        Assert.Equal([_leadId, _partyId], centres.EnumerateArray().Select(it => it.GetString()));
     }
 
     [Theory]
@@ -59,15 +59,15 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         bool seesLead
     )
     {
-        var outsiderId = isCentre ? await gateway.Centre() : await gateway.Member();
-        using var outsider = await Visitor.For(gateway, outsiderId, "reader");
+        var outsiderId = isCentre ? await gateway.CreateCentre() : await gateway.CreateMember();
+        using var outsider = await Visitor.SignInAt(gateway, outsiderId, "reader");
         await Ask(kind);
 
-        foreach (var page in new[] { "svar", $"svar/{id}" })
+        foreach (var page in new[] { "svar", $"svar/{_id}" })
         {
             await outsider.Open($"/desk/{outsiderId}/{page}");
-            Assert.Equal(seesLead, outsider.Text.Contains($"{leadId} leder arbeidet", StringComparison.Ordinal));
-            Assert.DoesNotMatch($@"Ingen har begynt|{Draft}|{partyId}\b", outsider.Text);
+            Assert.Equal(seesLead, outsider.Text.Contains($"{_leadId} leder arbeidet", StringComparison.Ordinal));
+            Assert.DoesNotMatch($@"Ingen har begynt|{Draft}|{_partyId}\b", outsider.Text);
         }
     }
 
@@ -76,47 +76,47 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     {
         await Register("ny");
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        await gateway.Operator.Post($"/v1/consultations/{id}/open", null).IsStatus(200);
+        await gateway.Operator.Post($"/v1/consultations/{_id}/open", null).IsStatus(200);
         await gateway
             .Operator.Post(
                 Response,
                 new
                 {
-                    lead = partyId,
-                    centres = new[] { partyId },
+                    lead = _partyId,
+                    centres = new[] { _partyId },
                     quorum,
                 }
             )
             .IsStatus(201);
 
-        await lead.Press("Be om svar", ("tekst-del", Draft));
+        await _lead.Press("Be om svar", ("tekst-del", Draft));
 
-        Assert.Matches($"(?s)allerede begynt.*{partyId} leder arbeidet.*{Draft}", lead.Text);
+        Assert.Matches($"(?s)allerede begynt.*{_partyId} leder arbeidet.*{Draft}", _lead.Text);
         await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" }).IsStatus(200);
-        await lead.Open($"/desk/{leadId}/svar/{id}");
-        lead.Shows($"{partyId} begynte på et felles svar, men arbeidet er gitt opp");
+        await _lead.Open($"/desk/{_leadId}/svar/{_id}");
+        _lead.Shows($"{_partyId} begynte på et felles svar, men arbeidet er gitt opp");
     }
 
     [Fact]
     public async Task a_party_is_notified_of_the_request_and_once_of_the_abandoned_text()
     {
-        await party.Open($"/desk/{partyId}/meg");
-        await party.Press("Lagre", ("epost", $"{partyId}@senteret.example"), ("epostvalg", "AtOnce"));
+        await _party.Open($"/desk/{_partyId}/meg");
+        await _party.Press("Lagre", ("epost", $"{_partyId}@senteret.example"), ("epostvalg", "AtOnce"));
         await Ask();
-        var request = $"{leadId} spør.*ferdig før fristen";
+        var request = $"{_leadId} spør.*ferdig før fristen";
         Assert.Matches(request, (await MailToParty()).Single());
         Assert.Matches(request, await FirstPage());
-        await party.Follow("Ny lov");
-        Assert.Matches($"(?s){request}.*{Draft}", party.Text);
+        await _party.Follow("Ny lov");
+        Assert.Matches($"(?s){request}.*{Draft}", _party.Text);
 
         await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" }).IsStatus(200);
         await MailToParty();
-        await gateway.Operator.Post($"/v1/consultations/{id}/close", null).IsStatus(200);
+        await gateway.Operator.Post($"/v1/consultations/{_id}/close", null).IsStatus(200);
 
         Assert.Single(await MailToParty(), it => it.Contains("er gitt opp\n«Ny lov»\n", StringComparison.Ordinal));
         Assert.Contains("den felles teksten er gitt opp", await FirstPage(), StringComparison.Ordinal);
-        await party.Follow("Ny lov");
-        await party.Press("Det er greit");
+        await _party.Follow("Ny lov");
+        await _party.Press("Det er greit");
         Assert.DoesNotContain("Ny lov", await FirstPage(), StringComparison.Ordinal);
     }
 
@@ -127,13 +127,13 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     )
     {
         await Ask(quorum: quorum);
-        Assert.Equal(isWarned, lead.Text.Contains("blir dere for få", StringComparison.Ordinal));
+        Assert.Equal(isWarned, _lead.Text.Contains("blir dere for få", StringComparison.Ordinal));
 
-        await lead.Press("Ta dem ut", ("feil-part", partyId));
+        await _lead.Press("Ta dem ut", ("feil-part", _partyId));
 
-        Assert.Equal(isWarned, lead.Text.Contains("kan ikke få alle signaturene", StringComparison.Ordinal));
+        Assert.Equal(isWarned, _lead.Text.Contains("kan ikke få alle signaturene", StringComparison.Ordinal));
         Assert.DoesNotContain("Ny lov", await FirstPage(), StringComparison.Ordinal);
-        await (await gateway.KeyFor(partyId, "leader")).Get(Response).IsStatus(404);
+        await (await gateway.IssueKeyFor(_partyId, "leader")).Get(Response).IsStatus(404);
     }
 
     [Theory]
@@ -148,14 +148,14 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     {
         // Parties write only the sections that began empty.
         await (contribution == "section" ? Ask(button: "Skriv sammen først", draft: "") : Ask());
-        var key = await gateway.KeyFor(partyId, "leader");
-        var section = $"{Response}/sections/1";
+        var key = await gateway.IssueKeyFor(_partyId, "leader");
+        var sectionPath = $"{Response}/sections/1";
         var reply = contribution switch
         {
-            "verdict" => await key.Put($"{Response}/verdicts/{partyId}", new { verdict = "abstain" }),
-            "comment" => await key.Post($"{section}/comments", new { text = "For lite." }),
+            "verdict" => await key.Put($"{Response}/verdicts/{_partyId}", new { verdict = "abstain" }),
+            "comment" => await key.Post($"{sectionPath}/comments", new { text = "For lite." }),
             "amendment" => await key.Post(
-                $"{section}/amendments",
+                $"{sectionPath}/amendments",
                 new
                 {
                     basedOn = 1,
@@ -164,42 +164,42 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
                     replacement = "Alle",
                 }
             ),
-            "section" => await key.Put(section, new { title = "Svaret", text = "Nei." }, ("If-Match", "\"1\"")),
-            _ => await key.Get(section),
+            "section" => await key.Put(sectionPath, new { title = "Svaret", text = "Nei." }, ("If-Match", "\"1\"")),
+            _ => await key.Get(sectionPath),
         };
         Assert.InRange(reply.Status, 200, 201);
-        await lead.Open($"/desk/{leadId}/svar/{id}");
-        var editor = await gateway.KeyFor(leadId, "editor");
+        await _lead.Open($"/desk/{_leadId}/svar/{_id}");
+        var editor = await gateway.IssueKeyFor(_leadId, "editor");
 
-        await editor.Delete($"{Response}/centres/{partyId}").IsStatus(status);
+        await editor.Delete($"{Response}/centres/{_partyId}").IsStatus(status);
 
-        Assert.Equal(status == 204, lead.Page.QuerySelector("[name=feil-part]") is not null);
+        Assert.Equal(status == 204, _lead.Page.QuerySelector("[name=feil-part]") is not null);
     }
 
     private async Task AddMembers(params string[] organisations)
     {
-        var members = organisations.Select(it => new { member = it, role = it == partyId ? "coordinator" : "member" });
-        await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members }).IsStatus(200);
+        var members = organisations.Select(it => new { member = it, role = it == _partyId ? "coordinator" : "member" });
+        await gateway.Operator.Put($"/v1/networks/{_network}/members:sync", new { members }).IsStatus(200);
     }
 
     private async Task Register(string kind)
     {
-        await lead.Open($"/desk/{leadId}/svar/{kind}");
-        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
-        id = lead.CurrentId;
+        await _lead.Open($"/desk/{_leadId}/svar/{kind}");
+        await _lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
+        _id = _lead.CurrentId;
     }
 
     private async Task Ask(string kind = "ny", string quorum = "en", string button = "Be om svar", string draft = Draft)
     {
         await Register(kind);
-        lead.Shows($"Spør alle de andre sentrene i {network} (1)");
-        await lead.Press(button, ("tekst-del", draft), ("med", null), ("alle-i", network), ("minst", quorum));
+        _lead.Shows($"Spør alle de andre sentrene i {_network} (1)");
+        await _lead.Press(button, ("tekst-del", draft), ("med", null), ("alle-i", _network), ("minst", quorum));
     }
 
     private async Task<string> FirstPage()
     {
-        await party.Open($"/desk/{partyId}");
-        return party.Text;
+        await _party.Open($"/desk/{_partyId}");
+        return _party.Text;
     }
 
     private async Task<string[]> MailToParty()
@@ -209,7 +209,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
         var sent = gateway
-            .Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example")
+            .MailRecorder.Sent.Where(it => it.RecipientAddress == $"{_partyId}@senteret.example")
             .Select(it => it.Text);
         return [.. sent.Where(it => it.Contains("Ny lov", StringComparison.Ordinal))];
     }

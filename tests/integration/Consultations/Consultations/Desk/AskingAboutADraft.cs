@@ -15,24 +15,24 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     private const string Finish = "Lag det ferdige svaret";
     private const string Decided = "Dere har fått svar på et forslag eller en kommentar";
     private const string Sent = "Vi har sendt svaret";
-    private string leadId = "";
-    private string partyId = "";
-    private string id = "";
-    private Visitor lead = null!;
-    private Visitor party = null!;
+    private string _leadId = "";
+    private string _partyId = "";
+    private string _id = "";
+    private Visitor _lead = null!;
+    private Visitor _party = null!;
 
     public async Task InitializeAsync()
     {
-        leadId = await gateway.Centre();
-        partyId = await gateway.Centre();
-        lead = await Visitor.For(gateway, leadId, "leader");
-        party = await Visitor.For(gateway, partyId, "leader");
+        _leadId = await gateway.CreateCentre();
+        _partyId = await gateway.CreateCentre();
+        _lead = await Visitor.SignInAt(gateway, _leadId, "leader");
+        _party = await Visitor.SignInAt(gateway, _partyId, "leader");
     }
 
     public Task DisposeAsync()
     {
-        lead.Dispose();
-        party.Dispose();
+        _lead.Dispose();
+        _party.Dispose();
         return Task.CompletedTask;
     }
 
@@ -46,21 +46,21 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask(kind);
         await Reload();
-        Assert.Null(party.Page.QuerySelector("[name=svar][checked]"));
-        await party.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Ikke om tvang."));
+        Assert.Null(_party.Page.QuerySelector("[name=svar][checked]"));
+        await _party.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Ikke om tvang."));
 
         await Correct();
-        Assert.Equal("Gunnvor ba om fireseks uker.", party.Page.QuerySelector(".runs")!.TextContent.Trim());
-        await party.Press("Gi svar");
+        Assert.Equal("Gunnvor ba om fireseks uker.", _party.Page.QuerySelector(".runs")!.TextContent.Trim());
+        await _party.Press("Gi svar");
         await Reload();
         foreach (var button in buttons)
         {
-            await lead.Press(button);
+            await _lead.Press(button);
         }
 
         var page = await PublicPage();
-        Assert.Matches($"(?s)seks uker.*{partyId}\\s*Signert med forbehold.*Ikke om tvang", page);
-        Assert.DoesNotMatch($@"{leadId}\b|sammen", page);
+        Assert.Matches($"(?s)seks uker.*{_partyId}\\s*Signert med forbehold.*Ikke om tvang", page);
+        Assert.DoesNotMatch($@"{_leadId}\b|sammen", page);
     }
 
     [Fact]
@@ -68,23 +68,23 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Follow("Foreslå endring");
-        await party.Press("Foreslå endring", ("tekst-del", $"{Draft} Takk."));
-        await lead.Press("Gi svar", ("svar", "Sign"));
-        Assert.Matches($"(?s)Disse kommer ikke med: {partyId}.*Forslag fra {partyId} er ikke avgjort", lead.Text);
+        await _party.Follow("Foreslå endring");
+        await _party.Press("Foreslå endring", ("tekst-del", $"{Draft} Takk."));
+        await _lead.Press("Gi svar", ("svar", "Sign"));
+        Assert.Matches($"(?s)Disse kommer ikke med: {_partyId}.*Forslag fra {_partyId} er ikke avgjort", _lead.Text);
 
-        await party.Press("Gi svar", ("svar", "Dissent"));
-        await lead.Press(Finish);
+        await _party.Press("Gi svar", ("svar", "Dissent"));
+        await _lead.Press(Finish);
 
-        lead.Shows("er endret mens du leste");
-        await lead.Press(Finish);
-        await lead.Press(Sent);
-        Assert.Matches($@"{partyId}\s*Signerer ikke", await PublicPage());
-        Assert.Matches($@"har skrevet under\s*{leadId}\s*Signert\s*Har ikke skrevet under\s*{partyId}", party.Text);
-        Assert.DoesNotMatch("Uten standpunkt|Avstår", party.Text);
+        _lead.Shows("er endret mens du leste");
+        await _lead.Press(Finish);
+        await _lead.Press(Sent);
+        Assert.Matches($@"{_partyId}\s*Signerer ikke", await PublicPage());
+        Assert.Matches($@"har skrevet under\s*{_leadId}\s*Signert\s*Har ikke skrevet under\s*{_partyId}", _party.Text);
+        Assert.DoesNotMatch("Uten standpunkt|Avstår", _party.Text);
         Assert.Matches(
             @"^\s*Kort sagt\s+Vi støtter forslaget.\s*$",
-            party.Page.QuerySelector(".text section")!.TextContent
+            _party.Page.QuerySelector(".text section")!.TextContent
         );
     }
 
@@ -93,42 +93,42 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask("ny-kronikk");
         await Reload();
-        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For skarpt."));
-        await lead.Press("Gi svar", ("svar", "Sign"));
+        await _party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For skarpt."));
+        await _lead.Press("Gi svar", ("svar", "Sign"));
 
-        await lead.Follow("Endre overskrift, avis eller tema");
-        await lead.Press("Lagre", ("tittel", "Gi oss tid"));
+        await _lead.Follow("Endre overskrift, avis eller tema");
+        await _lead.Press("Lagre", ("tittel", "Gi oss tid"));
 
-        Assert.Null(lead.Page.QuerySelector("[name=sett]"));
-        await lead.Press("Gi svar");
-        await lead.Press("Kronikken står på trykk");
-        Assert.DoesNotMatch($@"{partyId}\b|skarpt", await PublicPage());
+        Assert.Null(_lead.Page.QuerySelector("[name=sett]"));
+        await _lead.Press("Gi svar");
+        await _lead.Press("Kronikken står på trykk");
+        Assert.DoesNotMatch($@"{_partyId}\b|skarpt", await PublicPage());
     }
 
     [Fact]
     public async Task personal_data_in_a_draft_must_be_confirmed_before_the_parties_are_asked()
     {
         await Ask(draft: "Ring 912 34 567.");
-        await gateway.Operator.Get($"/v1/consultations/{id}/response").IsStatus(404);
-        await lead.Press("Rett teksten");
-        await lead.Press("Be om svar", ("med", partyId));
-        await lead.Press(Confirm);
+        await gateway.Operator.Get($"/v1/consultations/{_id}/response").IsStatus(404);
+        await _lead.Press("Rett teksten");
+        await _lead.Press("Be om svar", ("med", _partyId));
+        await _lead.Press(Confirm);
 
-        await lead.Follow("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", "Ring 912 34 567. Skriv til kari@example.org."));
-        Assert.Equal("kari@example.org", lead.Page.QuerySelectorAll("mark").Single().TextContent);
-        await lead.Press(Confirm);
+        await _lead.Follow("Rett teksten");
+        await _lead.Press("Lagre", ("tekst-del", "Ring 912 34 567. Skriv til kari@example.org."));
+        Assert.Equal("kari@example.org", _lead.Page.QuerySelectorAll("mark").Single().TextContent);
+        await _lead.Press(Confirm);
 
         await Reload();
-        await party.Follow("Foreslå endring");
-        await party.Press("Foreslå endring", ("tekst-del", "Ring 912 34 567. Skriv til ola@example.org."));
+        await _party.Follow("Foreslå endring");
+        await _party.Press("Foreslå endring", ("tekst-del", "Ring 912 34 567. Skriv til ola@example.org."));
         await Reload();
-        await lead.Press("Godta");
-        await lead.Press(Confirm);
-        await lead.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Spør per@example.org."));
-        await lead.Press(Confirm);
-        await lead.Press(Finish);
-        await lead.Press(Sent);
+        await _lead.Press("Godta");
+        await _lead.Press(Confirm);
+        await _lead.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Spør per@example.org."));
+        await _lead.Press(Confirm);
+        await _lead.Press(Finish);
+        await _lead.Press(Sent);
 
         Assert.Matches("(?s)ola@example.org.*per@example.org", await PublicPage());
     }
@@ -138,13 +138,13 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await lead.Follow("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+        await _lead.Follow("Rett teksten");
+        await _lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
 
-        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For kort."));
+        await _party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For kort."));
 
-        Assert.Matches("(?s)Teksten er endret mens du leste.*Noe helt annet.*For kort", party.Text);
-        party.Shows($"{partyId}: har ikke svart");
+        Assert.Matches("(?s)Teksten er endret mens du leste.*Noe helt annet.*For kort", _party.Text);
+        _party.Shows($"{_partyId}: har ikke svart");
     }
 
     [Theory, InlineData("del", "Gunnvor", "Åsmund"), InlineData("ord", "Åsmund", "Gunnvor")]
@@ -152,31 +152,31 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Åsmund er uenig."));
+        await _party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Åsmund er uenig."));
         await Correct();
-        await lead.Press("Gi svar", ("svar", "Sign"));
-        await lead.Press(Finish);
-        await lead.Press(Sent);
+        await _lead.Press("Gi svar", ("svar", "Sign"));
+        await _lead.Press(Finish);
+        await _lead.Press(Sent);
         Assert.Contains(
             "Uenig, med egne ord (gjelder et tidligere utkast)",
             await PublicPage(),
             StringComparison.Ordinal
         );
-        var search = $"/desk/{leadId}/svar?sok={name.ToUpperInvariant()}";
-        await lead.Open(search);
-        await lead.Follow("Ny lov");
-        lead.Shows("blir filen også slettet.");
+        var searchPath = $"/desk/{_leadId}/svar?sok={name.ToUpperInvariant()}";
+        await _lead.Open(searchPath);
+        await _lead.Follow("Ny lov");
+        _lead.Shows("blir filen også slettet.");
 
-        await lead.Press("Slett dette for godt", ("hva", part == "del" ? "del:1" : $"ord:{partyId}"));
+        await _lead.Press("Slett dette for godt", ("hva", part == "del" ? "del:1" : $"ord:{_partyId}"));
 
-        Assert.Matches("(?s)slettet for godt.*Den ferdige filen er slettet", lead.Text);
+        Assert.Matches("(?s)slettet for godt.*Den ferdige filen er slettet", _lead.Text);
         Assert.DoesNotContain(name, await PublicPage(), StringComparison.Ordinal);
-        party.Shows(kept);
-        await gateway.Public.Get($"/v1/consultations/{id}/submission/file").IsStatus(410);
-        var first = await gateway.Operator.Get($"/v1/consultations/{id}/response/sections/1/versions/1");
+        _party.Shows(kept);
+        await gateway.Public.Get($"/v1/consultations/{_id}/submission/file").IsStatus(410);
+        var first = await gateway.Operator.Get($"/v1/consultations/{_id}/response/sections/1/versions/1");
         Assert.DoesNotContain(name, first.Text("text"), StringComparison.Ordinal);
-        await lead.Open(search);
-        lead.Shows("Ingen av tekstene");
+        await _lead.Open(searchPath);
+        _lead.Shows("Ingen av tekstene");
     }
 
     [Fact]
@@ -184,15 +184,15 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Åsmund er uenig."));
+        await _party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Åsmund er uenig."));
         await Reload();
-        Assert.Null(lead.Page.QuerySelector($"[value='ord:{partyId}']"));
+        Assert.Null(_lead.Page.QuerySelector($"[value='ord:{_partyId}']"));
         await Correct();
 
-        await lead.Press("Slett dette for godt", ("hva", $"ord:{partyId}"));
-        await lead.Press("Gi svar", ("svar", "Sign"));
-        await lead.Press(Finish);
-        await lead.Press(Sent);
+        await _lead.Press("Slett dette for godt", ("hva", $"ord:{_partyId}"));
+        await _lead.Press("Gi svar", ("svar", "Sign"));
+        await _lead.Press(Finish);
+        await _lead.Press(Sent);
 
         var letter = await PublicPage();
         Assert.Contains("Uenig, med egne ord", letter, StringComparison.Ordinal);
@@ -204,32 +204,32 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Ikke det om Åsmund."));
+        await _party.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Ikke det om Åsmund."));
         await Correct();
 
-        await lead.Press("Slett dette for godt", ("hva", $"ord:{partyId}"));
-        await lead.Follow("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", Draft));
+        await _lead.Press("Slett dette for godt", ("hva", $"ord:{_partyId}"));
+        await _lead.Follow("Rett teksten");
+        await _lead.Press("Lagre", ("tekst-del", Draft));
 
-        Assert.Contains($"{partyId}: har ikke svart", lead.Text, StringComparison.OrdinalIgnoreCase);
+        Assert.Contains($"{_partyId}: har ikke svart", _lead.Text, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
     public async Task the_contact_of_an_unsent_letter_is_found_and_erased()
     {
         await Ask();
-        await lead.Press("Gi svar", ("svar", "Sign"));
-        await lead.Press(Finish, ("kontakt", "Berit Vårbakk"));
-        await lead.Open($"/desk/{leadId}/svar");
-        await lead.Press("Søk", ("sok", "vårbakk"));
-        await lead.Follow("Ny lov");
+        await _lead.Press("Gi svar", ("svar", "Sign"));
+        await _lead.Press(Finish, ("kontakt", "Berit Vårbakk"));
+        await _lead.Open($"/desk/{_leadId}/svar");
+        await _lead.Press("Søk", ("sok", "vårbakk"));
+        await _lead.Follow("Ny lov");
 
-        await lead.Press("Slett dette for godt", ("hva", "Contact:"));
+        await _lead.Press("Slett dette for godt", ("hva", "Contact:"));
 
-        Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), "Vårbakk"));
-        await lead.Press(Finish);
-        await lead.Press(Sent);
-        await gateway.Public.Get($"/v1/consultations/{id}/submission/file").IsStatus(200);
+        Assert.Empty(await EveryTable.FindContaining(gateway.Services.GetRequiredService<IDatabase>(), "Vårbakk"));
+        await _lead.Press(Finish);
+        await _lead.Press(Sent);
+        await gateway.Public.Get($"/v1/consultations/{_id}/submission/file").IsStatus(200);
     }
 
     [Fact]
@@ -238,45 +238,45 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         const string Warning = "endret siden du fylte ut svaret";
         await Ask();
         await Reload();
-        await party.Press("Gi svar", ("svar", "Sign"), ("ord", "Et ja kan ikke ha ord."));
+        await _party.Press("Gi svar", ("svar", "Sign"), ("ord", "Et ja kan ikke ha ord."));
         await Reload();
-        party.ShowsNo(Warning);
+        _party.ShowsNo(Warning);
 
-        await lead.Follow("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+        await _lead.Follow("Rett teksten");
+        await _lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
         await Reload();
 
-        party.Shows(Warning);
+        _party.Shows(Warning);
     }
 
     [Fact]
     public async Task an_oral_hearing_shows_no_countdown_that_ends_after_the_notes_are_due()
     {
         await Ask("ny-muntlig");
-        lead.Shows("dager igjen");
+        _lead.Shows("dager igjen");
 
-        await lead.Follow("Rett høringen");
-        await lead.Press("Lagre", ("notatfrist", "2099-02-20"));
+        await _lead.Follow("Rett høringen");
+        await _lead.Press("Lagre", ("notatfrist", "2099-02-20"));
 
-        lead.Shows("0 av 2 har signert");
-        lead.ShowsNo("dager igjen");
+        _lead.Shows("0 av 2 har signert");
+        _lead.ShowsNo("dager igjen");
     }
 
     [Fact]
     public async Task a_signature_from_a_page_with_an_outdated_case_reference_is_refused()
     {
         await Ask();
-        await lead.Follow("Rett høringen");
-        await lead.Press("Lagre", ("saksnummer", $"26/{leadId}"));
+        await _lead.Follow("Rett høringen");
+        await _lead.Press("Lagre", ("saksnummer", $"26/{_leadId}"));
         await Reload();
-        await lead.Follow("Rett høringen");
-        await lead.Press("Lagre", ("saksnummer", $"27/{leadId}"));
+        await _lead.Follow("Rett høringen");
+        await _lead.Press("Lagre", ("saksnummer", $"27/{_leadId}"));
 
-        await party.Press("Gi svar", ("svar", "Sign"));
+        await _party.Press("Gi svar", ("svar", "Sign"));
 
-        Assert.Matches($"(?s)27/{leadId}.*{partyId}: har ikke svart", party.Text);
-        await party.Press("Gi svar");
-        party.Shows($"{partyId}: Signert");
+        Assert.Matches($"(?s)27/{_leadId}.*{_partyId}: har ikke svart", _party.Text);
+        await _party.Press("Gi svar");
+        _party.Shows($"{_partyId}: Signert");
     }
 
     [Theory, InlineData("Sign", true), InlineData("Dissent", false)]
@@ -284,31 +284,31 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Gi svar", ("svar", "Sign"));
-        await lead.Press("Gi svar", ("svar", answer));
-        Assert.Equal(isContact, lead.Page.QuerySelector("[name=kontakt]")!.HasAttribute("required"));
+        await _party.Press("Gi svar", ("svar", "Sign"));
+        await _lead.Press("Gi svar", ("svar", answer));
+        Assert.Equal(isContact, _lead.Page.QuerySelector("[name=kontakt]")!.HasAttribute("required"));
 
-        await lead.Press(Finish);
+        await _lead.Press(Finish);
 
-        await lead.Open($"/desk/{leadId}/svar/{id}/brev");
-        var head = lead.Page.QuerySelector("header")!.TextContent;
+        await _lead.Open($"/desk/{_leadId}/svar/{_id}/brev");
+        var head = _lead.Page.QuerySelector("header")!.TextContent;
         Assert.Equal(isContact, head.Contains("Kontaktperson", StringComparison.Ordinal));
     }
 
     [Theory, InlineData("Daily", 1), InlineData("Never", 0)]
     public async Task a_correction_is_mailed_at_once_unless_mail_is_off(string pace, int messages)
     {
-        await party.Open($"/desk/{partyId}/meg");
-        await party.Press("Lagre", ("epost", $"{partyId}@senteret.example"), ("epostvalg", pace));
+        await _party.Open($"/desk/{_partyId}/meg");
+        await _party.Press("Lagre", ("epost", $"{_partyId}@senteret.example"), ("epostvalg", pace));
         await Ask();
         var earlier = await MailToParty();
         await Ask();
         Assert.Equal(earlier, await MailToParty());
         await Reload();
-        await party.Press("Gi svar", ("svar", "Sign"));
+        await _party.Press("Gi svar", ("svar", "Sign"));
 
-        await lead.Follow("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+        await _lead.Follow("Rett teksten");
+        await _lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
 
         var mailed = (await MailToParty())[earlier.Length..];
         Assert.Equal(messages, mailed.Length);
@@ -329,15 +329,15 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Follow("Foreslå endring");
-        await party.Press("Foreslå endring", ("tekst-del", $"{Draft} Takk."));
-        await party.Press("Gi svar", ("svar", "Sign"));
+        await _party.Follow("Foreslå endring");
+        await _party.Press("Foreslå endring", ("tekst-del", $"{Draft} Takk."));
+        await _party.Press("Gi svar", ("svar", "Sign"));
         await Reload();
 
-        await lead.Press(decision, ("grunn", "For kort tid"));
+        await _lead.Press(decision, ("grunn", "For kort tid"));
         foreach (var button in next)
         {
-            await lead.Press(button);
+            await _lead.Press(button);
         }
 
         await ReadAndDismiss(notice);
@@ -348,14 +348,14 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
+        await _party.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
         await Reload();
-        var section = $"/v1/consultations/{id}/response/sections/1";
-        var before = await gateway.Operator.Get(section);
+        var sectionPath = $"/v1/consultations/{_id}/response/sections/1";
+        var before = await gateway.Operator.Get(sectionPath);
 
-        await lead.Press("Ferdig snakket", ("kommentar", reply));
+        await _lead.Press("Ferdig snakket", ("kommentar", reply));
 
-        await gateway.Operator.Send("GET", section, null, ("If-None-Match", before.Header("ETag")!)).IsStatus(304);
+        await gateway.Operator.Send("GET", sectionPath, null, ("If-None-Match", before.Header("ETag")!)).IsStatus(304);
         await ReadAndDismiss($"har avsluttet samtalen.*{reply}");
     }
 
@@ -364,9 +364,9 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
+        await _party.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
 
-        await party.Press("Ferdig snakket");
+        await _party.Press("Ferdig snakket");
 
         await ShowsNoDecision();
     }
@@ -377,25 +377,25 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await Ask();
         await Reload();
 
-        lead.Shows("Sentre å ringe (1)");
-        party.ShowsNo("Sentre å ringe");
+        _lead.Shows("Sentre å ringe (1)");
+        _party.ShowsNo("Sentre å ringe");
     }
 
     private async Task ReadAndDismiss(string notice)
     {
-        await party.Open($"/desk/{partyId}");
-        Assert.Matches($"(?s)Til orientering.*{Decided}", party.Text);
-        await party.Follow("Ny lov");
-        Assert.Matches($"(?s){leadId} {notice}", party.Text);
-        await party.Press("Vi har sett det");
+        await _party.Open($"/desk/{_partyId}");
+        Assert.Matches($"(?s)Til orientering.*{Decided}", _party.Text);
+        await _party.Follow("Ny lov");
+        Assert.Matches($"(?s){_leadId} {notice}", _party.Text);
+        await _party.Press("Vi har sett det");
         await ShowsNoDecision();
     }
 
     private async Task ShowsNoDecision()
     {
-        await Task.WhenAll(lead.Open($"/desk/{leadId}"), party.Open($"/desk/{partyId}"));
-        lead.ShowsNo(Decided);
-        party.ShowsNo(Decided);
+        await Task.WhenAll(_lead.Open($"/desk/{_leadId}"), _party.Open($"/desk/{_partyId}"));
+        _lead.ShowsNo(Decided);
+        _party.ShowsNo(Decided);
     }
 
     private async Task<string[]> MailToParty()
@@ -407,34 +407,34 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         return
         [
             .. gateway
-                .Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example")
+                .MailRecorder.Sent.Where(it => it.RecipientAddress == $"{_partyId}@senteret.example")
                 .Select(it => it.Text),
         ];
     }
 
     private async Task Ask(string kind = "ny", string draft = Draft)
     {
-        await lead.Open($"/desk/{leadId}/svar/{kind}");
-        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
-        id = lead.CurrentId;
-        await lead.Press("Be om svar", ("tekst-del", draft), ("med", partyId));
+        await _lead.Open($"/desk/{_leadId}/svar/{kind}");
+        await _lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
+        _id = _lead.CurrentId;
+        await _lead.Press("Be om svar", ("tekst-del", draft), ("med", _partyId));
     }
 
     private async Task Correct()
     {
-        await lead.Follow("Rett teksten");
-        lead.Shows($"må disse svare på nytt: {partyId}.");
-        await lead.Press("Lagre", ("tekst-del", Draft.Replace("fire", "seks", StringComparison.Ordinal)));
-        await party.Open($"/desk/{partyId}");
-        await party.Follow("Ny lov");
+        await _lead.Follow("Rett teksten");
+        _lead.Shows($"må disse svare på nytt: {_partyId}.");
+        await _lead.Press("Lagre", ("tekst-del", Draft.Replace("fire", "seks", StringComparison.Ordinal)));
+        await _party.Open($"/desk/{_partyId}");
+        await _party.Follow("Ny lov");
     }
 
     private Task Reload() =>
-        Task.WhenAll(lead.Open($"/desk/{leadId}/svar/{id}"), party.Open($"/desk/{partyId}/svar/{id}"));
+        Task.WhenAll(_lead.Open($"/desk/{_leadId}/svar/{_id}"), _party.Open($"/desk/{_partyId}/svar/{_id}"));
 
     private async Task<string> PublicPage()
     {
-        await party.Open($"/horingssvar/{id}");
-        return party.Text;
+        await _party.Open($"/horingssvar/{_id}");
+        return _party.Text;
     }
 }

@@ -31,8 +31,8 @@ public sealed class CollectingFeedback(RunningGateway gateway)
     public async Task only_its_author_changes_a_suggestion_and_only_while_it_is_open()
     {
         using var draft = await SharedDraft.Begin(gateway, Draft);
-        var lead = await gateway.KeyFor(draft.Lead.CurrentOrganisation, "editor");
-        var author = await gateway.KeyFor(draft.West.CurrentOrganisation, "editor");
+        var lead = await gateway.IssueKeyFor(draft.Lead.CurrentOrganisation, "editor");
+        var author = await gateway.IssueKeyFor(draft.West.CurrentOrganisation, "editor");
         var path = $"{draft.ResponsePath}/amendments/1";
         var explanation = "Gunnvor sa det.";
         var request = new

@@ -13,7 +13,7 @@ public class CorrectingAnOpEd(RunningGateway gateway)
     public async Task a_signature_from_a_page_with_the_earlier_headline_is_refused()
     {
         var network = await SmallNetwork.Start(gateway);
-        using var leader = await Visitor.For(gateway, network.Centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, network.Centre, "leader");
         var id = await Sign(network, leader);
         var path = $"/v1/consultations/{id}";
         await leader.Open($"/desk/{network.Centre}/svar/{id}/signer");
@@ -33,21 +33,21 @@ public class CorrectingAnOpEd(RunningGateway gateway)
     public async Task a_printed_op_ed_can_get_a_network_and_have_its_headline_erased_everywhere()
     {
         var network = await SmallNetwork.Start(gateway);
-        using var leader = await Visitor.For(gateway, network.Centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, network.Centre, "leader");
         var id = await Sign(network, leader);
         var path = $"/v1/consultations/{id}";
         var printed = await network.Coordinator.Post(
             $"{path}/response/submit",
             new { format = "markdown", channel = "Avisa" }
         );
-        var update = $"/v1/updates/{printed.IsStatus(201).Text("update")}";
+        var updatePath = $"/v1/updates/{printed.IsStatus(201).Text("update")}";
         string[] outputs =
         [
             path,
             $"{path}/response/export.md",
             $"/feeds/responses.rss?kind=op-ed&network={network.Id}",
             $"/nettverk/{network.Id}",
-            update,
+            updatePath,
             $"/feeds/networks/{network.Id}.rss",
             $"/v1/search?q=historien&network={network.Id}",
         ];
@@ -62,7 +62,9 @@ public class CorrectingAnOpEd(RunningGateway gateway)
 
         await leader.Press("Slett overskriften", ("grunn", "Bedt om det"));
 
-        await Tests.Waiting.Until(async () => !await HasName(update) && !await HasName($"{update}/revisions/1"));
+        await Tests.Waiting.Until(async () =>
+            !await HasName(updatePath) && !await HasName($"{updatePath}/revisions/1")
+        );
         await SmallNetwork.Expect(gateway, Name, isListed: false, outputs);
         leader.ShowsNo(Name);
         Assert.False(await HasName($"/v1/audit?stream=consultation/{id}&limit=100"));

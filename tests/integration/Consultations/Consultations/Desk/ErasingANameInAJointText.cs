@@ -13,33 +13,33 @@ public class ErasingANameInAJointText(RunningGateway shared)
 {
     private const string KeptText = "Vi ber om mer tid.";
 
-    private RunningGateway gateway = shared;
-    private Client lead = null!;
-    private Client party = null!;
-    private string leadId = "";
-    private string partyId = "";
-    private string name = "";
-    private string id = "";
+    private RunningGateway _gateway = shared;
+    private Client _lead = null!;
+    private Client _party = null!;
+    private string _leadId = "";
+    private string _partyId = "";
+    private string _name = "";
+    private string _id = "";
 
-    private string Hearing => $"/v1/consultations/{id}";
+    private string Hearing => $"/v1/consultations/{_id}";
 
     private string Response => $"{Hearing}/response";
 
-    private string DeskPage => $"/desk/{leadId}/svar/{id}";
+    private string DeskPage => $"/desk/{_leadId}/svar/{_id}";
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task after_erasing_every_hit_the_name_remains_only_in_the_description_in_the_event_log(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, _gateway, async gateway =>
         {
-            gateway = on;
+            _gateway = gateway;
             await Begin("Vinterbakk");
-            using var desk = await Visitor.For(gateway, leadId);
-            Assert.Contains("Tittelen eller beskrivelsen", await Search(desk, name));
+            using var desk = await Visitor.SignInAt(_gateway, _leadId);
+            Assert.Contains("Tittelen eller beskrivelsen", await Search(desk, _name));
             await CorrectDescription();
             await Discuss();
             await Sign();
             await Submit();
-            var found = await Search(desk, name);
+            var found = await Search(desk, _name);
             string[] expected =
             [
                 "Hele",
@@ -55,17 +55,17 @@ public class ErasingANameInAJointText(RunningGateway shared)
             Assert.Equal([.. expected, "Begrunnelsene", "Kvitteringen"], found.Select(it => it.Split(' ')[0]));
 
             await CorrectReceipt();
-            for (var step = 0; step < found.Length && await Search(desk, name) is [var part, ..]; step++)
+            for (var step = 0; step < found.Length && await Search(desk, _name) is [var part, ..]; step++)
             {
                 await Erase(desk, part);
             }
 
             desk.Shows("Ingen av tekstene");
             Assert.Empty(await ResponsesWithName(desk));
-            var database = gateway.Services.GetRequiredService<IDatabase>();
-            Assert.Empty(await EveryTable.With(database, $"Siri {name}"));
-            Assert.Equal(["journal"], await EveryTable.With(database, name));
-            await desk.Open($"/horingssvar/{id}");
+            var database = _gateway.Services.GetRequiredService<IDatabase>();
+            Assert.Empty(await EveryTable.FindContaining(database, $"Siri {_name}"));
+            Assert.Equal(["journal"], await EveryTable.FindContaining(database, _name));
+            await desk.Open($"/horingssvar/{_id}");
             Assert.Matches($"(?s)En del av dokumentet er slettet.*{KeptText}", desk.Text);
         });
 
@@ -74,12 +74,12 @@ public class ErasingANameInAJointText(RunningGateway shared)
     {
         await Begin("Sommerbakk");
         await Discuss();
-        await Suggest(section: 1, version: 2, $"Siri {name} venter. ");
+        await Suggest(section: 1, version: 2, $"Siri {_name} venter. ");
         await Suggest(section: 2, version: 1, "Snart. ");
-        await Post(lead, "abandon", new { reason = "For sent" });
+        await Post(_lead, "abandon", new { reason = "For sent" });
 
         await Post(
-            lead,
+            _lead,
             "redactions",
             new
             {
@@ -90,8 +90,8 @@ public class ErasingANameInAJointText(RunningGateway shared)
             }
         );
 
-        var amendments = await party.Get($"{Response}/amendments");
-        Assert.DoesNotContain(name, amendments.Json.ToString(), StringComparison.Ordinal);
+        var amendments = await _party.Get($"{Response}/amendments");
+        Assert.DoesNotContain(_name, amendments.Json.ToString(), StringComparison.Ordinal);
         Assert.Contains("Snart.", amendments.Json.ToString(), StringComparison.Ordinal);
         Assert.Equal(
             ["accepted", "rejected", "rejected", "open"],
@@ -105,11 +105,11 @@ public class ErasingANameInAJointText(RunningGateway shared)
         await Begin("Høstbakk");
         await Sign();
         await Submit();
-        using var desk = await Visitor.For(gateway, leadId);
+        using var desk = await Visitor.SignInAt(_gateway, _leadId);
 
         await Erase(desk, Assert.Single(await Search(desk, "angrer")));
         Assert.Single(await Search(desk, "uenig"));
-        await desk.Open($"/horingssvar/{id}");
+        await desk.Open($"/horingssvar/{_id}");
         desk.ShowsNo("er slettet");
 
         foreach (var words in new[] { "91234567", "912 34 567", "SIRI@privat.example" })
@@ -118,18 +118,18 @@ public class ErasingANameInAJointText(RunningGateway shared)
         }
 
         await Erase(desk, (await Search(desk, "91234567"))[0]);
-        await gateway.Public.Get($"{Hearing}/submission/file").IsStatus(410);
+        await _gateway.Public.Get($"{Hearing}/submission/file").IsStatus(410);
     }
 
     [Fact]
     public async Task the_search_reveals_no_hidden_answer()
     {
         await Begin("Nordbakk", hidesVerdicts: true);
-        await Post(lead, "freeze");
-        await Post(lead, "signing");
+        await Post(_lead, "freeze");
+        await Post(_lead, "signing");
         await Dissent("Vi angrer.");
         await Dissent("Vi er uenige.");
-        using var desk = await Visitor.For(gateway, leadId);
+        using var desk = await Visitor.SignInAt(_gateway, _leadId);
 
         Assert.Empty(await Search(desk, "angrer"));
         Assert.Empty(await Search(desk, "uenige"));
@@ -142,21 +142,21 @@ public class ErasingANameInAJointText(RunningGateway shared)
     {
         await Begin("Austbakk");
         var opEd = ExampleItems.Consultation(
-            leadId,
-            $"Hør på Siri {name}",
+            _leadId,
+            $"Hør på Siri {_name}",
             kind: "op-ed",
             issuer: "Avisa",
             deadline: TestClock.Now.AddDays(20)
         );
-        var opEdId = (await lead.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
-        using var desk = await Visitor.For(gateway, leadId);
+        var opEdId = (await _lead.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
+        using var desk = await Visitor.SignInAt(_gateway, _leadId);
 
-        foreach (var path in new[] { $"/desk/{leadId}/svar/{opEdId}", $"{DeskPage}/del/1" })
+        foreach (var path in new[] { $"/desk/{_leadId}/svar/{opEdId}", $"{DeskPage}/del/1" })
         {
             await desk.Open(path);
 
-            desk.Shows($"Siri {name}");
-            Assert.DoesNotContain(name, desk.Page.Title, StringComparison.Ordinal);
+            desk.Shows($"Siri {_name}");
+            Assert.DoesNotContain(_name, desk.Page.Title, StringComparison.Ordinal);
         }
     }
 
@@ -165,39 +165,40 @@ public class ErasingANameInAJointText(RunningGateway shared)
     /// </summary>
     private async Task Begin(string surname, bool hidesVerdicts = false)
     {
-        name = surname;
-        leadId = await gateway.Centre();
-        partyId = await gateway.Centre();
-        lead = await gateway.KeyFor(leadId, "leader");
-        party = await gateway.KeyFor(partyId, "leader");
-        var created = await lead.Post(
+        _name = surname;
+        _leadId = await _gateway.CreateCentre();
+        _partyId = await _gateway.CreateCentre();
+        _lead = await _gateway.IssueKeyFor(_leadId, "leader");
+        _party = await _gateway.IssueKeyFor(_partyId, "leader");
+        var created = await _lead.Post(
             "/v1/consultations",
             new
             {
-                owner = leadId,
-                title = $"Lex {name}",
-                issuer = $"Utvalget {name}",
-                reference = name,
-                questions = new[] { $"Hva med {name}?" },
-                documents = new[] { new { title = name, url = "https://departementet.example/notat" } },
+                owner = _leadId,
+                title = $"Lex {_name}",
+                issuer = $"Utvalget {_name}",
+                reference = _name,
+                questions = new[] { $"Hva med {_name}?" },
+                documents = new[] { new { title = _name, url = "https://departementet.example/notat" } },
                 deadline = TestClock.Now.AddDays(200),
             }
         );
-        id = created.IsStatus(201).Text("id");
-        await lead.Post($"{Hearing}/open", null).IsStatus(200);
+        _id = created.IsStatus(201).Text("id");
+        await _lead.Post($"{Hearing}/open", null).IsStatus(200);
         object[] sections =
         [
-            new { title = $"Om Siri {name}", text = $"Det sa Siri {name}." },
+            new { title = $"Om Siri {_name}", text = $"Det sa Siri {_name}." },
             new { title = "Tid", text = KeptText },
-            new { title = "Vedlegg", text = $"Brev fra Siri {name}." },
+            new { title = "Vedlegg", text = $"Brev fra Siri {_name}." },
         ];
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        await lead.Post(
+        await _lead
+            .Post(
                 Response,
                 new
                 {
-                    lead = leadId,
-                    centres = new[] { partyId },
+                    lead = _leadId,
+                    centres = new[] { _partyId },
                     quorum,
                     sections,
                     hidesVerdicts,
@@ -208,43 +209,43 @@ public class ErasingANameInAJointText(RunningGateway shared)
 
     private async Task Discuss()
     {
-        await Post(party, "sections/3/comments", new { text = $"Vet Siri {name} om dette?" });
-        await lead.Delete($"{Response}/sections/3", IfMatch.Any).IsStatus(200);
-        await Suggest(section: 1, version: 1, $"Siri {name} ventet. ");
+        await Post(_party, "sections/3/comments", new { text = $"Vet Siri {_name} om dette?" });
+        await _lead.Delete($"{Response}/sections/3", IfMatch.Any).IsStatus(200);
+        await Suggest(section: 1, version: 1, $"Siri {_name} ventet. ");
         await Suggest(section: 1, version: 1, "Hun kom. ");
-        await Post(lead, "amendments/1/accept");
-        await Post(lead, "amendments/2/reject", new { reason = $"Siri {name} kom ikke" });
-        await Post(lead, "abandon", new { reason = $"Siri {name} er borte" });
-        await Post(lead, "reopen", new { reason = $"Siri {name} er tilbake" });
+        await Post(_lead, "amendments/1/accept");
+        await Post(_lead, "amendments/2/reject", new { reason = $"Siri {_name} kom ikke" });
+        await Post(_lead, "abandon", new { reason = $"Siri {_name} er borte" });
+        await Post(_lead, "reopen", new { reason = $"Siri {_name} er tilbake" });
     }
 
     private async Task Sign()
     {
-        await Post(lead, "freeze");
-        await Post(lead, "signing");
-        var sections = (await lead.Get(Response)).Json.GetProperty("sections").EnumerateArray();
+        await Post(_lead, "freeze");
+        await Post(_lead, "signing");
+        var sections = (await _lead.Get(Response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
-        await lead.Put($"{Response}/verdicts/{leadId}", new { verdict = "sign", read }).IsStatus(200);
-        await Dissent($"Siri {name} angrer.");
-        await Dissent($"Siri {name} er uenig.");
+        await _lead.Put($"{Response}/verdicts/{_leadId}", new { verdict = "sign", read }).IsStatus(200);
+        await Dissent($"Siri {_name} angrer.");
+        await Dissent($"Siri {_name} er uenig.");
     }
 
     private async Task Submit()
     {
         var contact = new
         {
-            name = $"Siri {name}",
+            name = $"Siri {_name}",
             telephone = "91 23 45 67",
             email = "siri@privat.example",
         };
         await Post(
-            lead,
+            _lead,
             "submit",
             new
             {
-                channel = $"Med Siri {name}",
-                receipt = $"Takk, Siri {name}",
-                reference = $"Siri {name} 1",
+                channel = $"Med Siri {_name}",
+                receipt = $"Takk, Siri {_name}",
+                reference = $"Siri {_name} 1",
                 contact,
             }
         );
@@ -252,12 +253,12 @@ public class ErasingANameInAJointText(RunningGateway shared)
         [
             new
             {
-                asked = $"Hør Siri {name}",
+                asked = $"Hør Siri {_name}",
                 outcome = "adopted",
-                note = $"Siri {name} ble hørt",
+                note = $"Siri {_name} ble hørt",
             },
         ];
-        await lead.Put($"{Hearing}/submission/outcome", new { points }, IfMatch.Any).IsStatus(200);
+        await _lead.Put($"{Hearing}/submission/outcome", new { points }, IfMatch.Any).IsStatus(200);
     }
 
     private async Task CorrectDescription()
@@ -271,12 +272,13 @@ public class ErasingANameInAJointText(RunningGateway shared)
             questions = none,
             documents = none,
         };
-        await lead.Patch(Hearing, description, IfMatch.Any).IsStatus(200);
+        await _lead.Patch(Hearing, description, IfMatch.Any).IsStatus(200);
     }
 
     private async Task CorrectReceipt()
     {
-        await lead.Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, IfMatch.Any)
+        await _lead
+            .Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, IfMatch.Any)
             .IsStatus(200);
         var receipt = new
         {
@@ -285,12 +287,12 @@ public class ErasingANameInAJointText(RunningGateway shared)
             reference = "1",
             eraseEarlier = true,
         };
-        await lead.Patch($"{Hearing}/submission", receipt, IfMatch.Any).IsStatus(200);
+        await _lead.Patch($"{Hearing}/submission", receipt, IfMatch.Any).IsStatus(200);
     }
 
     private async Task<string[]> Search(Visitor desk, string words)
     {
-        await desk.Open($"/desk/{leadId}/svar");
+        await desk.Open($"/desk/{_leadId}/svar");
         await desk.Press("Søk", ("sok", words));
         return [.. desk.Page.QuerySelectorAll(".found li").Select(it => it.TextContent)];
     }
@@ -311,7 +313,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
     /// </summary>
     private async Task<List<string>> ResponsesWithName(Visitor desk)
     {
-        var operations = (await gateway.Public.Get("/openapi/v1.json"))
+        var operations = (await _gateway.Public.Get("/openapi/v1.json"))
             .Json.GetProperty("paths")
             .EnumerateObject()
             .Where(route =>
@@ -323,12 +325,12 @@ public class ErasingANameInAJointText(RunningGateway shared)
             from number in Enumerable.Range(1, 3)
             from version in Enumerable.Range(1, 2)
             select new StringBuilder(operation.Name)
-                .Replace("{id}", id)
-                .Replace("{centre}", partyId)
+                .Replace("{id}", _id)
+                .Replace("{centre}", _partyId)
                 .Replace("{number}", $"{number}")
                 .Replace("{version}", $"{version}")
                 .ToString();
-        var announcement = (await lead.Get($"{Hearing}/submission")).Text("update");
+        var announcement = (await _lead.Get($"{Hearing}/submission")).Text("update");
         string[] others =
         [
             $"/v1/updates/{announcement}",
@@ -339,15 +341,15 @@ public class ErasingANameInAJointText(RunningGateway shared)
         List<string> found = [];
         foreach (var path in paths.Union(others))
         {
-            var reply = await party.Get(path);
-            found.AddRange(Encoding.UTF8.GetString(reply.Body).Contains(name, StringComparison.Ordinal) ? [path] : []);
+            var reply = await _party.Get(path);
+            found.AddRange(Encoding.UTF8.GetString(reply.Body).Contains(_name, StringComparison.Ordinal) ? [path] : []);
         }
 
-        foreach (var path in new[] { DeskPage, $"{DeskPage}/brev", $"{DeskPage}/del/1", $"/horingssvar/{id}" })
+        foreach (var path in new[] { DeskPage, $"{DeskPage}/brev", $"{DeskPage}/del/1", $"/horingssvar/{_id}" })
         {
             await desk.Open(path);
             found.AddRange(
-                desk.Page.DocumentElement.OuterHtml.Contains(name, StringComparison.OrdinalIgnoreCase) ? [path] : []
+                desk.Page.DocumentElement.OuterHtml.Contains(_name, StringComparison.OrdinalIgnoreCase) ? [path] : []
             );
         }
 
@@ -356,7 +358,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
 
     private Task Suggest(int section, int version, string replacement) =>
         Post(
-            party,
+            _party,
             $"sections/{section}/amendments",
             new
             {
@@ -368,7 +370,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
         );
 
     private async Task Dissent(string text) =>
-        await party.Put($"{Response}/verdicts/{partyId}", new { verdict = "dissent", text }).IsStatus(200);
+        await _party.Put($"{Response}/verdicts/{_partyId}", new { verdict = "dissent", text }).IsStatus(200);
 
     private async Task Post(Client by, string step, object? body = null)
     {

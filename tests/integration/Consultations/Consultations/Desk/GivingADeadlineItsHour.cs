@@ -9,8 +9,8 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
     [Fact]
     public async Task the_deadlines_hour_is_shown_at_the_desk_and_in_the_calendar_until_cleared()
     {
-        var centre = await gateway.Centre();
-        using var lead = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press(
             "Lagre",
@@ -52,8 +52,8 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
         string expected
     )
     {
-        var centre = await gateway.Centre();
-        using var lead = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny-muntlig");
 
         await lead.Press(

@@ -15,29 +15,29 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     private const string Edited = "Vi støtter forslaget.\n\nDøra må stå åpen. Alle kan komme.\n\nGi kommunene ett år.";
     private const string Finish = "Lag det ferdige svaret";
 
-    private string leadId = "";
-    private string partyId = "";
-    private string id = "";
-    private Visitor lead = null!;
-    private Visitor party = null!;
+    private string _leadId = "";
+    private string _partyId = "";
+    private string _id = "";
+    private Visitor _lead = null!;
+    private Visitor _party = null!;
 
-    private string Response => $"/v1/consultations/{id}/response";
+    private string Response => $"/v1/consultations/{_id}/response";
 
     public async Task InitializeAsync()
     {
-        leadId = await gateway.Centre();
-        partyId = await gateway.Centre();
-        lead = await Visitor.For(gateway, leadId, "leader");
-        party = await Visitor.For(gateway, partyId, "leader");
-        await lead.Open($"/desk/{leadId}/svar/ny");
-        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
-        id = lead.CurrentId;
+        _leadId = await gateway.CreateCentre();
+        _partyId = await gateway.CreateCentre();
+        _lead = await Visitor.SignInAt(gateway, _leadId, "leader");
+        _party = await Visitor.SignInAt(gateway, _partyId, "leader");
+        await _lead.Open($"/desk/{_leadId}/svar/ny");
+        await _lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
+        _id = _lead.CurrentId;
     }
 
     public Task DisposeAsync()
     {
-        lead.Dispose();
-        party.Dispose();
+        _lead.Dispose();
+        _party.Dispose();
         return Task.CompletedTask;
     }
 
@@ -45,13 +45,13 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     [InlineData("", false, 200), InlineData("", true, 200)]
     public async Task a_party_can_write_only_a_section_that_began_empty(string draft, bool isAskedLater, int status)
     {
-        await lead.Press("Skriv sammen først", ("tekst-del", draft), ("med", isAskedLater ? null : partyId));
+        await _lead.Press("Skriv sammen først", ("tekst-del", draft), ("med", isAskedLater ? null : _partyId));
         if (isAskedLater)
         {
-            await lead.Press("Ta med", ("ny-part", partyId));
+            await _lead.Press("Ta med", ("ny-part", _partyId));
         }
 
-        var key = await gateway.KeyFor(partyId, "leader");
+        var key = await gateway.IssueKeyFor(_partyId, "leader");
         var section = await key.Get($"{Response}/sections/1");
         var text = new { title = "Svaret vårt", text = "Vi støtter ikke." };
 
@@ -61,12 +61,12 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_former_lead_can_only_suggest_changes_to_the_draft()
     {
-        await lead.Press("Skriv sammen først", ("tekst-del", Draft), ("med", partyId));
+        await _lead.Press("Skriv sammen først", ("tekst-del", Draft), ("med", _partyId));
 
-        await lead.Press("Gi fra oss ledelsen", ("ny-leder", partyId));
+        await _lead.Press("Gi fra oss ledelsen", ("ny-leder", _partyId));
 
-        lead.Shows("Foreslå endring");
-        lead.ShowsNo("Rett teksten");
+        _lead.Shows("Foreslå endring");
+        _lead.ShowsNo("Rett teksten");
     }
 
     [Fact]
@@ -75,17 +75,17 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
         await Ask();
         await Suggest(Edited);
         await Reload();
-        Assert.Equal(["avsnitt-1-1", "avsnitt-1-3"], ParagraphsWithSuggestions(lead));
-        using var reader = await Visitor.For(gateway, partyId, "reader");
-        await reader.Open(party.Path);
+        Assert.Equal(["avsnitt-1-1", "avsnitt-1-3"], ParagraphsWithSuggestions(_lead));
+        using var reader = await Visitor.SignInAt(gateway, _partyId, "reader");
+        await reader.Open(_party.Path);
         Assert.Equal(2, reader.Page.QuerySelectorAll(".letter > details.change:not([open])").Length);
-        Assert.DoesNotMatch("Svaret vårt|Flytt eller slett", lead.Text);
+        Assert.DoesNotMatch("Svaret vårt|Flytt eller slett", _lead.Text);
 
-        await lead.Press(lead.Page.QuerySelectorAll<IHtmlButtonElement>("[value=avvis]").Last(), []);
-        Assert.Equal("#avsnitt-1-3", lead.Fragment);
-        await lead.Press("Godta");
+        await _lead.Press(_lead.Page.QuerySelectorAll<IHtmlButtonElement>("[value=avvis]").Last(), []);
+        Assert.Equal("#avsnitt-1-3", _lead.Fragment);
+        await _lead.Press("Godta");
 
-        Assert.Equal("#avsnitt-1-1", lead.Fragment);
+        Assert.Equal("#avsnitt-1-1", _lead.Fragment);
         Assert.Equal(
             $"{Draft.Replace("forslagget", "forslaget", StringComparison.Ordinal)}\n",
             (await gateway.Operator.Get($"{Response}/sections/1")).Text("text")
@@ -106,7 +106,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
         await Suggest(edited);
         await Reload();
 
-        Assert.Equal([paragraph], ParagraphsWithSuggestions(lead));
+        Assert.Equal([paragraph], ParagraphsWithSuggestions(_lead));
     }
 
     [Fact]
@@ -125,14 +125,14 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     public async Task an_old_form_does_not_suggest_an_accepted_change_again()
     {
         await Ask();
-        await party.Open($"/desk/{partyId}/svar/{id}/del/1");
-        var oldForm = party.Page;
+        await _party.Open($"/desk/{_partyId}/svar/{_id}/del/1");
+        var oldForm = _party.Page;
         await Suggest(Edited);
         await Reload();
-        await lead.Press("Godta");
+        await _lead.Press("Godta");
 
-        party.Page = oldForm;
-        await party.Press("Foreslå endring", ("tekst-del", $"{Edited}\n\nTakk."));
+        _party.Page = oldForm;
+        await _party.Press("Foreslå endring", ("tekst-del", $"{Edited}\n\nTakk."));
 
         Assert.Equal(3, (await gateway.Operator.Get($"{Response}/amendments")).Items.Count());
     }
@@ -141,9 +141,9 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     public async Task two_colleagues_who_send_the_same_changes_at_once_double_no_suggestion()
     {
         await Ask();
-        using var colleague = await Visitor.For(gateway, partyId);
-        Visitor[] both = [party, colleague];
-        await Task.WhenAll(both.Select(it => it.Open($"/desk/{partyId}/svar/{id}/del/1")));
+        using var colleague = await Visitor.SignInAt(gateway, _partyId);
+        Visitor[] both = [_party, colleague];
+        await Task.WhenAll(both.Select(it => it.Open($"/desk/{_partyId}/svar/{_id}/del/1")));
 
         await Task.WhenAll(both.Select(it => it.Press("Foreslå endring", ("tekst-del", Edited))));
 
@@ -155,16 +155,16 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     public async Task repeated_suggestions_store_no_copy_that_an_erasure_would_miss()
     {
         await Ask();
-        using var colleague = await Visitor.For(gateway, partyId);
-        Visitor[] both = [party, colleague];
-        await Task.WhenAll(both.Select(it => it.Open($"/desk/{partyId}/svar/{id}/del/1")));
+        using var colleague = await Visitor.SignInAt(gateway, _partyId);
+        Visitor[] both = [_party, colleague];
+        await Task.WhenAll(both.Select(it => it.Open($"/desk/{_partyId}/svar/{_id}/del/1")));
 
         await Task.WhenAll(both.Select(it => it.Press("Foreslå endring", ("tekst-del", $"Gunnvor: {Draft}"))));
         await Suggest($"Gunnvor: {Draft}\n\nTakk.");
 
         var readModel = gateway.Services.GetRequiredService<IReadModel>();
-        var stored = await StreamTexts.ReadUnerasedTexts(readModel, $"consultation/h:{id}", default);
-        Assert.Single(stored, it => it.Body.Contains("Gunnvor", StringComparison.Ordinal));
+        var storedTexts = await StreamTexts.ReadUnerasedTexts(readModel, $"consultation/h:{_id}", default);
+        Assert.Single(storedTexts, it => it.Body.Contains("Gunnvor", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -174,23 +174,23 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 
         await Suggest("Døra må stå åpen. Alle kan komme.\n\nGi kommunene to år.\n\nVi støtter forslagget.");
 
-        party.Shows("Endringene ble ett forslag");
+        _party.Shows("Endringene ble ett forslag");
     }
 
     [Theory, InlineData(Finish), InlineData(Finish, "Vi har sendt svaret"), InlineData("Ikke svar likevel")]
     public async Task a_suggestion_that_comes_too_late_is_refused_and_stays_on_the_page(params string[] steps)
     {
         await Ask();
-        await lead.Press("Gi svar", ("svar", "Sign"));
-        await party.Open($"/desk/{partyId}/svar/{id}/del/1");
+        await _lead.Press("Gi svar", ("svar", "Sign"));
+        await _party.Open($"/desk/{_partyId}/svar/{_id}/del/1");
         foreach (var step in steps)
         {
-            await lead.Press(step, step == "Ikke svar likevel" ? [("grunn", "Vi rekker det ikke.")] : []);
+            await _lead.Press(step, step == "Ikke svar likevel" ? [("grunn", "Vi rekker det ikke.")] : []);
         }
 
-        await party.Press("Foreslå endring", ("tekst-del", Edited));
+        await _party.Press("Foreslå endring", ("tekst-del", Edited));
 
-        Assert.Contains(Edited, party.Page.QuerySelector("textarea")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(Edited, _party.Page.QuerySelector("textarea")!.TextContent, StringComparison.Ordinal);
         Assert.Empty((await gateway.Operator.Get($"{Response}/amendments")).Items);
     }
 
@@ -205,13 +205,13 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Gi svar", ("svar", answer), ("ord", statement));
-        await lead.Follow("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", Edited));
+        await _party.Press("Gi svar", ("svar", answer), ("ord", statement));
+        await _lead.Follow("Rett teksten");
+        await _lead.Press("Lagre", ("tekst-del", Edited));
 
         await Reload();
 
-        party.Shows(notice);
+        _party.Shows(notice);
     }
 
     [Fact]
@@ -222,7 +222,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 
         await Reload();
 
-        Assert.Equal(["neste", "svar"], lead.Page.QuerySelectorAll("aside > .panel").Select(it => it.Id));
+        Assert.Equal(["neste", "svar"], _lead.Page.QuerySelectorAll("aside > .panel").Select(it => it.Id));
     }
 
     [Fact]
@@ -232,7 +232,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 
         await Suggest(Draft);
 
-        party.Shows("Du har ikke endret noe ennå.");
+        _party.Shows("Du har ikke endret noe ennå.");
     }
 
     [Fact]
@@ -240,56 +240,56 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
         await Reload();
-        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Rett tallet, så sier vi ja."));
-        await lead.Follow("Rett teksten");
-        await lead.Press("Lagre", ("tekst-del", Edited));
+        await _party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Rett tallet, så sier vi ja."));
+        await _lead.Follow("Rett teksten");
+        await _lead.Press("Lagre", ("tekst-del", Edited));
 
-        await lead.Press("Gi svar", ("svar", "Sign"));
+        await _lead.Press("Gi svar", ("svar", "Sign"));
 
         Assert.Matches(
-            $@"(?s)bak teksten nå: {leadId}\..*{partyId}: Uenig.*tidligere utkast.*Rett tallet, så sier vi ja.*{Finish}",
-            lead.Page.QuerySelector("form[action$='/send']")!.TextContent
+            $@"(?s)bak teksten nå: {_leadId}\..*{_partyId}: Uenig.*tidligere utkast.*Rett tallet, så sier vi ja.*{Finish}",
+            _lead.Page.QuerySelector("form[action$='/send']")!.TextContent
         );
     }
 
     [Fact]
     public async Task a_lead_that_agreed_on_two_signatures_is_not_told_that_one_is_enough()
     {
-        await lead.Press("Be om svar", ("tekst-del", Draft), ("med", partyId), ("minst", "alle"));
+        await _lead.Press("Be om svar", ("tekst-del", Draft), ("med", _partyId), ("minst", "alle"));
 
-        lead.Shows("avtalt at minst 2 skal signere");
-        lead.ShowsNo("minst 1");
+        _lead.Shows("avtalt at minst 2 skal signere");
+        _lead.ShowsNo("minst 1");
     }
 
     [Fact]
     public async Task asking_the_whole_network_later_notifies_only_the_added_centres()
     {
-        string[] added = [await gateway.Centre(), await gateway.Centre()];
-        var network = await gateway.Network();
+        string[] added = [await gateway.CreateCentre(), await gateway.CreateCentre()];
+        var network = await gateway.CreateNetwork();
         var members = added
-            .Concat([leadId, partyId])
-            .Select(it => new { member = it, role = it == partyId ? "coordinator" : "member" });
+            .Concat([_leadId, _partyId])
+            .Select(it => new { member = it, role = it == _partyId ? "coordinator" : "member" });
         await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members }).IsStatus(200);
         await Ask();
-        lead.Shows($"Spør alle de andre sentrene i {network} (2)");
+        _lead.Shows($"Spør alle de andre sentrene i {network} (2)");
 
-        await lead.Press("Ta med", ("alle-i", network));
+        await _lead.Press("Ta med", ("alle-i", network));
 
         Assert.Equal(4, (await gateway.Operator.Get(Response)).Json.GetProperty("centres").GetArrayLength());
         Assert.Equal(["response.signature"], await TasksOf(added[0]));
-        Assert.Equal(["response.signature"], await TasksOf(partyId));
+        Assert.Equal(["response.signature"], await TasksOf(_partyId));
     }
 
     [Fact]
     public async Task asking_more_without_choosing_anybody_says_what_to_do()
     {
         await Ask();
-        await gateway.Centre();
+        await gateway.CreateCentre();
         await Reload();
 
-        await lead.Press("Ta med");
+        await _lead.Press("Ta med");
 
-        Assert.StartsWith("Velg", lead.Page.QuerySelector(".trouble")!.TextContent.Trim(), StringComparison.Ordinal);
+        Assert.StartsWith("Velg", _lead.Page.QuerySelector(".trouble")!.TextContent.Trim(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -297,8 +297,8 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     {
         string[] names = ["Bakken", "dalen", "Vestre hus", "Ærlig talt", "Ørsta", "Åsen"];
         var centres = await Task.WhenAll(names.Reverse().Select(CreateCentre));
-        await lead.Press("Be om svar", ("tekst-del", Draft), ("med", centres[..3]));
-        await lead.Press("Ta med", ("ny-part", centres[3..]));
+        await _lead.Press("Be om svar", ("tekst-del", Draft), ("med", centres[..3]));
+        await _lead.Press("Ta med", ("ny-part", centres[3..]));
         var hash = (await gateway.Operator.Get($"{Response}/sections/1")).Text("hash");
         foreach (var centre in centres)
         {
@@ -306,28 +306,31 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
             await gateway.Operator.Put($"{Response}/verdicts/{centre}", verdict).IsStatus(200);
         }
 
-        await lead.Press("Gi svar", ("svar", "Sign"));
-        await lead.Press(Finish);
-        await lead.Press("Vi har sendt svaret");
+        await _lead.Press("Gi svar", ("svar", "Sign"));
+        await _lead.Press(Finish);
+        await _lead.Press("Vi har sendt svaret");
 
-        await lead.Follow("Vis som brev");
+        await _lead.Follow("Vis som brev");
         Assert.Equal(
-            [leadId, .. names],
-            lead.Page.QuerySelectorAll("tbody tr > :first-child").Select(it => it.TextContent)
+            [_leadId, .. names],
+            _lead.Page.QuerySelectorAll("tbody tr > :first-child").Select(it => it.TextContent)
         );
-        await party.Open($"/horingssvar/{id}");
-        Assert.Equal([leadId, .. names], party.Page.QuerySelectorAll(".signatures li a").Select(it => it.TextContent));
-        Assert.All(names, name => Assert.Equal(1, party.Text.AsSpan().Count(name)));
+        await _party.Open($"/horingssvar/{_id}");
+        Assert.Equal(
+            [_leadId, .. names],
+            _party.Page.QuerySelectorAll(".signatures li a").Select(it => it.TextContent)
+        );
+        Assert.All(names, name => Assert.Equal(1, _party.Text.AsSpan().Count(name)));
     }
 
     [Fact]
     public async Task missing_answers_are_folded_among_many_parties()
     {
-        var others = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => gateway.Centre()));
+        var others = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => gateway.CreateCentre()));
 
-        await lead.Press("Be om svar", ("tekst-del", Draft), ("med", others));
+        await _lead.Press("Be om svar", ("tekst-del", Draft), ("med", others));
 
-        Assert.Equal(8, lead.Page.QuerySelectorAll(".folds > details:not([open]) > .who li").Length);
+        Assert.Equal(8, _lead.Page.QuerySelectorAll(".folds > details:not([open]) > .who li").Length);
     }
 
     [Fact]
@@ -335,10 +338,10 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     {
         await Ask();
 
-        await party.Open($"/horingssvar/{id}");
+        await _party.Open($"/horingssvar/{_id}");
 
-        party.Shows("Her er det ikke noe svar å lese ennå.");
-        party.ShowsNo("Døra må stå åpen");
+        _party.Shows("Her er det ikke noe svar å lese ennå.");
+        _party.ShowsNo("Døra må stå åpen");
     }
 
     private static IEnumerable<string?> ParagraphsWithSuggestions(Visitor visitor) =>
@@ -346,7 +349,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 
     private async Task<string> CreateCentre(string name)
     {
-        var centre = gateway.Name("senter");
+        var centre = gateway.UniqueName("senter");
         await gateway
             .Operator.Put($"/v1/centres/{centre}", new { kind = "local", name }, ("If-None-Match", "*"))
             .IsStatus(201);
@@ -361,14 +364,14 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
             .Where(it => it!.StartsWith("response.", StringComparison.Ordinal));
     }
 
-    private Task Ask() => lead.Press("Be om svar", ("tekst-del", Draft), ("med", partyId));
+    private Task Ask() => _lead.Press("Be om svar", ("tekst-del", Draft), ("med", _partyId));
 
     private async Task Suggest(string text)
     {
-        await party.Open($"/desk/{partyId}/svar/{id}/del/1");
-        await party.Press("Foreslå endring", ("tekst-del", text));
+        await _party.Open($"/desk/{_partyId}/svar/{_id}/del/1");
+        await _party.Press("Foreslå endring", ("tekst-del", text));
     }
 
     private Task Reload() =>
-        Task.WhenAll(lead.Open($"/desk/{leadId}/svar/{id}"), party.Open($"/desk/{partyId}/svar/{id}"));
+        Task.WhenAll(_lead.Open($"/desk/{_leadId}/svar/{_id}"), _party.Open($"/desk/{_partyId}/svar/{_id}"));
 }

@@ -11,15 +11,15 @@ public sealed class MailingDecisionsOnSuggestions(RunningGateway gateway) : ICla
     [Fact]
     public async Task only_the_first_decision_is_mailed_until_the_author_dismisses_the_notice()
     {
-        var leadId = await gateway.Centre();
-        var party = await MailedCentre.WithStaff(gateway, "Varden", "AtOnce");
-        using var lead = await Visitor.For(gateway, leadId, "leader");
-        using var author = await Visitor.For(gateway, party.Id);
+        var leadId = await gateway.CreateCentre();
+        var party = await MailedCentre.CreateWithStaff(gateway, "Varden", "AtOnce");
+        using var lead = await Visitor.SignInAt(gateway, leadId, "leader");
+        using var author = await Visitor.SignInAt(gateway, party.Id);
         await lead.Open($"/desk/{leadId}/svar/ny");
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
         await lead.Press("Be om svar", ("tekst-del", "En uke.\n\nTo hus.\n\nTre år.\n\nFire rom."), ("med", party.Id));
-        var page = $"/desk/{party.Id}/svar/{lead.CurrentId}";
-        await author.Open($"{page}/del/1");
+        var pagePath = $"/desk/{party.Id}/svar/{lead.CurrentId}";
+        await author.Open($"{pagePath}/del/1");
         await author.Press("Foreslå endring", ("tekst-del", "En dag.\n\nTo bygg.\n\nTre somre.\n\nFire saler."));
         await lead.Open(lead.Path);
         var before = await CountMails();
@@ -28,7 +28,7 @@ public sealed class MailingDecisionsOnSuggestions(RunningGateway gateway) : ICla
         await Decide("Godta");
         await Decide("Avvis forslaget");
         await Decide("Godta");
-        await author.Open(page);
+        await author.Open(pagePath);
         await author.Press("Vi har sett det");
         await Decide("Avvis forslaget");
 

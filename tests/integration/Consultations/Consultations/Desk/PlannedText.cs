@@ -11,13 +11,13 @@ internal static class PlannedText
     {
         var page = desk.Path;
         var lead = page.Split('/')[2];
-        var hearing = $"/v1/consultations/{page.Split('/')[^1]}";
+        var consultationPath = $"/v1/consultations/{page.Split('/')[^1]}";
         var quorum = new { atLeast = centres.Length + 1, ifMissed = "submit-for-signers" };
         object[] sections = [new { title = "Hva mener dere?", text = "" }];
-        await gateway.Operator.Post($"{hearing}/open", null).IsStatus(200);
+        await gateway.Operator.Post($"{consultationPath}/open", null).IsStatus(200);
         await gateway
             .Operator.Post(
-                $"{hearing}/response",
+                $"{consultationPath}/response",
                 new
                 {
                     lead,

@@ -18,10 +18,10 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     [Theory, InlineData(TextStage.Discussed), InlineData(TextStage.Asked)]
     public async Task an_operator_can_correct_but_not_confirm_personal_data_in_a_joint_text(TextStage stage)
     {
-        var lead = await gateway.Centre();
-        StagedJointText texts = new(gateway, new(lead), new(await gateway.Centre())) { LeadFinishes = true };
+        var lead = await gateway.CreateCentre();
+        StagedJointText texts = new(gateway, new(lead), new(await gateway.CreateCentre())) { LeadFinishes = true };
         var address = $"/desk/{lead}/svar/{await texts.Create(stage)}";
-        using var staff = await SignedInOperator.At(gateway);
+        using var staff = await SignedInOperator.OpenBrowser(gateway);
 
         if (stage == TextStage.Asked)
         {
@@ -52,9 +52,9 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
         TextStage[] stages
     )
     {
-        var lead = await gateway.Centre();
-        var party = await gateway.Centre();
-        var outsider = await gateway.Centre();
+        var lead = await gateway.CreateCentre();
+        var party = await gateway.CreateCentre();
+        var outsider = await gateway.CreateCentre();
         StagedJointText texts = new(gateway, new(lead), new(party))
         {
             Kind = kind,
@@ -77,7 +77,7 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
         foreach (var (centre, role) in roles)
         {
             using var staff = await (
-                role == "operator" ? SignedInOperator.At(gateway) : Visitor.For(gateway, centre, role)
+                role == "operator" ? SignedInOperator.OpenBrowser(gateway) : Visitor.SignInAt(gateway, centre, role)
             );
             foreach (var stage in stages)
             {

@@ -133,8 +133,8 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
     public async Task only_the_leads_program_can_reword_and_only_the_version_that_it_has_read()
     {
         using var draft = await BeginWithConflict();
-        var lead = await gateway.KeyFor(draft.Lead.CurrentOrganisation, "editor");
-        var author = await gateway.KeyFor(draft.South.CurrentOrganisation, "editor");
+        var lead = await gateway.IssueKeyFor(draft.Lead.CurrentOrganisation, "editor");
+        var author = await gateway.IssueKeyFor(draft.South.CurrentOrganisation, "editor");
         var accept = $"{draft.ResponsePath}/amendments/2/accept";
         var text = "Gi oss fire år.";
 

@@ -12,14 +12,14 @@ public class SeeingWhoElseWrites(RunningGateway gateway)
         bool partyCanWrite
     )
     {
-        var lead = await gateway.Centre();
-        var party = await gateway.Centre();
-        var text = await new StagedJointText(gateway, new(lead), new(party)).Create(TextStage.Empty);
-        using var editorOfLead = await Visitor.For(gateway, lead, "editor");
-        using var editorOfParty = await Visitor.For(gateway, party, "editor");
+        var lead = await gateway.CreateCentre();
+        var party = await gateway.CreateCentre();
+        var jointTextId = await new StagedJointText(gateway, new(lead), new(party)).Create(TextStage.Empty);
+        using var editorOfLead = await Visitor.SignInAt(gateway, lead, "editor");
+        using var editorOfParty = await Visitor.SignInAt(gateway, party, "editor");
 
-        await editorOfParty.Open($"/desk/{party}/svar/{text}/del/{section}");
-        await editorOfLead.Open($"/desk/{lead}/svar/{text}/del/{section}");
+        await editorOfParty.Open($"/desk/{party}/svar/{jointTextId}/del/{section}");
+        await editorOfLead.Open($"/desk/{lead}/svar/{jointTextId}/del/{section}");
 
         Assert.Equal(partyCanWrite, editorOfLead.Text.Contains("åpnet denne delen nettopp", StringComparison.Ordinal));
     }

@@ -109,7 +109,7 @@ public class SendingAFinishedText(RunningGateway gateway)
         await using var server = await RestartedServer.Start(kind);
         var discarded = await Staged.On(server.Gateway, TextStage.FileFixed);
         var kept = await Staged.On(server.Gateway, TextStage.FileFixed);
-        var letter = await server.Text($"{kept.Api}/response/export.md");
+        var letter = await server.ReadText($"{kept.Api}/response/export.md");
         await server.BackUp();
         await server.Do("POST", $"{discarded.Api}/response/reopen", new { reason = "Feil tall" });
 
@@ -120,22 +120,26 @@ public class SendingAFinishedText(RunningGateway gateway)
         Assert.Equal(0, await discarded.StoredFilesAndContacts());
         Assert.Contains(
             "response.sending",
-            await server.Text($"/v1/centres/{kept.Lead}/waiting"),
+            await server.ReadText($"/v1/centres/{kept.Lead}/waiting"),
             StringComparison.Ordinal
         );
         var sent = await server.Do("PATCH", $"{kept.Api}/submission", new { sent = true, receipt = "Takk" });
         Assert.StartsWith(RestartedServer.Day(90), sent.Text("at"), StringComparison.Ordinal);
-        Assert.Equal(letter, await server.Text($"{kept.Api}/response/export.md"));
-        var announcement = $"/v1/updates/{sent.Text("update")}";
-        await Tests.Waiting.Until(async () => (await server.Gateway.Public.Get(announcement)).Status == 200);
-        Assert.DoesNotContain(RestartedServer.Day(0), await server.Text(announcement), StringComparison.Ordinal);
+        Assert.Equal(letter, await server.ReadText($"{kept.Api}/response/export.md"));
+        var announcementPath = $"/v1/updates/{sent.Text("update")}";
+        await Tests.Waiting.Until(async () => (await server.Gateway.Public.Get(announcementPath)).Status == 200);
+        Assert.DoesNotContain(
+            RestartedServer.Day(0),
+            await server.ReadText(announcementPath),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task an_api_client_confirms_sending_with_a_receipt_and_the_task_ends()
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
-        var program = await gateway.KeyFor(text.Lead, "editor");
+        var program = await gateway.IssueKeyFor(text.Lead, "editor");
         var file = await text.FixedFile();
         await program
             .Post($"{text.Api}/response/submit", new { channel = "Post" })
@@ -156,7 +160,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var path = $"{text.Api}/submission";
-        var program = await gateway.KeyFor(text.Lead, "editor", "responses.submit");
+        var program = await gateway.IssueKeyFor(text.Lead, "editor", "responses.submit");
         var unsent = await program.Get(path).IsStatus(200);
         var file = await program.Get($"{path}/file").IsStatus(200);
         Assert.True(unsent.Json.GetProperty("unsent").GetBoolean());
@@ -164,9 +168,9 @@ public class SendingAFinishedText(RunningGateway gateway)
         [
             gateway.Public,
             gateway.Operator,
-            await gateway.KeyFor(text.Party, "leader"),
-            await gateway.KeyFor(text.Lead, "reader"),
-            await gateway.KeyFor(text.Lead, "editor", "responses.read", "responses.write"),
+            await gateway.IssueKeyFor(text.Party, "leader"),
+            await gateway.IssueKeyFor(text.Lead, "reader"),
+            await gateway.IssueKeyFor(text.Lead, "editor", "responses.read", "responses.write"),
         ];
         foreach (var other in others)
         {
@@ -187,7 +191,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var path = $"{text.Api}/submission";
-        var program = await gateway.KeyFor(text.Lead, "editor");
+        var program = await gateway.IssueKeyFor(text.Lead, "editor");
         var discarded = (await program.Get(path)).Tag!;
         using var lead = await text.Open(text.Lead);
 
@@ -215,15 +219,15 @@ public class SendingAFinishedText(RunningGateway gateway)
             JointTextKind kind = JointTextKind.Response
         )
         {
-            var lead = await gateway.Centre();
-            var party = await gateway.Centre();
+            var lead = await gateway.CreateCentre();
+            var party = await gateway.CreateCentre();
             StagedJointText texts = new(gateway, new(lead), new(party)) { Kind = kind, LeadFinishes = true };
             return new(gateway, await texts.Create(stage), lead, party);
         }
 
         public async Task<Visitor> Open(string centre)
         {
-            var leader = await Visitor.For(Gateway, centre, "leader");
+            var leader = await Visitor.SignInAt(Gateway, centre, "leader");
             await leader.Open($"/desk/{centre}/svar/{Id}");
             return leader;
         }

@@ -16,8 +16,8 @@ internal sealed record SharedDraft(RunningGateway Gateway, string Id, Visitor Le
         string replyBy = ""
     )
     {
-        string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
-        var leaders = await Task.WhenAll(centres.Select(it => Visitor.For(gateway, it, "leader")));
+        string[] centres = [await gateway.CreateCentre(), await gateway.CreateCentre(), await gateway.CreateCentre()];
+        var leaders = await Task.WhenAll(centres.Select(it => Visitor.SignInAt(gateway, it, "leader")));
         var lead = leaders[0];
         await lead.Open($"/desk/{centres[0]}/svar/ny");
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));

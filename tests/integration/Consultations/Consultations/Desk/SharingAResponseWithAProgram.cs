@@ -10,14 +10,14 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
     [Fact]
     public async Task an_api_client_can_require_the_personal_data_review_and_a_partial_form_keeps_its_data()
     {
-        await gateway.Centre(); // The form asks about parties only if another centre exists.
-        var centre = await gateway.Centre();
-        var program = await gateway.KeyFor(centre, "editor");
-        using var lead = await Visitor.For(gateway, centre, "leader");
+        await gateway.CreateCentre(); // The form asks about parties only if another centre exists.
+        var centre = await gateway.CreateCentre();
+        var program = await gateway.IssueKeyFor(centre, "editor");
+        using var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press(
             "Lagre",
-            ("tittel", gateway.Name("Ny lov")),
+            ("tittel", gateway.UniqueName("Ny lov")),
             ("fra", "Departementet"),
             ("frist", "2099-03-01")
         );

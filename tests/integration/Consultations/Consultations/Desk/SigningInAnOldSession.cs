@@ -17,8 +17,8 @@ public class SigningInAnOldSession(AgeingSessions gateway)
     [Fact]
     public async Task a_three_day_old_session_can_give_a_verdict_but_not_search_for_people()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         gateway.Clock.Now += TimeSpan.FromDays(3);
 
         var text = await Answer(leader, centre);
@@ -36,7 +36,7 @@ public class SigningInAnOldSession(AgeingSessions gateway)
         bool isPermitted
     )
     {
-        using var visitor = await Visitor.For(gateway, await gateway.Centre(), role);
+        using var visitor = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), role);
         var key = PastedLink.ExtractCode(visitor.Cookies);
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
         var caller = (await grains.ApiKey(KeyId.In(key)!.Value).Authenticate(key, default)).Value!;
@@ -54,21 +54,21 @@ public class SigningInAnOldSession(AgeingSessions gateway)
         var api = gateway.Operator;
         var hearing = ExampleItems.Consultation(centre, "Tilskudd", issuer: "HOD");
         var id = (await api.Post("/v1/consultations", hearing)).Text("id");
-        var text = $"/v1/consultations/{id}";
+        var textPath = $"/v1/consultations/{id}";
         var response = new
         {
             lead = centre,
-            centres = new[] { await gateway.Centre() },
+            centres = new[] { await gateway.CreateCentre() },
             quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
             sections = new[] { new { title = "Tilskudd", text = "Behold det." } },
         };
-        await api.Post($"{text}/open", null).IsStatus(200);
-        await api.Post($"{text}/response", response).IsStatus(201);
-        await api.Post($"{text}/response/freeze", null).IsStatus(200);
-        await api.Post($"{text}/response/signing", null).IsStatus(200);
+        await api.Post($"{textPath}/open", null).IsStatus(200);
+        await api.Post($"{textPath}/response", response).IsStatus(201);
+        await api.Post($"{textPath}/response/freeze", null).IsStatus(200);
+        await api.Post($"{textPath}/response/signing", null).IsStatus(200);
 
         await leader.Open($"/desk/{centre}/svar/{id}/signer");
         await leader.Press("Gi svar", ("svar", "Dissent"), ("ord", Objection));
-        return text;
+        return textPath;
     }
 }

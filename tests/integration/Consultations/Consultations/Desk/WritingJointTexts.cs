@@ -10,10 +10,14 @@ public class WritingJointTexts(RunningGateway gateway)
     [Fact]
     public async Task an_op_ed_is_visible_only_to_its_parties_until_printed()
     {
-        var (lead, critic, former) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
-        var changes = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
+        var (lead, critic, former) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
+        var changes = await gateway.Public.ReadToEnd("/v1/changes?limit=100");
         var (id, text) = await Begin("op-ed", lead, critic, former);
-        var outsider = await gateway.PersonFor(former, "leader");
+        var outsider = await gateway.CreatePersonFor(former, "leader");
         Assert.True(await Has(outsider, "/v1/consultations?kind=op-ed", id));
         Assert.False(await Has(outsider, $"/v1/consultations?centre={former}", id));
 
@@ -52,10 +56,10 @@ public class WritingJointTexts(RunningGateway gateway)
     [Fact]
     public async Task an_erased_op_ed_text_disappears_from_its_cached_page()
     {
-        var lead = await gateway.Centre();
+        var lead = await gateway.CreateCentre();
         var (id, text) = await Begin("op-ed", lead);
         await Submit(text, (lead, "sign"));
-        using var reader = await Visitor.For(gateway, lead);
+        using var reader = await Visitor.SignInAt(gateway, lead);
         await reader.Open($"/horingssvar/{id}");
         reader.Shows("fire uker");
 
@@ -79,13 +83,17 @@ public class WritingJointTexts(RunningGateway gateway)
     [Fact]
     public async Task a_response_lists_signers_dissenters_and_abstainers_and_is_found_by_network_and_topic()
     {
-        var (lead, critic, silent) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
-        var network = gateway.Name("nettverk");
+        var (lead, critic, silent) = (
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre(),
+            await gateway.CreateCentre()
+        );
+        var network = gateway.UniqueName("nettverk");
         await gateway
             .Operator.Put($"/v1/networks/{network}", new { kind = "regional", name = network }, ("If-None-Match", "*"))
             .IsStatus(201);
         var (id, text) = await Begin("response", lead, critic, silent);
-        var editor = await gateway.PersonFor(lead, "editor");
+        var editor = await gateway.CreatePersonFor(lead, "editor");
         Assert.Equal("consultation.not_your_network", (await editor.Patch(text, new { network }, IfMatch.Any)).Code);
         await gateway
             .Operator.Put(
@@ -99,7 +107,7 @@ public class WritingJointTexts(RunningGateway gateway)
                 .IsStatus(200)
                 .Json.TryGetProperty("network", out _)
         );
-        using var desk = await Visitor.For(gateway, lead);
+        using var desk = await Visitor.SignInAt(gateway, lead);
         await desk.Open($"/desk/{lead}/svar/{id}/rett?nettverk={network}");
         await desk.Press("Lagre", ("tema", new[] { "hope" }));
         await editor.Patch(text, new { reference = network }, IfMatch.Any).IsStatus(200);
@@ -130,7 +138,7 @@ public class WritingJointTexts(RunningGateway gateway)
     [Fact]
     public async Task the_consultation_feed_and_calendar_list_open_hearings_but_no_op_eds()
     {
-        var lead = await gateway.Centre();
+        var lead = await gateway.CreateCentre();
         var (id, hearing) = await Begin("oral-hearing", lead);
         var (hidden, opEd) = await Begin("op-ed", lead);
         const string Period = "from=2098-10-26&to=2098-10-26&q=ettervern";
@@ -140,7 +148,7 @@ public class WritingJointTexts(RunningGateway gateway)
             .IsStatus(200);
         await gateway.Operator.Patch(opEd, new { deadline = "2098-10-26T12:00" }, IfMatch.Any).IsStatus(200);
 
-        using var webmaster = await Visitor.For(gateway, lead);
+        using var webmaster = await Visitor.SignInAt(gateway, lead);
         await webmaster.Open($"/del?list=consultations&{Period}");
         Assert.Matches("(?s)5. november 2098.*/feeds/consultations.rss.*/calendars/consultations.ics", webmaster.Text);
         Assert.True(await Has(gateway.Public, outputs[1], "DTSTART;VALUE=DATE:20981026\r\nDTEND;VALUE=DATE:20981027"));
@@ -161,10 +169,10 @@ public class WritingJointTexts(RunningGateway gateway)
     [Fact]
     public async Task the_parties_are_notified_of_each_new_time_of_an_oral_hearing()
     {
-        var (lead, speaker) = (await gateway.Centre(), await gateway.Centre());
+        var (lead, speaker) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (_, hearing) = await Begin("oral-hearing", lead, speaker);
         await Submit(hearing, (lead, "sign"), (speaker, "sign"));
-        using var desk = await Visitor.For(gateway, speaker);
+        using var desk = await Visitor.SignInAt(gateway, speaker);
 
         foreach (var day in new[] { "10", "12" })
         {
@@ -177,8 +185,8 @@ public class WritingJointTexts(RunningGateway gateway)
     [Theory, InlineData("sign", true), InlineData("dissent", false)]
     public async Task an_op_ed_is_announced_only_in_the_name_of_its_signers(string verdictOfLead, bool isPublished)
     {
-        var lead = await gateway.Centre();
-        var member = gateway.Name("lag");
+        var lead = await gateway.CreateCentre();
+        var member = gateway.UniqueName("lag");
         var profile = new { kind = "user-organisation", name = member };
         await gateway.Operator.Put($"/v1/members/{member}", profile, ("If-None-Match", "*")).IsStatus(201);
         var (_, text) = await Begin("op-ed", lead, member);
@@ -194,7 +202,7 @@ public class WritingJointTexts(RunningGateway gateway)
     [Fact]
     public async Task a_closed_leads_successor_becomes_the_lead_once_it_is_a_party()
     {
-        var (lead, successor) = (await gateway.Centre(), await gateway.Centre());
+        var (lead, successor) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (_, shared) = await Begin("response", lead, successor);
         var (_, alone) = await Begin("op-ed", lead);
 
@@ -211,9 +219,9 @@ public class WritingJointTexts(RunningGateway gateway)
     [Fact]
     public async Task the_lead_can_resume_add_a_party_hand_over_and_leave_at_the_desk()
     {
-        var (first, late) = (await gateway.Centre(), await gateway.Centre());
+        var (first, late) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (id, _) = await Begin("response", first);
-        using var lead = await Visitor.For(gateway, first, "leader");
+        using var lead = await Visitor.SignInAt(gateway, first, "leader");
         await lead.Open($"/desk/{first}/svar/{id}");
         await lead.Press("Ikke svar likevel", ("grunn", "For få"));
         await lead.Press("Ta opp arbeidet igjen", ("grunn", "Flere vil"));
@@ -221,7 +229,7 @@ public class WritingJointTexts(RunningGateway gateway)
         await lead.Press("Gi fra oss ledelsen", ("ny-leder", late));
         await lead.Press("Vi trekker oss");
 
-        using var heir = await Visitor.For(gateway, late);
+        using var heir = await Visitor.SignInAt(gateway, late);
         heir.Shows("Noen har trukket seg fra den felles teksten");
         heir.Shows("Dere er tatt med");
         await heir.Follow("Bedre ettervern");
@@ -234,11 +242,11 @@ public class WritingJointTexts(RunningGateway gateway)
     [Theory, InlineData(false), InlineData(true)]
     public async Task the_author_can_renew_a_colliding_amendment_without_retyping(bool isRejected)
     {
-        var (lead, other) = (await gateway.Centre(), await gateway.Centre());
+        var (lead, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (id, text) = await Begin("response", lead, other);
-        var editor = await gateway.PersonFor(lead, "editor");
+        var editor = await gateway.CreatePersonFor(lead, "editor");
         var first = $"{text}/response/amendments/1";
-        using var author = await Visitor.For(gateway, other);
+        using var author = await Visitor.SignInAt(gateway, other);
         await author.Open($"/desk/{other}/svar/{id}/del/1");
         await author.Press("Foreslå endring", ("tekst-del", "Vi ber om åtte uker. Det haster. Tusen takk."));
         var rewritten = new { title = "Frist", text = "Vi ber om seks uker. Det brenner. Takk." };
@@ -251,7 +259,7 @@ public class WritingJointTexts(RunningGateway gateway)
             await editor.Post($"{first}/reject", new { reason = "Endret siden" }).IsStatus(200);
         }
 
-        var program = await gateway.PersonFor(other, "editor");
+        var program = await gateway.CreatePersonFor(other, "editor");
         await program.Post($"{first}/renew", new { basedOn = 2 }).IsStatus(201);
 
         await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 }).IsProblem(409, "amendment.nothing_to_renew");

@@ -22,7 +22,7 @@ public sealed class AnnouncedHearings : RunningGateway
     {
         var aftercare = Government.At("/ettervern");
         var coercion = Government.At("/tvang");
-        Government.Answers(
+        Government.SetAnswer(
             "/rss",
             "200 OK\nContent-Type: application/rss+xml",
             Encoding.UTF8.GetBytes(
@@ -34,7 +34,7 @@ public sealed class AnnouncedHearings : RunningGateway
                 """
             )
         );
-        Government.Answers(
+        Government.SetAnswer(
             "/eksport/horinger",
             "200 OK\nContent-Type: application/json",
             """
@@ -43,12 +43,12 @@ public sealed class AnnouncedHearings : RunningGateway
               "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{ "sak_korttittel": "Statsbudsjettet 2099" }] }] }
             """u8.ToArray()
         );
-        Government.Answers(
+        Government.SetAnswer(
             "/tvang",
             "200 OK\nContent-Type: text/html",
             Encoding.UTF8.GetBytes($"<p>Høringsfrist: {deadline}</p>")
         );
-        Government.Answers(
+        Government.SetAnswer(
             "/ettervern",
             "200 OK\nContent-Type: text/html",
             Encoding.UTF8.GetBytes(
@@ -69,11 +69,11 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
     {
         gateway.Announce("01.03.2099");
         var (centre, other, local) = (
-            await gateway.Centre("regional"),
-            await gateway.Centre("regional"),
-            await gateway.Centre()
+            await gateway.CreateCentre("regional"),
+            await gateway.CreateCentre("regional"),
+            await gateway.CreateCentre()
         );
-        var network = gateway.Name("national");
+        var network = gateway.UniqueName("national");
         Assert.Equal(
             201,
             (
@@ -105,7 +105,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
             );
 
         await gateway.Services.GetRequiredService<IGrainFactory>().HearingWatch.Start(CancellationToken.None);
-        using var person = await Visitor.For(gateway, centre);
+        using var person = await Visitor.SignInAt(gateway, centre);
 
         person.Shows("Vil dere svare på denne høringen?");
         person.Shows("1. mars 2099");
@@ -132,7 +132,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         person.ShowsNo("ettervern");
 
         // A local centre that enters it again is led to it, and sees who can begin.
-        using var neighbour = await Visitor.For(gateway, local);
+        using var neighbour = await Visitor.SignInAt(gateway, local);
         await neighbour.Open($"/desk/{local}/svar/ny");
         await neighbour.Press(
             "Lagre",
@@ -146,7 +146,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         neighbour.Shows("Ingen har begynt på et svar ennå");
         Assert.NotNull(neighbour.Page.QuerySelector($"main a[href$='{other}']"));
 
-        using var colleague = await Visitor.For(gateway, other);
+        using var colleague = await Visitor.SignInAt(gateway, other);
         colleague.Shows("Vil dere svare på denne høringen?");
         await colleague.Follow("Høring – ettervern etter rusbehandling");
         colleague.Shows($"{centre} svarer ikke på denne");
@@ -174,7 +174,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
 
     private async Task FollowsACancellation(Visitor lead, string centre)
     {
-        gateway.Government.Answers(
+        gateway.Government.SetAnswer(
             "/eksport/horinger",
             "200 OK\nContent-Type: application/json",
             """

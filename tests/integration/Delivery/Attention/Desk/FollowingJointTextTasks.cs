@@ -16,7 +16,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         + "Slutt.";
 
     private readonly TaskFollower _follower = new(gateway);
-    private IConsultationGrain _text = null!;
+    private IConsultationGrain _grain = null!;
     private string _lead = "";
     private string _party = "";
 
@@ -37,8 +37,8 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Register(JointTextKind.Response);
         await Begin(leadFinishes: true);
         await SuggestAnEnding();
-        await _text.BeginSigning(By(_lead), default).Succeeds();
-        using var lead = await Visitor.For(gateway, _lead, "leader");
+        await _grain.BeginSigning(By(_lead), default).Succeeds();
+        using var lead = await Visitor.SignInAt(gateway, _lead, "leader");
 
         await lead.Follow(Example.Profile.Title);
 
@@ -55,26 +55,26 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Begin(leadFinishes: true);
         await _follower.Follow(_party, WaitingTypes.Reading, "Avsnitt 1 ");
         await _follower.Follow(_lead, WaitingTypes.Signing, "0 av 1 har svart");
-        await _text.Comment(By(_party), section: 1, thread: null, "Hva med bolig?", default).Succeeds();
+        await _grain.Comment(By(_party), section: 1, thread: null, "Hva med bolig?", default).Succeeds();
         await _follower.Follow(_lead, WaitingTypes.Discussion, "Hva med bolig?");
-        await _text.Comment(By(_lead), section: 1, thread: 1, "Det kommer.", default).Succeeds();
+        await _grain.Comment(By(_lead), section: 1, thread: 1, "Det kommer.", default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Discussion, "Det kommer.");
         await SuggestAnEnding();
         await _follower.Follow(_lead, WaitingTypes.Discussion, "Hilsen");
         await _follower.Follow(_lead, WaitingTypes.Discussion, _party, role: "reader");
-        await _text.AcceptAmendment(By(_lead), 1, default).Succeeds();
+        await _grain.AcceptAmendment(By(_lead), 1, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Decided, "godtatt");
 
-        var added = await gateway.Centre();
-        await _text.AddParty(By(_lead), new(added), default).Succeeds();
+        var added = await gateway.CreateCentre();
+        await _grain.AddParty(By(_lead), new(added), default).Succeeds();
         await _follower.Follow(added, WaitingTypes.Joined, "Avsnitt 1 ");
-        Assert.Null(await _text.Leave(By(added), new(added), default));
+        Assert.Null(await _grain.Leave(By(added), new(added), default));
         await _follower.Follow(_lead, WaitingTypes.Parties, added);
     }
 
     private async Task FollowSigning()
     {
-        await _text.BeginSigning(By(_lead), default).Succeeds();
+        await _grain.BeginSigning(By(_lead), default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Signature, "Avsnitt 1 ");
         await _follower.Follow(_lead, WaitingTypes.Signature, "Avsnitt 1 ");
         await Answer(_lead, Verdict.Sign);
@@ -82,9 +82,9 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Answer(_party, Verdict.Dissent, "Loven bør trekkes.");
         await _follower.Follow(_lead, WaitingTypes.ResponseAnswered, "Loven bør trekkes.");
         await _follower.Follow(_lead, WaitingTypes.Submission, "ferdig");
-        await _text.Submit(By(_lead), Example.Finished with { OnlyFixesFile = true }, default).Succeeds();
+        await _grain.Submit(By(_lead), Example.Finished with { OnlyFixesFile = true }, default).Succeeds();
         await _follower.Follow(_lead, WaitingTypes.Sending, "Last ned");
-        using var lead = await Visitor.For(gateway, _lead, "leader");
+        using var lead = await Visitor.SignInAt(gateway, _lead, "leader");
         await lead.Follow(Example.Profile.Title);
         await lead.Press("Vi har sendt svaret");
         await _follower.Follow(_party, WaitingTypes.Sent, "sendt");
@@ -95,14 +95,14 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Register(JointTextKind.Response);
         await Begin(leadFinishes: false);
         SectionText section = new("Til slutt", "", [new(_party)]);
-        await _text.WriteSection(By(_lead), 2, basedOn: 0, section, default).Succeeds();
+        await _grain.WriteSection(By(_lead), 2, basedOn: 0, section, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Section, "Her står det ikke noe ennå.");
-        await _text.WriteSection(By(_party), 2, basedOn: 1, section with { Text = "Vår tekst." }, default).Succeeds();
+        await _grain.WriteSection(By(_party), 2, basedOn: 1, section with { Text = "Vår tekst." }, default).Succeeds();
         var replacement = section with { Text = "Ring 912 34 567.", Replaces = true };
-        await _text.WriteSection(By(_lead), 2, basedOn: 2, replacement, default).Succeeds();
+        await _grain.WriteSection(By(_lead), 2, basedOn: 2, replacement, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Replaced, _lead);
-        await _text.Freeze(By(_lead), default).Succeeds();
-        await _text.BeginSigning(By(_lead), default).Succeeds();
+        await _grain.Freeze(By(_lead), default).Succeeds();
+        await _grain.BeginSigning(By(_lead), default).Succeeds();
         await Answer(_lead, Verdict.Sign);
         await Answer(_party, Verdict.Sign);
         await _follower.Follow(_lead, WaitingTypes.Findings, "912 34 567");
@@ -112,25 +112,27 @@ public class FollowingJointTextTasks(RunningGateway gateway)
     {
         await Register(JointTextKind.OralHearing);
         await Begin(leadFinishes: true);
-        await _text.Abandon(By(_lead), "Vi rekker det ikke.", default).Succeeds();
+        await _grain.Abandon(By(_lead), "Vi rekker det ikke.", default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.GivenUp, "Vi rekker det ikke.");
-        await _text.Reopen(By(_lead), "Ny frist", default).Succeeds();
+        await _grain.Reopen(By(_lead), "Ny frist", default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Resumed, "igjen");
         var move = ConsultationChange.None with { HeldAt = new(TestClock.Now.AddDays(70), null) };
-        await _text.Change(By(_lead), basedOn: null, move, default).Succeeds();
+        await _grain.Change(By(_lead), basedOn: null, move, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.HearingMoved, "kl.");
-        await _text.SetCancelled(By(_lead), isCancelled: true, default).Succeeds();
+        await _grain.SetCancelled(By(_lead), isCancelled: true, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.HearingCancelled, "avlyst");
     }
 
     private async Task Register(JointTextKind kind)
     {
-        _lead = await gateway.Centre();
-        _party = await gateway.Centre();
-        _text = gateway.Services.GetRequiredService<IGrainFactory>().Consultation(new($"con-{Guid.NewGuid():N}"[..24]));
+        _lead = await gateway.CreateCentre();
+        _party = await gateway.CreateCentre();
+        _grain = gateway
+            .Services.GetRequiredService<IGrainFactory>()
+            .Consultation(new($"con-{Guid.NewGuid():N}"[..24]));
         var profile = Example.Profile with { Kind = kind, Reference = null };
         NewConsultation consultation = new(new(_lead), profile, new(TestClock.Now.AddDays(60), null), PlanRule.Usual);
-        await _text.Discover(By(_lead), consultation, default).Succeeds();
+        await _grain.Discover(By(_lead), consultation, default).Succeeds();
     }
 
     private async Task Begin(bool leadFinishes)
@@ -143,19 +145,19 @@ public class FollowingJointTextTasks(RunningGateway gateway)
             LeadFinishes = leadFinishes,
             IsLeadsDraft = leadFinishes,
         };
-        await _text.BeginResponse(By(_lead), response, default).Succeeds();
+        await _grain.BeginResponse(By(_lead), response, default).Succeeds();
     }
 
     private async Task SuggestAnEnding()
     {
         ProposedAmendment ending = new(BasedOn: 1, letter.Length - "Slutt.".Length, letter.Length, "Hilsen oss.");
-        await _text.Propose(By(_party), section: 1, ending, default).Succeeds();
+        await _grain.Propose(By(_party), section: 1, ending, default).Succeeds();
     }
 
     private async Task Answer(string centre, Verdict verdict, string? statement = null)
     {
-        var response = await _text.Response(Example.Leader(new(centre)), default);
+        var response = await _grain.Response(Example.Leader(new(centre)), default);
         var read = response.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash));
-        await _text.Judge(By(centre), new(centre), new(verdict, Except: [], statement, [.. read]), default).Succeeds();
+        await _grain.Judge(By(centre), new(centre), new(verdict, Except: [], statement, [.. read]), default).Succeeds();
     }
 }

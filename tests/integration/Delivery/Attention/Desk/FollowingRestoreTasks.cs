@@ -11,8 +11,8 @@ public class FollowingRestoreTasks
     public async Task each_task_opens_at_its_own_part_of_the_page()
     {
         await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
-        var centre = await server.Gateway.Centre();
-        var registration = await server.Enter(await server.Activity(centre, days: 10), "kari");
+        var centre = await server.Gateway.CreateCentre();
+        var registration = await server.Enter(await server.CreateActivity(centre, days: 10), "kari");
         await server.Do("PATCH", $"/v1/centres/{centre}", new { summary = "Spør etter Navngitt." });
         await server.BackUp();
         await server.Do("PATCH", registration, new { email = "riktig@example.org" });

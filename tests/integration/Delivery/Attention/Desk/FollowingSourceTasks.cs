@@ -10,15 +10,15 @@ public sealed class FollowingSourceTasks(RunningGateway gateway) : NewsFromSourc
     public async Task each_task_opens_at_its_own_source()
     {
         TaskFollower follower = new(Gateway);
-        await Polled(await Registered(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
+        await PollSource(await RegisterSource(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
         var oldItems = Enumerable.Range(10, 8).Select(day => Old($"nr{day}", $"2020-03-{day}"));
-        await Polled(await Registered(Feed(string.Concat(oldItems)), "/silent"));
-        Elsewhere.Answers("/gone", "410 Gone", []);
-        await Polled(await Registered(feed: null, "/gone"));
-        var broken = await Registered(feed: null, "/broken");
+        await PollSource(await RegisterSource(Feed(string.Concat(oldItems)), "/silent"));
+        Elsewhere.SetAnswer("/gone", "410 Gone", []);
+        await PollSource(await RegisterSource(feed: null, "/gone"));
+        var broken = await RegisterSource(feed: null, "/broken");
         for (var failures = 0; failures < 3; failures++)
         {
-            await Polled(broken);
+            await PollSource(broken);
         }
 
         await follower.Follow(Centre, WaitingTypes.HeldItem, "levende musikk");

@@ -17,9 +17,9 @@ public class FollowingTasks(AgeingSessions gateway)
     [Fact]
     public async Task the_tasks_of_updates_open_at_their_subjects()
     {
-        var owner = await gateway.Centre();
-        var partner = await gateway.Centre();
-        var critic = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var partner = await gateway.CreateCentre();
+        var critic = await gateway.CreateCentre();
         await Create("/v1/updates", ExampleItems.Update(owner, body: "Snart ferdig."));
         await _follower.Follow(owner, WaitingTypes.Draft, "Snart ferdig.");
         var request = ExampleItems.Update(owner, body: longText, inviteCentres: [partner, critic], publish: true);
@@ -44,8 +44,8 @@ public class FollowingTasks(AgeingSessions gateway)
     [Fact]
     public async Task the_tasks_of_a_report_open_at_the_centres_own_recommendation()
     {
-        var owner = await gateway.Centre();
-        var service = await gateway.Member();
+        var owner = await gateway.CreateCentre();
+        var service = await gateway.CreateMember();
         var report = await Create(
             "/v1/updates",
             ExampleItems.Update(owner, material: new { kind = "report" }, publish: true)
@@ -69,20 +69,20 @@ public class FollowingTasks(AgeingSessions gateway)
     [Fact]
     public async Task the_tasks_of_networks_open_at_their_subjects()
     {
-        var coordinator = await gateway.Centre();
-        var member = await gateway.Centre();
-        var id = await gateway.Network();
-        var network = $"/v1/networks/{id}";
-        await Post($"{network}/invitations", new { member = coordinator, role = "coordinator" });
+        var coordinator = await gateway.CreateCentre();
+        var member = await gateway.CreateCentre();
+        var id = await gateway.CreateNetwork();
+        var networkPath = $"/v1/networks/{id}";
+        await Post($"{networkPath}/invitations", new { member = coordinator, role = "coordinator" });
         await _follower.Follow(coordinator, WaitingTypes.Membership, id);
-        await Post($"{network}/members/{coordinator}/accept", new { });
-        await Patch(network, new { purpose = longText });
-        await Post($"{network}/applications", new { member });
+        await Post($"{networkPath}/members/{coordinator}/accept", new { });
+        await Patch(networkPath, new { purpose = longText });
+        await Post($"{networkPath}/applications", new { member });
         await _follower.Follow(coordinator, WaitingTypes.Application, member);
-        await Post($"{network}/members/{member}/accept", new { });
+        await Post($"{networkPath}/members/{member}/accept", new { });
         var hearing = await Create("/v1/consultations", ExampleItems.Consultation(member, network: id));
         await Post($"{hearing}/open", null);
-        await Post($"{network}{hearing["/v1".Length..]}/remove", new { reason = "Feil region" });
+        await Post($"{networkPath}{hearing["/v1".Length..]}/remove", new { reason = "Feil region" });
         await _follower.Follow(member, WaitingTypes.NetworkRemoved, "Feil region");
 
         _follower.AssertAllFollowed("membership", "network");
@@ -91,8 +91,8 @@ public class FollowingTasks(AgeingSessions gateway)
     [Fact]
     public async Task the_tasks_of_a_centres_own_pages_open_at_their_questions()
     {
-        var centre = await gateway.Centre();
-        var hours = $"/v1/centres/{centre}/hours";
+        var centre = await gateway.CreateCentre();
+        var hoursPath = $"/v1/centres/{centre}/hours";
         object[] times =
         [
             new
@@ -108,7 +108,7 @@ public class FollowingTasks(AgeingSessions gateway)
             visits = "walk-in",
             address = "Storgata 12, Bø",
         };
-        await gateway.Operator.Put(hours, week, ("If-None-Match", "*")).IsStatus(201);
+        await gateway.Operator.Put(hoursPath, week, ("If-None-Match", "*")).IsStatus(201);
         await Create("/v1/offerings", ExampleItems.Of("offerings", centre));
         gateway.Clock.Now = new(gateway.Clock.Now.Year + 1, 12, 15, 12, 0, 0, TimeSpan.Zero);
 
@@ -116,7 +116,7 @@ public class FollowingTasks(AgeingSessions gateway)
         await _follower.Follow(centre, WaitingTypes.HoursUnchecked, "Stemmer");
         await _follower.Follow(centre, WaitingTypes.OfferingUnchecked, "Stemmer");
         await _follower.Follow(centre, WaitingTypes.PlaceAmbiguous, "dresse");
-        await Patch(hours, new { address = "Storgata 12" });
+        await Patch(hoursPath, new { address = "Storgata 12" });
         await _follower.Follow(centre, WaitingTypes.PlaceUnknown, "dresse");
 
         _follower.AssertAllFollowed("centre", "offering");
@@ -125,8 +125,8 @@ public class FollowingTasks(AgeingSessions gateway)
     [Fact]
     public async Task the_tasks_of_activities_open_at_their_subjects()
     {
-        var owner = await gateway.Centre();
-        var partner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
+        var partner = await gateway.CreateCentre();
         var activity = await CreateActivity(owner, seats: 1, organisers: [partner]);
         await _follower.Follow(partner, WaitingTypes.Invitation, "Fagdag");
         await Post($"{activity}/organisers/{partner}/accept", null);
@@ -139,7 +139,7 @@ public class FollowingTasks(AgeingSessions gateway)
         using var twice = await gateway.SignUp(activity, "Liv Lie", "912 00 002");
         await _follower.Follow(owner, WaitingTypes.Duplicate, "Liv Lie");
         var address = gateway.Mailbox("per");
-        gateway.Post.Refused[address] = MailFault.Refused;
+        gateway.MailRecorder.Refused[address] = MailFault.Refused;
         using var mistyped = await gateway.SignUp(activity, "Per", address);
         await Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" });
         await _follower.Follow(partner, WaitingTypes.Reshaped, "Sykdom");
@@ -154,9 +154,9 @@ public class FollowingTasks(AgeingSessions gateway)
     [Fact]
     public async Task the_tasks_about_places_and_partners_open_at_their_subjects()
     {
-        var owner = await gateway.Centre();
-        var host = await gateway.Centre();
-        var partner = await gateway.Member();
+        var owner = await gateway.CreateCentre();
+        var host = await gateway.CreateCentre();
+        var partner = await gateway.CreateMember();
         var activity = await CreateActivity(owner);
         await _follower.Follow(owner, WaitingTypes.Unclear, "Fagdag");
         object[] partners = [new { id = partner, role = "speaker" }];
@@ -164,7 +164,7 @@ public class FollowingTasks(AgeingSessions gateway)
         await _follower.Follow(partner, WaitingTypes.NamedPartner, "Fagdag");
         var hosted = await CreateActivity(owner, location: new { kind = "house", centre = host });
         await _follower.Follow(host, WaitingTypes.NamedHost, "Fagdag");
-        using var staff = await Visitor.For(gateway, host);
+        using var staff = await Visitor.SignInAt(gateway, host);
         await staff.Press("Det er i orden");
         object[] exceptions =
         [
@@ -188,8 +188,8 @@ public class FollowingTasks(AgeingSessions gateway)
     [Theory, InlineData("#network-removed-x"), InlineData("/kilder#src-1")]
     public async Task a_sign_in_returns_to_the_anchor_of_a_task(string place)
     {
-        var centre = await gateway.Centre();
-        using var staff = await gateway.Visit($"/logg-inn?kode={await Visitor.Link(gateway, centre, "editor")}");
+        var centre = await gateway.CreateCentre();
+        using var staff = await gateway.Visit($"/logg-inn?kode={await Visitor.IssueLink(gateway, centre, "editor")}");
 
         await staff.Press("Logg inn", ("til", $"/desk/{centre}{place}"));
 
@@ -198,7 +198,7 @@ public class FollowingTasks(AgeingSessions gateway)
 
     private async Task Answer(string update, string centre, string answer, string comment)
     {
-        var editor = await gateway.KeyFor(centre, "editor");
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         await editor.Post($"{update}/consents/{centre}", new { answer, comment }).IsStatus(200);
     }
 
@@ -221,11 +221,11 @@ public class FollowingTasks(AgeingSessions gateway)
             location: location,
             organisers: organisers
         );
-        var editor = await gateway.KeyFor(owner, "editor");
+        var editor = await gateway.IssueKeyFor(owner, "editor");
         var created = await editor.Post("/v1/activities", request).IsStatus(201);
-        var activity = $"/v1/activities/{created.Text("id")}";
-        await Post($"{activity}/confirm", new { announce = false });
-        return activity;
+        var activityPath = $"/v1/activities/{created.Text("id")}";
+        await Post($"{activityPath}/confirm", new { announce = false });
+        return activityPath;
     }
 
     /// <summary>Returns the path of the new item.</summary>

@@ -20,7 +20,7 @@ internal sealed class TaskFollower(RunningGateway gateway)
         var tasks = await queries.List(TestCaller.Leader(organisation), organisation, after: null, 100, default);
         var task = tasks.Value.FirstOrDefault(it => it.Type == type);
         Assert.True(task is not null, $"No {type} among {string.Join(", ", tasks.Value.Select(it => it.Type))}");
-        using var staff = await Visitor.For(gateway, centre, role);
+        using var staff = await Visitor.SignInAt(gateway, centre, role);
         var card = staff.Page.GetElementById(TaskAnchors.ForCard(task))!;
         Assert.NotNull(card.QuerySelector($"a[href='{task.LinkFor(organisation)}']"));
 

@@ -19,9 +19,9 @@ public class TellingByMail(RunningGateway gateway)
 
     private async Task<(string Centre, string Other, string Address)> Somebody(string choice)
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var address = $"{centre}@senteret.example";
-        using var person = await Visitor.For(gateway, centre);
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Follow("Meg");
         await person.Press("Lagre", ("epost", address), ("epostvalg", choice));
         person.Shows("Valget for varsler er lagret.");
@@ -37,7 +37,7 @@ public class TellingByMail(RunningGateway gateway)
         await Round();
         await Round();
 
-        var mail = Assert.Single(gateway.Post.Sent, it => it.RecipientAddress == address);
+        var mail = Assert.Single(gateway.MailRecorder.Sent, it => it.RecipientAddress == address);
         Assert.Equal($"Står dere bak dette? – fra {other}", mail.Subject);
         Assert.Contains(
             $"https://network.example/desk/{centre}/saker/{asked.Text("id")}",
@@ -62,28 +62,28 @@ public class TellingByMail(RunningGateway gateway)
     {
         var (centre, other, address) = await Somebody("AtOnce");
         await RunningGateway.Draft(gateway.Operator, other, "Bålkveld", [centre]);
-        gateway.Post.Refused[address] = MailFault.Message;
+        gateway.MailRecorder.Refused[address] = MailFault.Message;
         await Round();
         await Round();
-        Assert.Single(gateway.Post.Tried, address);
+        Assert.Single(gateway.MailRecorder.Tried, address);
 
-        gateway.Post.Refused.Clear();
+        gateway.MailRecorder.Refused.Clear();
         await Wait();
         await Round();
         await Round();
 
-        Assert.Single(gateway.Post.Sent, it => it.RecipientAddress == address);
+        Assert.Single(gateway.MailRecorder.Sent, it => it.RecipientAddress == address);
     }
 
     [Fact]
     public async Task staff_with_an_undeliverable_address_are_asked_at_the_desk_to_correct_the_address()
     {
-        var (centre, address) = (await gateway.Centre(), $"{gateway.Name("typo")}@senteret.example");
-        using var person = await Visitor.For(gateway, centre);
+        var (centre, address) = (await gateway.CreateCentre(), $"{gateway.UniqueName("typo")}@senteret.example");
+        using var person = await Visitor.SignInAt(gateway, centre);
         await person.Follow("Meg");
         await person.Press("Lagre", ("epost", address), ("epostvalg", "AtOnce"));
-        gateway.Post.Refused[address] = MailFault.Refused;
-        await RunningGateway.Draft(gateway.Operator, await gateway.Centre(), "Bålkveld", [centre]);
+        gateway.MailRecorder.Refused[address] = MailFault.Refused;
+        await RunningGateway.Draft(gateway.Operator, await gateway.CreateCentre(), "Bålkveld", [centre]);
         await Round();
 
         await person.Open($"/desk/{centre}");
@@ -94,7 +94,7 @@ public class TellingByMail(RunningGateway gateway)
         await person.Open($"/desk/{centre}");
         person.ShowsNo("kom ikke fram");
         await Round();
-        Assert.Single(gateway.Post.Tried, address);
+        Assert.Single(gateway.MailRecorder.Tried, address);
     }
 
     [Fact]
@@ -103,24 +103,24 @@ public class TellingByMail(RunningGateway gateway)
         var (centre, other, address) = await Somebody("Never");
         await RunningGateway.Draft(gateway.Operator, other, "Bålkveld", [centre]);
         await Round();
-        Assert.DoesNotContain(gateway.Post.Sent, it => it.RecipientAddress == address);
+        Assert.DoesNotContain(gateway.MailRecorder.Sent, it => it.RecipientAddress == address);
     }
 
     [Fact]
     public async Task an_invitation_is_emailed_once_to_the_centres_public_address_also_after_a_retry()
     {
         var (centre, address) = await CentreWithPublicAddress();
-        using var staff = await Visitor.For(gateway, centre);
-        gateway.Post.Refused[address] = MailFault.Message;
+        using var staff = await Visitor.SignInAt(gateway, centre);
+        gateway.MailRecorder.Refused[address] = MailFault.Message;
         using var lead = await Ask(centre);
-        Assert.Single(gateway.Post.Tried, address);
+        Assert.Single(gateway.MailRecorder.Tried, address);
 
-        gateway.Post.Refused.Clear();
+        gateway.MailRecorder.Refused.Clear();
         await Wait();
         await Round();
         await Round();
 
-        var mail = Assert.Single(gateway.Post.Sent, it => it.RecipientAddress == address);
+        var mail = Assert.Single(gateway.MailRecorder.Sent, it => it.RecipientAddress == address);
         Assert.DoesNotContain("Bålkveld", mail.Subject + mail.Text, StringComparison.Ordinal);
         Assert.Contains($"/desk/{centre}/saker/{lead.CurrentId}", mail.Text, StringComparison.Ordinal);
         lead.ShowsNo("Send som SMS");
@@ -133,18 +133,18 @@ public class TellingByMail(RunningGateway gateway)
     )
     {
         var (centre, address) = await CentreWithPublicAddress();
-        using var staff = await Visitor.For(gateway, centre);
+        using var staff = await Visitor.SignInAt(gateway, centre);
         await staff.Follow("Meg");
         await staff.Press("Lagre", ("epost", $"kari-{address}"), ("epostvalg", "AtOnce"));
         if (fail)
         {
-            gateway.Post.Refused[$"kari-{address}"] = MailFault.Refused;
+            gateway.MailRecorder.Refused[$"kari-{address}"] = MailFault.Refused;
         }
 
         using var lead = await Ask(centre);
         await Round();
 
-        Assert.Equal(publicMails, gateway.Post.Sent.Count(it => it.RecipientAddress == address));
+        Assert.Equal(publicMails, gateway.MailRecorder.Sent.Count(it => it.RecipientAddress == address));
         lead.ShowsNo("Send som SMS");
     }
 
@@ -155,18 +155,18 @@ public class TellingByMail(RunningGateway gateway)
     )
     {
         var (centre, address) = await CentreWithPublicAddress();
-        using var staff = hasStaff ? await Visitor.For(gateway, centre) : null;
-        gateway.Post.Refused[address] = MailFault.Refused;
+        using var staff = hasStaff ? await Visitor.SignInAt(gateway, centre) : null;
+        gateway.MailRecorder.Refused[address] = MailFault.Refused;
 
         using var lead = await Ask(centre);
 
-        Assert.Equal(attempts, gateway.Post.Tried.Count(it => it == address));
+        Assert.Equal(attempts, gateway.MailRecorder.Tried.Count(it => it == address));
         Assert.Matches($"(?s)Sentre å ringe.*{centre}.*40 00 00 00.*Send som SMS", lead.Text);
     }
 
     private async Task<(string Centre, string Address)> CentreWithPublicAddress()
     {
-        var centre = gateway.Name("centre");
+        var centre = gateway.UniqueName("centre");
         var contact = new { telephone = "40 00 00 00", email = $"post@{centre}.example" };
         var profile = new
         {
@@ -181,10 +181,10 @@ public class TellingByMail(RunningGateway gateway)
     /// <summary>Returns the one who asks, on the page of her update, after the mail has been sent.</summary>
     private async Task<Visitor> Ask(string centre)
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         var update = await RunningGateway.Draft(gateway.Operator, owner, "Bålkveld", [centre]);
         await Round();
-        var lead = await Visitor.For(gateway, owner);
+        var lead = await Visitor.SignInAt(gateway, owner);
         await lead.Open($"/desk/{owner}/saker/{update.Text("id")}");
         return lead;
     }

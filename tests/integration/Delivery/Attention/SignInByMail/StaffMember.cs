@@ -17,19 +17,19 @@ internal sealed class StaffMember(RunningGateway gateway, string centre, string 
 
     public Visitor Computer { get; } = new(gateway.Public.Http.BaseAddress!);
 
-    public Inbox Inbox { get; } = new(gateway, $"{gateway.Name("kari")}@{centre}.example");
+    public Inbox Inbox { get; } = new(gateway, $"{gateway.UniqueName("kari")}@{centre}.example");
 
-    public static async Task<StaffMember> SignedIn(
+    public static async Task<StaffMember> CreateSignedIn(
         RunningGateway gateway,
         string? centre = null,
         string role = "leader",
         string? person = null
     )
     {
-        centre ??= await gateway.Centre();
-        person ??= (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
+        centre ??= await gateway.CreateCentre();
+        person ??= (await gateway.Operator.Post("/v1/persons", new { name = gateway.UniqueName("Kari") })).Text("id");
         await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role }).IsStatus(200);
-        var leader = await gateway.KeyFor(centre, "leader");
+        var leader = await gateway.IssueKeyFor(centre, "leader");
         var link = await leader.Post(
             "/v1/keys",
             new
@@ -46,13 +46,13 @@ internal sealed class StaffMember(RunningGateway gateway, string centre, string 
         return staff;
     }
 
-    public static async Task<StaffMember> WithAddress(
+    public static async Task<StaffMember> CreateWithAddress(
         RunningGateway gateway,
         string? centre = null,
         string role = "leader"
     )
     {
-        var staff = await SignedIn(gateway, centre, role);
+        var staff = await CreateSignedIn(gateway, centre, role);
         await staff.SetAddress(staff.Inbox);
         return staff;
     }
@@ -84,11 +84,11 @@ internal sealed class StaffMember(RunningGateway gateway, string centre, string 
     {
         browser ??= Phone;
         await Propose(inbox.Address, browser);
-        await Confirm(browser, await inbox.NextLink());
+        await Confirm(browser, await inbox.WaitForNextLink());
         Assert.Contains("gjort=innloggingsadresse", browser.Address, StringComparison.Ordinal);
     }
 
-    public async Task<string> Link() => Assert.Single(await Inbox.RequestLinks());
+    public async Task<string> RequestLink() => Assert.Single(await Inbox.RequestLinks());
 
     public async Task RevokeAddress(Visitor browser)
     {
@@ -103,7 +103,7 @@ internal sealed class StaffMember(RunningGateway gateway, string centre, string 
     }
 
     /// <summary>True if the link opens this desk in a new browser.</summary>
-    public async Task<bool> Opens(string link, RunningGateway? restarted = null)
+    public async Task<bool> TryOpen(string link, RunningGateway? restarted = null)
     {
         using Visitor browser = new((restarted ?? gateway).Public.Http.BaseAddress!);
         await Use(browser, link);

@@ -29,7 +29,7 @@ public class AttachingEverydayFiles(RunningGateway gateway)
             await File.ReadAllBytesAsync(Path.Combine(AppContext.BaseDirectory, "demo", folder, name)),
             name
         );
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await kari.Follow("Skriv en sak");
         await kari.Press("Publiser", ("tittel-nb", "Hefte"), ("tekst-nb", "Les det."), (FileUploads.New, file));
         return kari.Text;

@@ -12,11 +12,11 @@ public class SeeingWhatOthersAttach(RunningGateway gateway)
     [Fact]
     public async Task an_invited_centre_sees_every_attachment_and_a_list_of_attachment_changes()
     {
-        var other = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
-        using var asked = await Visitor.For(gateway, other);
+        var other = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
+        using var asked = await Visitor.SignInAt(gateway, other);
         await writer.Follow("Skriv en sak");
-        var item = $"/desk/{other}/saker/{writer.CurrentId}";
+        var itemPath = $"/desk/{other}/saker/{writer.CurrentId}";
         await writer.Press(
             "Forhåndsvis",
             ("tittel-nb", "Om rus"),
@@ -32,10 +32,10 @@ public class SeeingWhatOthersAttach(RunningGateway gateway)
             message,
             StringComparison.Ordinal
         );
-        await asked.Open(item);
+        await asked.Open(itemPath);
         await asked.Follow("plan.pdf");
         Assert.Equal("%PDF-1.4 plan.pdf", asked.Page.Body!.TextContent);
-        await asked.Open(item);
+        await asked.Open(itemPath);
         await asked.Press("Ja, vi står bak");
 
         await writer.Open(writer.Address);
@@ -71,7 +71,7 @@ public class SeeingWhatOthersAttach(RunningGateway gateway)
 
         async Task<IEnumerable<string>> Changes()
         {
-            await asked.Open(item);
+            await asked.Open(itemPath);
             return asked.Page.QuerySelectorAll(".theirs > p").Select(it => it.TextContent);
         }
     }

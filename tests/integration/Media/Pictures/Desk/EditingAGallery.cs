@@ -15,7 +15,7 @@ public class EditingAGallery(RunningGateway gateway)
     [Theory, InlineData(10), InlineData(20_000_000)]
     public async Task one_failed_picture_upload_keeps_the_text_and_the_other_pictures(int length)
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await kari.Follow("Skriv en sak");
         NamedFile[] files = [photo, new(new byte[length], "feil.jpg"), photo];
 
@@ -40,9 +40,9 @@ public class EditingAGallery(RunningGateway gateway)
     [Fact]
     public async Task captions_and_alt_texts_follow_their_pictures_when_a_colleague_reorders_the_gallery()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
-        using var ola = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
+        using var ola = await Visitor.SignInAt(gateway, centre);
         var ids = await Publish(kari);
         await ola.Open(kari.Address);
         await ola.Press("Flytt ned");
@@ -60,7 +60,7 @@ public class EditingAGallery(RunningGateway gateway)
     [Fact]
     public async Task personal_data_in_a_caption_triggers_the_personal_data_warning()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         var ids = await Publish(kari);
 
         await kari.Press(Save, ($"bildetekst-{ids[2]}", "Kari Navngitt har blitt rusfri."));
@@ -71,7 +71,7 @@ public class EditingAGallery(RunningGateway gateway)
     [Fact]
     public async Task reverting_to_an_earlier_version_omits_an_erased_picture()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         var ids = await Publish(kari);
         var page = kari.Path;
         await kari.Press(Save, ($"uten-{ids[1]}", "on"));
@@ -87,8 +87,8 @@ public class EditingAGallery(RunningGateway gateway)
     [Fact]
     public async Task the_desk_search_finds_names_in_captions_credits_and_bylines()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         var ids = await Publish(kari);
         await kari.Press(
             Save,

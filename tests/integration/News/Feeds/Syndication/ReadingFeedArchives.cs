@@ -25,8 +25,8 @@ public class ReadingFeedArchives(RunningGateway gateway)
     public async Task the_atom_feed_and_its_archives_together_hold_every_current_entry(int seed)
     {
         var random = new Random(seed);
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         Dictionary<string, string> model = [];
         Dictionary<string, string> tags = [];
         for (var step = 0; step < 330; step++)
@@ -34,7 +34,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
             var pick = model.Count == 0 ? null : model.Keys.ElementAt(random.Next(model.Count));
             if (pick is null || random.Next(3) > 0)
             {
-                var made = await RunningGateway.Published(editor, centre, $"Nr {step}");
+                var made = await RunningGateway.PublishUpdate(editor, centre, $"Nr {step}");
                 (model[made.Text("id")], tags[made.Text("id")]) = ($"Nr {step}", made.Tag!);
             }
             else if (random.Next(3) > 0)
@@ -73,11 +73,11 @@ public class ReadingFeedArchives(RunningGateway gateway)
     [Fact]
     public async Task an_archives_content_never_changes_at_the_same_url()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
-        var editor = await gateway.KeyFor(centre, "editor");
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         var draft = await gateway.Operator.Post(
             "/v1/updates",
-            RunningGateway.Drafted(centre, "Den første", [other], ["hope"])
+            RunningGateway.DraftBody(centre, "Den første", [other], ["hope"])
         );
         var first = await gateway.Operator.Post(
             $"/v1/updates/{draft.Text("id")}/publish",
@@ -87,7 +87,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
         List<Reply> others = [];
         for (var i = 0; i < 101; i++)
         {
-            others.Add(await RunningGateway.Published(editor, centre, $"Nr {i}"));
+            others.Add(await RunningGateway.PublishUpdate(editor, centre, $"Nr {i}"));
         }
 
         var there = Previous(await Got($"/feeds/centres/{centre}.atom"))!;
@@ -97,18 +97,18 @@ public class ReadingFeedArchives(RunningGateway gateway)
         Assert.Equal($"{Site}/feeds/centres/{centre}/archives/2.atom", LinkOf(Parse(before.Body), "next-archive"));
 
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" });
-        var now = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
+        var current = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
         Assert.Equal(
             200,
             (
                 await gateway.Operator.Patch(
                     $"/v1/updates/{draft.Text("id")}",
                     new { texts = ExampleItems.InBokmal("Helt ny", ""), topics = new[] { "identity" } },
-                    ("If-Match", now.Tag!)
+                    ("If-Match", current.Tag!)
                 )
             ).Status
         );
-        await RunningGateway.Published(editor, centre, "Sist");
+        await RunningGateway.PublishUpdate(editor, centre, "Sist");
         await gateway.Operator.Post(
             $"/v1/updates/{others[^1].Text("id")}/withdraw",
             new { reason = "r" },
@@ -129,11 +129,11 @@ public class ReadingFeedArchives(RunningGateway gateway)
     [Fact]
     public async Task an_archive_number_redirects_to_the_archive_or_to_the_current_feed_if_incomplete()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
         for (var i = 0; i < 101; i++)
         {
-            await RunningGateway.Published(editor, centre, $"Nr {i}");
+            await RunningGateway.PublishUpdate(editor, centre, $"Nr {i}");
         }
 
         var path = $"/feeds/centres/{centre}";
@@ -147,17 +147,17 @@ public class ReadingFeedArchives(RunningGateway gateway)
     [Fact]
     public async Task a_withdrawn_update_leaves_every_archive_and_gets_a_tombstone()
     {
-        var centre = await gateway.Centre();
-        var editor = await gateway.KeyFor(centre, "editor");
-        var first = await RunningGateway.Published(editor, centre, "Hemmelig");
+        var centre = await gateway.CreateCentre();
+        var editor = await gateway.IssueKeyFor(centre, "editor");
+        var first = await RunningGateway.PublishUpdate(editor, centre, "Hemmelig");
         for (var i = 0; i < 205; i++)
         {
-            await RunningGateway.Published(editor, centre, $"Nr {i}");
+            await RunningGateway.PublishUpdate(editor, centre, $"Nr {i}");
         }
 
         var (_, before) = await Walk($"/feeds/centres/{centre}.atom");
         Assert.Equal(2, before.Count);
-        var last = (await RunningGateway.Published(editor, centre, "Sist"))
+        var last = (await RunningGateway.PublishUpdate(editor, centre, "Sist"))
             .Json.GetProperty("published")
             .GetDateTimeOffset();
         Assert.Equal(

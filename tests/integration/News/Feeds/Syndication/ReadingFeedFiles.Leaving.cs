@@ -11,21 +11,21 @@ public partial class ReadingFeedFiles
     [Fact]
     public async Task a_withdrawn_update_becomes_a_tombstone_and_its_text_leaves_every_format()
     {
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Hemmelig");
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Hemmelig");
         var id = $"tag:recoveryknutepunkt.no,2018:updates/{update.Text("id")}";
-        await Got($"/feeds/centres/{centre}.rss");
+        await GetOk($"/feeds/centres/{centre}.rss");
         await Withdraw(update);
-        var atom = Parse((await Got($"/feeds/centres/{centre}.atom")).Body);
+        var atom = Parse((await GetOk($"/feeds/centres/{centre}.atom")).Body);
         Assert.Empty(atom.Descendants(Atom + "entry"));
         Assert.Equal(id, atom.Descendants(Tombstones + "deleted-entry").Single().Attribute("ref")!.Value);
-        Assert.Empty(Parse((await Got($"/feeds/centres/{centre}.rss")).Body).Descendants("item"));
-        var json = await Got($"/feeds/centres/{centre}.json");
+        Assert.Empty(Parse((await GetOk($"/feeds/centres/{centre}.rss")).Body).Descendants("item"));
+        var json = await GetOk($"/feeds/centres/{centre}.json");
         Assert.Empty(json.Items);
         Assert.Equal(id, json.Json.GetProperty("_network").GetProperty("deleted")[0].GetProperty("id").GetString());
         Assert.All(
             await Task.WhenAll(
-                new[] { "atom", "rss", "json", "html" }.Select(it => Got($"/feeds/centres/{centre}.{it}"))
+                new[] { "atom", "rss", "json", "html" }.Select(it => GetOk($"/feeds/centres/{centre}.{it}"))
             ),
             it => Assert.DoesNotContain("Hemmelig", Encoding.UTF8.GetString(it.Body))
         );
@@ -36,14 +36,14 @@ public partial class ReadingFeedFiles
     [Fact]
     public async Task a_returning_entry_is_dated_after_its_tombstone()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        var update = await Joint(owner, other, "Sammen", "");
-        var first = Entries(await Got($"/feeds/centres/{other}.atom")).Single();
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var update = await PublishJointUpdate(owner, other, "Sammen", "");
+        var first = Entries(await GetOk($"/feeds/centres/{other}.atom")).Single();
         Assert.Equal(first.Element(Atom + "published")!.Value, first.Element(Atom + "updated")!.Value);
         await gateway
             .Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "withdraw" })
             .IsStatus(200);
-        var tombstone = Parse((await Got($"/feeds/centres/{other}.atom")).Body)
+        var tombstone = Parse((await GetOk($"/feeds/centres/{other}.atom")).Body)
             .Descendants(Tombstones + "deleted-entry")
             .Single();
         Assert.Equal(
@@ -52,11 +52,11 @@ public partial class ReadingFeedFiles
         );
         var gone = tombstone.Attribute("when")!.Value;
         await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "accept" }).IsStatus(200);
-        var back = Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "updated")!.Value;
+        var back = Entries(await GetOk($"/feeds/centres/{other}.atom")).Single().Element(Atom + "updated")!.Value;
         Assert.True(TimeOf(back) > TimeOf(gone), $"{back} is not after {gone}");
         Assert.Equal(
             first.Element(Atom + "published")!.Value,
-            Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "published")!.Value
+            Entries(await GetOk($"/feeds/centres/{other}.atom")).Single().Element(Atom + "published")!.Value
         );
     }
 
@@ -67,7 +67,7 @@ public partial class ReadingFeedFiles
     [Fact]
     public async Task a_returning_backdated_entry_keeps_its_position_and_is_dated_after_its_tombstone()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         UpdateId id = new($"upd-back{owner.Replace("-", "", StringComparison.Ordinal)}");
         var story = gateway.Services.GetRequiredService<IGrainFactory>().Update(id);
         UpdateDraft draft = new(
@@ -83,14 +83,14 @@ public partial class ReadingFeedFiles
             await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer }).IsStatus(200);
         }
 
-        var gone = Parse((await Got($"/feeds/centres/{other}.atom")).Body)
+        var gone = Parse((await GetOk($"/feeds/centres/{other}.atom")).Body)
             .Descendants(Tombstones + "deleted-entry")
             .Single()
             .Attribute("when")!
             .Value;
-        await RunningGateway.Published(gateway.Operator, other, "Nytt");
+        await RunningGateway.PublishUpdate(gateway.Operator, other, "Nytt");
         await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" }).IsStatus(200);
-        var entries = Entries(await Got($"/feeds/centres/{other}.atom")).ToArray();
+        var entries = Entries(await GetOk($"/feeds/centres/{other}.atom")).ToArray();
         Assert.Equal(["Nytt", "Gammelt"], entries.Select(it => it.Element(Atom + "title")!.Value));
         var back = entries[1].Element(Atom + "updated")!.Value;
         Assert.True(TimeOf(back) > TimeOf(gone), $"{back} is not after {gone}");
@@ -100,13 +100,13 @@ public partial class ReadingFeedFiles
     [Fact]
     public async Task a_withdrawal_advances_the_last_modified_of_a_filtered_feed()
     {
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Bort", ["hope"]);
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Bort", ["hope"]);
         var path = $"/feeds/centres/{centre}.atom?topic=hope";
         var since = "";
         await Waiting.Until(async () =>
         {
-            since = (await Got(path)).Header("Last-Modified")!;
+            since = (await GetOk(path)).Header("Last-Modified")!;
             return (await gateway.Public.Get(path, ("If-Modified-Since", since))).Status == 304;
         });
         await Withdraw(update);
@@ -118,7 +118,7 @@ public partial class ReadingFeedFiles
     [Fact]
     public async Task the_page_of_a_fully_redacted_update_gets_410()
     {
-        var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Hemmelig");
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre(), "Hemmelig");
         var path = $"/v1/updates/{update.Text("id")}/redactions";
         Assert.Equal(
             200,

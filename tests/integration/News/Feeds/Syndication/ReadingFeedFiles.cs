@@ -17,11 +17,11 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task atom_and_rss_feeds_pass_the_validators_rules()
     {
-        var centre = await gateway.Centre();
-        var first = await RunningGateway.Published(gateway.Operator, centre, "Først", ["hope"]);
-        await RunningGateway.Published(gateway.Operator, centre, Hostile);
-        await Joint(centre, await gateway.Centre(), Hostile, "Skriv `<b>` og `&copy;` slik.");
-        await Withdraw(await RunningGateway.Published(gateway.Operator, centre, "Bort"));
+        var centre = await gateway.CreateCentre();
+        var first = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Først", ["hope"]);
+        await RunningGateway.PublishUpdate(gateway.Operator, centre, Hostile);
+        await PublishJointUpdate(centre, await gateway.CreateCentre(), Hostile, "Skriv `<b>` og `&copy;` slik.");
+        await Withdraw(await RunningGateway.PublishUpdate(gateway.Operator, centre, "Bort"));
         await Revise(first, "Nå");
         foreach (
             var name in new[]
@@ -30,7 +30,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
                 "all",
                 "topics/hope",
                 "joint",
-                $"centres/{await gateway.Centre()}",
+                $"centres/{await gateway.CreateCentre()}",
                 $"all.X?centre={centre}&lang=nn",
             }
         )
@@ -40,7 +40,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
                 path.Replace(".X", ".atom", StringComparison.Ordinal),
                 path.Replace(".X", ".rss", StringComparison.Ordinal)
             );
-            var (asAtom, asRss) = (await Got(atom), await Got(rss));
+            var (asAtom, asRss) = (await GetOk(atom), await GetOk(rss));
             Assert.Empty(BrokenByAtom(asAtom.Body, Site + atom, asAtom.Header("Content-Type")));
             Assert.Empty(BrokenByRss(asRss.Body, Site + rss, asRss.Header("Content-Type")));
         }
@@ -49,13 +49,13 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task atom_rss_and_json_feeds_have_the_same_content_and_authors()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        var update = await Joint(owner, other, "Sammen", "**Fet** tekst.");
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var update = await PublishJointUpdate(owner, other, "Sammen", "**Fet** tekst.");
         foreach (var feed in new[] { $"centres/{owner}", $"centres/{other}" })
         {
-            var atom = Entries(await Got($"/feeds/{feed}.atom")).Single();
-            var rss = Parse((await Got($"/feeds/{feed}.rss")).Body).Descendants("item").Single();
-            var json = (await Got($"/feeds/{feed}.json")).Items.Single();
+            var atom = Entries(await GetOk($"/feeds/{feed}.atom")).Single();
+            var rss = Parse((await GetOk($"/feeds/{feed}.rss")).Body).Descendants("item").Single();
+            var json = (await GetOk($"/feeds/{feed}.json")).Items.Single();
             var id = $"tag:recoveryknutepunkt.no,2018:updates/{update}";
             Assert.Equal(
                 [id, id, id],
@@ -91,17 +91,17 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task a_co_published_entry_names_the_owners_feed_as_its_source()
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        await Joint(owner, other, "Sammen", "");
-        Assert.Null(Entries(await Got($"/feeds/centres/{owner}.atom")).Single().Element(Atom + "source"));
-        var source = Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "source")!;
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        await PublishJointUpdate(owner, other, "Sammen", "");
+        Assert.Null(Entries(await GetOk($"/feeds/centres/{owner}.atom")).Single().Element(Atom + "source"));
+        var source = Entries(await GetOk($"/feeds/centres/{other}.atom")).Single().Element(Atom + "source")!;
         Assert.Equal(
             (owner, $"tag:recoveryknutepunkt.no,2018:feeds/centres/{owner}"),
             (source.Element(Atom + "title")!.Value, source.Element(Atom + "id")!.Value)
         );
         Assert.Equal(
             $"{Site}/feeds/centres/{owner}.rss",
-            Parse((await Got($"/feeds/centres/{other}.rss")).Body)
+            Parse((await GetOk($"/feeds/centres/{other}.rss")).Body)
                 .Descendants("source")
                 .Single()
                 .Attribute("url")!
@@ -112,19 +112,21 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task a_revision_keeps_the_entrys_id_and_publication_time_and_adds_a_modified_time()
     {
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre, "Før");
-        var before = Entries(await Got($"/feeds/centres/{centre}.atom")).Single();
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Før");
+        var before = Entries(await GetOk($"/feeds/centres/{centre}.atom")).Single();
         await Revise(update, "Etter");
-        var after = Entries(await Got($"/feeds/centres/{centre}.atom")).Single();
+        var after = Entries(await GetOk($"/feeds/centres/{centre}.atom")).Single();
         Assert.Equal(before.Element(Atom + "id")!.Value, after.Element(Atom + "id")!.Value);
         Assert.Equal("Etter", after.Element(Atom + "title")!.Value);
         Assert.Equal(before.Element(Atom + "published")!.Value, after.Element(Atom + "published")!.Value);
         Assert.Contains(
-            Parse((await Got($"/feeds/centres/{centre}.rss")).Body).Descendants("item").Single().Elements(),
+            Parse((await GetOk($"/feeds/centres/{centre}.rss")).Body).Descendants("item").Single().Elements(),
             it => it.Name == Atom + "updated"
         );
-        Assert.True((await Got($"/feeds/centres/{centre}.json")).Items.Single().TryGetProperty("date_modified", out _));
+        Assert.True(
+            (await GetOk($"/feeds/centres/{centre}.json")).Items.Single().TryGetProperty("date_modified", out _)
+        );
     }
 
     [Theory]
@@ -134,11 +136,11 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("html")]
     public async Task an_unchanged_feed_answers_304_and_a_new_update_changes_the_etag(string format)
     {
-        var centre = await gateway.Centre();
-        await RunningGateway.Published(gateway.Operator, centre);
+        var centre = await gateway.CreateCentre();
+        await RunningGateway.PublishUpdate(gateway.Operator, centre);
         var path = $"/feeds/centres/{centre}.{format}";
-        var first = await Got(path);
-        Assert.Equal(first.Tag, (await Got(path)).Tag);
+        var first = await GetOk(path);
+        Assert.Equal(first.Tag, (await GetOk(path)).Tag);
         var since = first.Header("Last-Modified")!;
         Assert.Equal(304, (await gateway.Public.Get(path, ("If-None-Match", first.Tag!))).Status);
         Assert.Equal(
@@ -149,8 +151,8 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             200,
             (await gateway.Public.Get(path, ("If-Modified-Since", "Mon, 01 Jan 2018 00:00:00 GMT"))).Status
         );
-        await RunningGateway.Published(gateway.Operator, centre);
-        Assert.NotEqual(first.Tag, (await Got(path)).Tag);
+        await RunningGateway.PublishUpdate(gateway.Operator, centre);
+        Assert.NotEqual(first.Tag, (await GetOk(path)).Tag);
     }
 
     [Theory]
@@ -158,9 +160,9 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("/feeds.html")]
     public async Task a_new_centre_advances_the_last_modified_of_the_list_of_feeds(string path)
     {
-        await gateway.Centre();
-        var since = (await Got(path)).Header("Last-Modified")!;
-        var centre = await gateway.Centre();
+        await gateway.CreateCentre();
+        var since = (await GetOk(path)).Header("Last-Modified")!;
+        var centre = await gateway.CreateCentre();
         var after = await gateway.Public.Get(path, ("If-Modified-Since", since));
         Assert.Equal(200, after.Status);
         Assert.Contains(centre, Encoding.UTF8.GetString(after.Body), StringComparison.Ordinal);
@@ -169,7 +171,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task the_lang_parameter_selects_the_language_of_an_atom_entry_and_its_link()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var texts = new[]
         {
             new
@@ -196,7 +198,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             }
         )
         {
-            var entry = Entries(await Got($"/feeds/centres/{centre}.atom{query}")).Single();
+            var entry = Entries(await GetOk($"/feeds/centres/{centre}.atom{query}")).Single();
             Assert.Equal(
                 (title, language),
                 (entry.Element(Atom + "title")!.Value, entry.Attribute(XNamespace.Xml + "lang")!.Value)
@@ -214,11 +216,11 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task feeds_are_filtered_by_topic_and_centre_and_unknown_values_are_refused()
     {
-        var (one, two) = (await gateway.Centre(), await gateway.Centre());
-        await RunningGateway.Published(gateway.Operator, one, "Ett", ["hope"]);
-        await RunningGateway.Published(gateway.Operator, one, "To", ["identity"]);
-        await RunningGateway.Published(gateway.Operator, two, "Tre", ["hope"]);
-        await Joint(two, one, "Fire", "");
+        var (one, two) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        await RunningGateway.PublishUpdate(gateway.Operator, one, "Ett", ["hope"]);
+        await RunningGateway.PublishUpdate(gateway.Operator, one, "To", ["identity"]);
+        await RunningGateway.PublishUpdate(gateway.Operator, two, "Tre", ["hope"]);
+        await PublishJointUpdate(two, one, "Fire", "");
         Assert.Equal(["Ett"], await Titles($"/feeds/all.json?centre={one}&topic=hope"));
         Assert.Equal(["Ett"], await Titles($"/feeds/topics/hope.json?centre={one}"));
         Assert.Equal(["Fire", "To", "Ett"], await Titles($"/feeds/all.json?centre={one}"));
@@ -233,16 +235,16 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("&topic=hope")]
     public async Task following_next_url_returns_every_json_feed_item_once(string filter)
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         for (var i = 0; i < 7; i++)
         {
-            await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}", ["hope"]);
+            await RunningGateway.PublishUpdate(gateway.Operator, centre, $"Nr {i}", ["hope"]);
         }
 
         List<string> seen = [];
         for (var next = $"/feeds/centres/{centre}.json?limit=3{filter}"; next is not null; )
         {
-            var page = (await Got(next)).Json;
+            var page = (await GetOk(next)).Json;
             seen.AddRange(
                 page.GetProperty("items").EnumerateArray().Select(it => it.GetProperty("title").GetString()!)
             );
@@ -256,8 +258,8 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task tracking_parameters_do_not_change_a_feed_or_page()
     {
-        var centre = await gateway.Centre();
-        var update = (await RunningGateway.Published(gateway.Operator, centre, "Delt")).Text("id");
+        var centre = await gateway.CreateCentre();
+        var update = (await RunningGateway.PublishUpdate(gateway.Operator, centre, "Delt")).Text("id");
         foreach (
             var path in new[]
             {
@@ -270,7 +272,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         )
         {
             Assert.Equal(
-                (await Got(path)).Body,
+                (await GetOk(path)).Body,
                 (await gateway.Public.Get($"{path}&fbclid=IwAR0abc&utm_source=nyhetsbrev")).Body
             );
         }
@@ -279,7 +281,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task a_dead_link_gives_browsers_an_html_error_page_and_other_clients_problem_json()
     {
-        var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Bort");
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, await gateway.CreateCentre(), "Bort");
         await Withdraw(update);
         foreach (
             var (path, status, title) in new[]
@@ -309,16 +311,16 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task each_atom_page_has_correct_self_first_and_next_links()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         for (var i = 0; i < 5; i++)
         {
-            await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}");
+            await RunningGateway.PublishUpdate(gateway.Operator, centre, $"Nr {i}");
         }
 
         List<string> pages = [];
         for (var next = $"{Site}/feeds/centres/{centre}.atom?limit=2"; next is not null; )
         {
-            var links = Parse((await Got(next[Site.Length..])).Body)
+            var links = Parse((await GetOk(next[Site.Length..])).Body)
                 .Root!.Elements(Atom + "link")
                 .ToLookup(it => it.Attribute("rel")!.Value, it => it.Attribute("href")!.Value);
             Assert.Equal(next, Assert.Single(links["self"]));
@@ -341,15 +343,15 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         int count
     )
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         for (var i = 0; i < 5; i++)
         {
-            await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}");
+            await RunningGateway.PublishUpdate(gateway.Operator, centre, $"Nr {i}");
         }
 
         Assert.Equal(
             count,
-            Encoding.UTF8.GetString((await Got($"/feeds/centres/{centre}.{format}?limit=2")).Body).Split(entry).Length
+            Encoding.UTF8.GetString((await GetOk($"/feeds/centres/{centre}.{format}?limit=2")).Body).Split(entry).Length
                 - 1
         );
     }
@@ -357,12 +359,12 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task atom_updated_times_keep_fractions_of_a_second()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         List<DateTimeOffset> published = [];
         for (var i = 0; i < 5; i++)
         {
             published.Add(
-                (await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}"))
+                (await RunningGateway.PublishUpdate(gateway.Operator, centre, $"Nr {i}"))
                     .Json.GetProperty("published")
                     .GetDateTimeOffset()
             );
@@ -370,7 +372,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
 
         Assert.Equal(
             published,
-            Entries(await Got($"/feeds/centres/{centre}.atom"))
+            Entries(await GetOk($"/feeds/centres/{centre}.atom"))
                 .Select(it => DateTimeOffset.Parse(it.Element(Atom + "updated")!.Value, CultureInfo.InvariantCulture))
                 .Reverse()
         );
@@ -379,7 +381,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task members_only_news_appears_only_in_the_members_private_feed()
     {
-        var (network, inside) = (await gateway.Network(), await gateway.Centre());
+        var (network, inside) = (await gateway.CreateNetwork(), await gateway.CreateCentre());
         await gateway.Operator.Put(
             $"/v1/networks/{network}/members:sync",
             new
@@ -400,9 +402,11 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             ExampleItems.Update(inside, "Inne", body: "", audience: "members", networks: [network])
         );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
-        var (member, path) = (await gateway.KeyFor(inside, "reader"), $"/feeds/networks/{network}/members.atom");
+        var (member, path) = (await gateway.IssueKeyFor(inside, "reader"), $"/feeds/networks/{network}/members.atom");
         await gateway.Public.Get(path).IsProblem(404, "feed.not_found");
-        await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get(path).IsProblem(404, "feed.not_found");
+        await (await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader"))
+            .Get(path)
+            .IsProblem(404, "feed.not_found");
         var seen = await member.Get(path);
         Assert.Equal(
             ("Inne", "no-cache, private"),
@@ -417,7 +421,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             }
         )
         {
-            Assert.Empty(Entries(await Got(open)));
+            Assert.Empty(Entries(await GetOk(open)));
         }
 
         Assert.Equal(404, (await gateway.Public.Get($"/updates/{draft.Text("id")}.html")).Status);
@@ -426,8 +430,8 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Fact]
     public async Task feeds_are_discoverable_through_alternate_links_and_the_opml_list()
     {
-        var centre = await gateway.Centre();
-        var update = await RunningGateway.Published(gateway.Operator, centre, "<i>Kurs</i>");
+        var centre = await gateway.CreateCentre();
+        var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "<i>Kurs</i>");
         foreach (
             var (page, feed) in new[]
             {
@@ -442,12 +446,12 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             }
         )
         {
-            var html = Encoding.UTF8.GetString((await Got(page)).Body);
+            var html = Encoding.UTF8.GetString((await GetOk(page)).Body);
             Assert.Contains($"<link rel=\"alternate\" {feed}", html);
             Assert.Contains("&lt;i&gt;Kurs", html);
         }
 
-        var outlines = Parse((await Got("/feeds.opml")).Body).Descendants("outline").ToList();
+        var outlines = Parse((await GetOk("/feeds.opml")).Body).Descendants("outline").ToList();
         var mine = outlines.Single(it => it.Attribute("text")!.Value == centre);
         Assert.Equal(
             ($"{Site}/feeds/centres/{centre}.rss", "rss"),
@@ -455,7 +459,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         );
         foreach (var outline in outlines.Take(8))
         {
-            Assert.Equal(200, (await Got(outline.Attribute("xmlUrl")!.Value[Site.Length..])).Status);
+            Assert.Equal(200, (await GetOk(outline.Attribute("xmlUrl")!.Value[Site.Length..])).Status);
         }
     }
 
@@ -474,7 +478,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
 
     private static IEnumerable<XElement> Entries(Reply reply) => Parse(reply.Body).Descendants(Atom + "entry");
 
-    private async Task<Reply> Got(string path)
+    private async Task<Reply> GetOk(string path)
     {
         var reply = await gateway.Public.Get(path);
         Assert.True(reply.Status == 200, $"{path}: {reply.Status} {Encoding.UTF8.GetString(reply.Body)}");
@@ -482,9 +486,9 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     private async Task<IEnumerable<string>> Titles(string path) =>
-        (await Got(path)).Items.Select(it => it.GetProperty("title").GetString()!);
+        (await GetOk(path)).Items.Select(it => it.GetProperty("title").GetString()!);
 
-    private async Task<string> Joint(string owner, string other, string title, string body)
+    private async Task<string> PublishJointUpdate(string owner, string other, string title, string body)
     {
         var draft = await gateway.Operator.Post(
             "/v1/updates",

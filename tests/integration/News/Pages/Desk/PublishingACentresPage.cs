@@ -14,8 +14,8 @@ public class PublishingACentresPage(RunningGateway gateway)
     ]
     public async Task a_second_page_with_the_same_title_does_not_replace_the_first(string title)
     {
-        var centre = await gateway.Centre();
-        using var editor = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var editor = await Visitor.SignInAt(gateway, centre);
 
         var first = await Publish(editor, centre, title, "Mandatet.");
         var second = await Publish(editor, centre, title, "Vedtektene.");
@@ -32,8 +32,8 @@ public class PublishingACentresPage(RunningGateway gateway)
     [Fact]
     public async Task the_address_has_no_word_of_the_title()
     {
-        var centre = await gateway.Centre();
-        using var editor = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var editor = await Visitor.SignInAt(gateway, centre);
 
         var page = await Publish(editor, centre, "Torunn Vikesland forteller", "Jeg har gått her i tre år.");
 
@@ -44,8 +44,8 @@ public class PublishingACentresPage(RunningGateway gateway)
     [Fact]
     public async Task the_page_leaves_search_and_sitemap_when_the_centre_closes()
     {
-        var centre = await gateway.Centre();
-        using var editor = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var editor = await Visitor.SignInAt(gateway, centre);
         var page = await Publish(editor, centre, "Styret", "Vi møtes i tindvedstua.");
         string[] lists = ["/v1/search?q=tindvedstua", "/sok?q=tindvedstua", "/sitemap-sider.xml"];
         await SmallNetwork.Expect(gateway, page, isListed: true, lists);

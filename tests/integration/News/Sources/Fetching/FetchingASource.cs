@@ -16,7 +16,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task a_fetch_sends_both_conditional_headers_and_a_user_agent()
     {
-        _server.Answers("/f", "304 Not Modified\nCache-Control: max-age=600");
+        _server.SetAnswer("/f", "304 Not Modified\nCache-Control: max-age=600");
         var result = await Fetch("/f", request =>
             request with
             {
@@ -35,7 +35,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task a_200_yields_the_body_content_type_validators_and_link_headers()
     {
-        _server.Answers(
+        _server.SetAnswer(
             "/f",
             "200 OK\nContent-Type: application/rss+xml; charset=utf-8\nETag: W/\"b\"\nLast-Modified: i dag\nLink: <https://hub.example.org/>; rel=\"hub\", </f>; rel=self",
             "<rss/>"u8.ToArray()
@@ -55,8 +55,8 @@ public sealed class FetchingASource : IAsyncDisposable
     public async Task the_etag_is_kept_for_an_expired_response_but_not_for_no_store()
     {
         _server
-            .Answers("/f", "200 OK\nETag: \"b\"\nExpires: 0", "x"u8.ToArray())
-            .Answers("/g", "200 OK\nETag: \"b\"\nCache-Control: no-store", "x"u8.ToArray());
+            .SetAnswer("/f", "200 OK\nETag: \"b\"\nExpires: 0", "x"u8.ToArray())
+            .SetAnswer("/g", "200 OK\nETag: \"b\"\nCache-Control: no-store", "x"u8.ToArray());
         Assert.Equal("\"b\"", Assert.IsType<FetchResult.Content>(await Fetch("/f")).ETag);
         Assert.Null(Assert.IsType<FetchResult.Content>(await Fetch("/g")).ETag);
     }
@@ -70,7 +70,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [InlineData("Date: Wed, 29 Nov 2023 12:00:00 GMT\nExpires: Wed, 29 Nov 2023 13:00:00 GMT\nAge: 600", 3_000)]
     public async Task a_responses_freshness_is_reduced_by_its_age_in_caches(string headers, int? seconds)
     {
-        _server.Answers("/f", $"200 OK\n{headers}", "x"u8.ToArray());
+        _server.SetAnswer("/f", $"200 OK\n{headers}", "x"u8.ToArray());
         Assert.Equal(seconds is { } rest ? TimeSpan.FromSeconds(rest) : null, (await Fetch("/f")).FreshFor);
     }
 
@@ -78,7 +78,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [InlineData("gzip"), InlineData("br")]
     public async Task decompresses(string encoding)
     {
-        _server.Answers("/f", $"200 OK\nContent-Encoding: {encoding}", Compressed(encoding, new byte[100_000]));
+        _server.SetAnswer("/f", $"200 OK\nContent-Encoding: {encoding}", Compressed(encoding, new byte[100_000]));
         Assert.Equal(100_000, Assert.IsType<FetchResult.Content>(await Fetch("/f")).Body.Length);
     }
 
@@ -88,7 +88,7 @@ public sealed class FetchingASource : IAsyncDisposable
     {
         // Whoever reads as far as the middle of it finds it broken off there.
         var bomb = Compressed(encoding, new byte[200 * 1024 * 1024]);
-        _server.Answers("/f", $"200 OK\nContent-Encoding: {encoding}", bomb[..(bomb.Length / 2)]);
+        _server.SetAnswer("/f", $"200 OK\nContent-Encoding: {encoding}", bomb[..(bomb.Length / 2)]);
         Assert.Equal(FetchFailure.TooLarge, await Failure("/f"));
     }
 
@@ -96,10 +96,10 @@ public sealed class FetchingASource : IAsyncDisposable
     public async Task a_chain_of_permanent_redirects_is_remembered_up_to_the_first_temporary_one()
     {
         _server
-            .Answers("/a", "301 Moved Permanently\nLocation: /b")
-            .Answers("/b", "308 Permanent Redirect\nLocation: /c")
-            .Answers("/c", "302 Found\nLocation: /d")
-            .Answers("/d", "200 OK", "x"u8.ToArray());
+            .SetAnswer("/a", "301 Moved Permanently\nLocation: /b")
+            .SetAnswer("/b", "308 Permanent Redirect\nLocation: /c")
+            .SetAnswer("/c", "302 Found\nLocation: /d")
+            .SetAnswer("/d", "200 OK", "x"u8.ToArray());
         var content = Assert.IsType<FetchResult.Content>(await Fetch("/a"));
         Assert.Equal((_server.At("/c"), _server.At("/d")), (content.MovedTo, content.FinalAddress));
     }
@@ -108,15 +108,15 @@ public sealed class FetchingASource : IAsyncDisposable
     public async Task a_permanent_redirect_after_a_temporary_one_is_not_remembered()
     {
         _server
-            .Answers("/a", "307 Temporary Redirect\nLocation: /b")
-            .Answers("/b", "301 Moved Permanently\nLocation: /c")
-            .Answers("/c", "200 OK", "x"u8.ToArray());
+            .SetAnswer("/a", "307 Temporary Redirect\nLocation: /b")
+            .SetAnswer("/b", "301 Moved Permanently\nLocation: /c")
+            .SetAnswer("/c", "200 OK", "x"u8.ToArray());
         Assert.Null((await Fetch("/a")).MovedTo);
     }
 
     [Fact]
     public async Task a_410_is_reported_as_gone() =>
-        Assert.IsType<FetchResult.Gone>(await Fetch(_server.Answers("/f", "410 Gone"), "/f"));
+        Assert.IsType<FetchResult.Gone>(await Fetch(_server.SetAnswer("/f", "410 Gone"), "/f"));
 
     [Theory]
     [
@@ -148,7 +148,7 @@ public sealed class FetchingASource : IAsyncDisposable
     ]
     public async Task each_bad_status_redirect_or_encoding_is_reported_with_its_failure_code(string head, string code)
     {
-        _server.Answers("/f", head, "abc"u8.ToArray());
+        _server.SetAnswer("/f", head, "abc"u8.ToArray());
         Assert.Equal(code, (await Failure("/f")).Code);
     }
 
@@ -156,7 +156,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [InlineData("120", 120), InlineData("9999999", 86_400)]
     public async Task a_429_reports_the_retry_after_delay(string retryAfter, int seconds)
     {
-        _server.Answers("/f", $"429 Too Many Requests\nRetry-After: {retryAfter}");
+        _server.SetAnswer("/f", $"429 Too Many Requests\nRetry-After: {retryAfter}");
         var failed = Assert.IsType<FetchResult.Failed>(await Fetch("/f"));
         Assert.Equal((FetchFailure.RateLimited, TimeSpan.FromSeconds(seconds)), (failed.Failure, failed.RetryAfter));
     }
@@ -164,7 +164,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task a_retry_after_date_is_converted_to_a_delay()
     {
-        _server.Answers("/f", $"503 Busy\nRetry-After: {TestClock.Now.AddHours(2):R}");
+        _server.SetAnswer("/f", $"503 Busy\nRetry-After: {TestClock.Now.AddHours(2):R}");
         Assert.InRange(
             Assert.IsType<FetchResult.Failed>(await Fetch("/f")).RetryAfter!.Value,
             TimeSpan.FromMinutes(110),
@@ -175,7 +175,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task a_dripping_or_silent_server_times_out_and_endless_headers_fail_as_too_large()
     {
-        _server.Answers("/drip", async (stream, _, cancellation) =>
+        _server.SetAnswer("/drip", async (stream, _, cancellation) =>
         {
             await stream.WriteAsync("HTTP/1.1 200 OK\r\n\r\n"u8.ToArray(), cancellation);
             while (true)
@@ -184,7 +184,7 @@ public sealed class FetchingASource : IAsyncDisposable
                 await Task.Delay(20, cancellation); // as a server that wants to keep us
             }
         });
-        _server.Answers("/flood", async (stream, _, cancellation) =>
+        _server.SetAnswer("/flood", async (stream, _, cancellation) =>
         {
             await stream.WriteAsync("HTTP/1.1 200 OK\r\n"u8.ToArray(), cancellation);
             while (true)
@@ -195,7 +195,7 @@ public sealed class FetchingASource : IAsyncDisposable
                 );
             }
         });
-        _server.Answers("/mute", (_, _, cancellation) => Task.Delay(Timeout.Infinite, cancellation));
+        _server.SetAnswer("/mute", (_, _, cancellation) => Task.Delay(Timeout.Infinite, cancellation));
         Assert.Equal(FetchFailure.TimedOut, await Failure("/drip"));
         Assert.Equal(FetchFailure.TimedOut, await Failure("/mute"));
         Assert.Equal(FetchFailure.TooLarge, await Failure("/flood"));
@@ -226,7 +226,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task offline_mode_sends_no_request_except_a_sandboxs_calls_to_itself()
     {
-        _server.Answers("/f", "304 Not Modified");
+        _server.SetAnswer("/f", "304 Not Modified");
         Assert.IsType<FetchResult.NotModified>(await Fetch("/f"));
         Assert.Equal(
             FetchFailure.Offline,
@@ -269,17 +269,17 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task at_most_two_requests_run_concurrently_against_one_host()
     {
-        _server.Answers("/f", async (stream, _, cancellation) =>
+        _server.SetAnswer("/f", async (stream, _, cancellation) =>
         {
             await Task.Delay(30, cancellation); // so that requests meet
             await stream.WriteAsync("HTTP/1.1 304 Not Modified\r\nConnection: close\r\n\r\n"u8.ToArray(), cancellation);
         });
-        HostLimiter gate = new(TestClock.Provider);
+        HostLimiter limiter = new(TestClock.Provider);
         OutboundOptions options = new() { AllowLoopback = true };
         using SourceFetcher fetcher = new(
             options,
             new(options) { ConnectSocket = OnThisMachine.Open },
-            gate,
+            limiter,
             TestClock.Provider
         );
         await Task.WhenAll(
@@ -289,13 +289,13 @@ public sealed class FetchingASource : IAsyncDisposable
         );
         Assert.Equal(8, _server.Requests.Count);
         Assert.InRange(_server.MostAtOnce, 1, 2);
-        Assert.Equal(0, gate.Count);
+        Assert.Equal(0, limiter.Count);
     }
 
     [Fact]
     public async Task cancelling_the_token_aborts_a_hanging_fetch()
     {
-        _server.Answers("/mute", (_, _, cancellation) => Task.Delay(Timeout.Infinite, cancellation));
+        _server.SetAnswer("/mute", (_, _, cancellation) => Task.Delay(Timeout.Infinite, cancellation));
         using CancellationTokenSource soon = new(TimeSpan.FromMilliseconds(100));
         using var fetcher = Fetcher(new() { AllowLoopback = true });
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>

@@ -11,8 +11,8 @@ public class BringingItemsBack(RunningGateway gateway)
     [Fact]
     public async Task a_deleted_draft_can_be_restored_and_published()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         var update = await Draft(writer, "Halvferdig");
 
         await writer.Follow("Slett utkastet");
@@ -38,9 +38,9 @@ public class BringingItemsBack(RunningGateway gateway)
     [Fact]
     public async Task saving_a_draft_deleted_by_a_colleague_warns_and_keeps_the_typed_text()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
-        using var colleague = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
+        using var colleague = await Visitor.SignInAt(gateway, centre);
         var update = await Draft(writer, "Halvferdig");
         await colleague.Open($"/desk/{centre}/saker/{update}/fjern");
         await colleague.Press("Slett utkastet");
@@ -56,8 +56,8 @@ public class BringingItemsBack(RunningGateway gateway)
     [InlineData(false)]
     public async Task deleting_a_draft_permanently_erases_the_text_immediately(bool isDeletedBefore)
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         var update = await Draft(writer, "Kari Navngitt");
         await writer.Follow("Slett utkastet");
         if (isDeletedBefore)
@@ -86,8 +86,8 @@ public class BringingItemsBack(RunningGateway gateway)
     [Fact]
     public async Task deleting_through_the_api_removes_a_draft_from_the_list_of_deleted_drafts()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         var update = await Draft(writer, "Halvferdig");
         await writer.Follow("Slett utkastet");
         await writer.Press("Slett utkastet");
@@ -101,8 +101,8 @@ public class BringingItemsBack(RunningGateway gateway)
     [Fact]
     public async Task a_withdrawn_update_can_be_copied_into_a_new_draft()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Follow("Skriv en sak");
         await writer.Press(
             "Publiser",

@@ -16,8 +16,8 @@ public class FindingItems(RunningGateway gateway)
     [InlineData("/updates/{id}.html")]
     public async Task the_desk_search_finds_a_draft_by_words_or_url(string typed)
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         var id = await Write(writer, "Tur til fjells", "Vi tar med kanelboller.", "Lagre uten å publisere");
         await Write(writer, "Kafé", "Kom innom.", "Publiser");
 
@@ -30,7 +30,7 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task the_desk_search_accepts_a_whole_paragraph_as_the_query()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         var text = string.Join(' ', Enumerable.Range(0, 80).Select(it => $"ord{it}"));
         await Write(writer, "Langt", text, "Lagre uten å publisere");
 
@@ -42,9 +42,9 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task searching_for_the_url_of_another_centres_update_names_the_owner()
     {
-        var other = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
-        var published = await RunningGateway.Published(gateway.Operator, other, "Åpen dag");
+        var other = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
+        var published = await RunningGateway.PublishUpdate(gateway.Operator, other, "Åpen dag");
 
         await Seek(writer, $"https://network.example/nyheter/apen-dag-{published.Text("id")}");
 
@@ -55,8 +55,8 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task the_desk_search_does_not_find_another_centres_drafts()
     {
-        var other = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        var other = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         var draft = (await RunningGateway.Draft(gateway.Operator, other, "Hemmelig")).Text("id");
 
         foreach (var typed in new[] { "hemmelig", draft })
@@ -69,7 +69,7 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task scheduled_updates_are_listed_together_with_the_earliest_first()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await Write(writer, "Utkast", "Tekst.", "Lagre uten å publisere");
         await Write(writer, "Julebord", "Tekst.", "Publiser", "2099-12-01T09:00");
         await Write(writer, "Påske", "Tekst.", "Publiser", "2099-03-01T09:00");
@@ -87,8 +87,8 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task a_row_names_the_centres_whose_answer_the_update_waits_for()
     {
-        var other = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        var other = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("spor", other));
 
@@ -100,13 +100,13 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task one_filter_lists_deleted_drafts_and_withdrawn_updates()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await Write(writer, "Halvferdig", "Tekst.", "Lagre uten å publisere");
         await writer.Follow("Slett utkastet");
         await writer.Press("Slett utkastet");
-        await RunningGateway.Published(gateway.Operator, centre, "Åpen dag");
-        var withdrawn = (await RunningGateway.Published(gateway.Operator, centre, "Feil dato")).Text("id");
+        await RunningGateway.PublishUpdate(gateway.Operator, centre, "Åpen dag");
+        var withdrawn = (await RunningGateway.PublishUpdate(gateway.Operator, centre, "Feil dato")).Text("id");
         await gateway
             .Operator.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, IfMatch.Any)
             .IsStatus(200);
@@ -120,8 +120,8 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task search_results_are_paginated_and_show_every_update_once()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         string[] titles = [.. Enumerable.Range(1, 45).Select(it => $"Sak nummer {it}")];
         foreach (var some in titles.Chunk(9))
         {
@@ -148,7 +148,7 @@ public class FindingItems(RunningGateway gateway)
     [Fact]
     public async Task the_desk_shows_the_public_url_of_an_update_after_publishing()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         var id = await Write(writer, "Åpen dag", "Velkommen.", "Publiser");
 
         var address = writer.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;

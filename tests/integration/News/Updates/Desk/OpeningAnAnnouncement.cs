@@ -10,11 +10,11 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task an_announcement_can_be_erased_at_the_desk_without_cancelling_the_activity(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, gateway, async on =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
         {
-            var owner = await on.Centre();
-            var (activity, update) = await Dinner(on, owner);
-            using var kari = await Visitor.For(on, owner);
+            var owner = await host.CreateCentre();
+            var (activity, update) = await AnnounceDinner(host, owner);
+            using var kari = await Visitor.SignInAt(host, owner);
             foreach (var list in new[] { "", "?sok=middag", "?vis=publisert" })
             {
                 await kari.Open($"/desk/{owner}/saker{list}");
@@ -35,21 +35,21 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
             kari.Shows("Aktiviteten og siden dens er som før");
             Assert.DoesNotContain(
                 "Middag",
-                $"{(await on.Operator.Get($"/v1/updates/{update}")).Json}",
+                $"{(await host.Operator.Get($"/v1/updates/{update}")).Json}",
                 StringComparison.Ordinal
             );
-            Assert.Equal("confirmed", (await on.Public.Get($"/v1/activities/{activity}")).Text("state"));
+            Assert.Equal("confirmed", (await host.Public.Get($"/v1/activities/{activity}")).Text("state"));
         });
 
     [Fact]
     public async Task the_announcement_of_an_unlisted_activity_hides_the_title_but_links_the_owner_to_the_activity()
     {
-        var owner = await gateway.Centre();
-        var other = await gateway.Centre();
-        var (activity, update) = await Dinner(gateway, owner);
+        var owner = await gateway.CreateCentre();
+        var other = await gateway.CreateCentre();
+        var (activity, update) = await AnnounceDinner(gateway, owner);
         await Unlist(gateway, activity, update);
-        using var kari = await Visitor.For(gateway, owner);
-        using var ola = await Visitor.For(gateway, other);
+        using var kari = await Visitor.SignInAt(gateway, owner);
+        using var ola = await Visitor.SignInAt(gateway, other);
 
         await kari.Open($"/desk/{owner}/saker?vis=trukket");
         await ola.Open($"/desk/{other}/saker/{update}/fjern");
@@ -62,8 +62,8 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     [Fact]
     public async Task an_announcement_shows_the_new_name_after_each_renaming_of_the_host_centre()
     {
-        var house = await gateway.Centre();
-        var (_, update) = await Dinner(gateway, await gateway.Centre(), house);
+        var house = await gateway.CreateCentre();
+        var (_, update) = await AnnounceDinner(gateway, await gateway.CreateCentre(), house);
         foreach (var name in new[] { "Lånehuset", "Nabohuset", "Lånehuset" })
         {
             await gateway.Operator.Patch($"/v1/centres/{house}", new { name }, IfMatch.Any).IsStatus(200);
@@ -76,29 +76,29 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     [Fact]
     public async Task a_co_organiser_gets_a_link_to_an_unlisted_activity_until_leaving()
     {
-        var partner = await gateway.Centre();
-        var (activity, update) = await Dinner(gateway, await gateway.Centre(), partner: partner);
-        using var ola = await Visitor.For(gateway, partner);
-        var page = $"/desk/{partner}/saker/{update}";
-        await ola.Open(page);
+        var partner = await gateway.CreateCentre();
+        var (activity, update) = await AnnounceDinner(gateway, await gateway.CreateCentre(), partner: partner);
+        using var ola = await Visitor.SignInAt(gateway, partner);
+        var pagePath = $"/desk/{partner}/saker/{update}";
+        await ola.Open(pagePath);
         ola.ShowsNo("Ta bort navnet");
 
         await Unlist(gateway, activity, update);
-        await ola.Open(page);
+        await ola.Open(pagePath);
         await ola.Follow("Gå til aktiviteten");
         Assert.Equal($"/desk/{partner}/aktiviteter/{activity}", ola.Address);
 
         await gateway.Operator.Post($"/v1/activities/{activity}/organisers/{partner}/leave", null).IsStatus(200);
-        await ola.Open(page);
+        await ola.Open(pagePath);
         Assert.DoesNotContain(activity, ola.Page.Body!.OuterHtml, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task erasing_the_announcement_of_an_op_ed_leaves_the_op_ed_public()
     {
-        var lead = await gateway.Centre();
-        var (text, update) = await OpEd(gateway, lead, signer: lead);
-        using var kari = await Visitor.For(gateway, lead);
+        var lead = await gateway.CreateCentre();
+        var (text, update) = await AnnounceOpEd(gateway, lead, signer: lead);
+        using var kari = await Visitor.SignInAt(gateway, lead);
         await kari.Follow("Saker");
         kari.ShowsNo("Ettervern");
         await kari.Open($"/desk/{lead}/saker/{update}/fjern");
@@ -117,9 +117,9 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     [Fact]
     public async Task the_owner_publishes_a_draft_announcement()
     {
-        var lead = await gateway.Centre();
-        var (_, update) = await OpEd(gateway, lead, signer: await gateway.Member());
-        using var kari = await Visitor.For(gateway, lead);
+        var lead = await gateway.CreateCentre();
+        var (_, update) = await AnnounceOpEd(gateway, lead, signer: await gateway.CreateMember());
+        using var kari = await Visitor.SignInAt(gateway, lead);
         await kari.Follow("Kronikk: Ettervern");
 
         await kari.Press("Publiser nyheten");

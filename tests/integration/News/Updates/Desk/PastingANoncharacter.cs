@@ -13,7 +13,7 @@ public class PastingANoncharacter(RunningGateway gateway)
     [Fact]
     public async Task a_unicode_noncharacter_in_an_update_does_not_break_the_site_desk_or_search()
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         var update = new
         {
             owner,
@@ -22,7 +22,7 @@ public class PastingANoncharacter(RunningGateway gateway)
             publish = true,
         };
         var id = (await gateway.Operator.Post("/v1/updates", update)).IsStatus(201).Text("id");
-        using var editor = await Visitor.For(gateway, owner);
+        using var editor = await Visitor.SignInAt(gateway, owner);
 
         foreach (var path in new[] { "/", $"/desk/{owner}/saker/{id}", $"/sok?q={Uri.EscapeDataString(Pasted)}" })
         {
@@ -34,13 +34,13 @@ public class PastingANoncharacter(RunningGateway gateway)
     [Fact]
     public async Task a_noncharacter_in_a_name_does_not_block_a_second_sign_up_with_the_same_email()
     {
-        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("hansen");
 
-        using var first = await gateway.SignUp(there, Pasted, address);
-        using var second = await gateway.SignUp(there, "Ola", address);
+        using var first = await gateway.SignUp(path, Pasted, address);
+        using var second = await gateway.SignUp(path, "Ola", address);
 
         Assert.Equal(200, second.Status);
-        Assert.Equal(2, (await editor.Get($"{there}/registrations")).Json.GetProperty("items").GetArrayLength());
+        Assert.Equal(2, (await editor.Get($"{path}/registrations")).Json.GetProperty("items").GetArrayLength());
     }
 }

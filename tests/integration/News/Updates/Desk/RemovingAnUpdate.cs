@@ -32,7 +32,7 @@ public class RemovingAnUpdate(RunningGateway gateway)
 
         await kari.Press(Withdraw, ("grunn", "Etter ønske"));
 
-        await IsErased(kari, owner, id);
+        await AssertErased(kari, owner, id);
     }
 
     [Fact]
@@ -47,10 +47,10 @@ public class RemovingAnUpdate(RunningGateway gateway)
 
         await kari.Follow("Slett teksten og bildet for godt");
         await kari.Press("Slett for godt", ("grunn", "Etter ønske"));
-        await IsErased(kari, owner, id);
+        await AssertErased(kari, owner, id);
     }
 
-    private async Task IsErased(Visitor editor, string owner, string id)
+    private async Task AssertErased(Visitor editor, string owner, string id)
     {
         editor.Shows("Saken er slettet for godt");
         var stored = await gateway.Operator.Get($"/v1/updates/{id}");
@@ -62,14 +62,14 @@ public class RemovingAnUpdate(RunningGateway gateway)
 
     private async Task<Visitor> AtRemoval(string owner, string id)
     {
-        var editor = await Visitor.For(gateway, owner);
+        var editor = await Visitor.SignInAt(gateway, owner);
         await editor.Open($"/desk/{owner}/saker/{id}/fjern");
         return editor;
     }
 
     private async Task<(string Owner, string Id)> Story(bool isPublished)
     {
-        var owner = await gateway.Centre();
+        var owner = await gateway.CreateCentre();
         object[] texts = ExampleItems.InBokmal("Tur", "Navngitt var med.");
         var story = await gateway.Operator.Post(
             "/v1/updates",

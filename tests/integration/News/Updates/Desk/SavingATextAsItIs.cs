@@ -13,8 +13,8 @@ public class SavingATextAsItIs(RunningGateway gateway)
     [Fact]
     public async Task saving_a_new_title_leaves_the_body_byte_for_byte_unchanged()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         foreach (var texts in WrittenTexts.All(20).Where(it => it.Trim().Length > 0).Chunk(languages.Length))
         {
             var draft = await gateway.Operator.Post(

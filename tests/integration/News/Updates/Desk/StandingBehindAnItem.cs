@@ -114,7 +114,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
         await joint.Asked.Follow("Et godt tilbud");
         await joint.Asked.Press("Nei", ("ord", words));
 
-        var mail = await TaskMail.About(gateway, joint.Owner, "update.answered");
+        var mail = await TaskMail.Compose(gateway, joint.Owner, "update.answered");
         Assert.EndsWith($"fra {joint.Other}", mail.Subject, StringComparison.Ordinal);
         await joint.Writer.Open($"/desk/{joint.Owner}");
         Assert.Contains(words, joint.Writer.Page.QuerySelector(".notices")!.TextContent, StringComparison.Ordinal);
@@ -198,9 +198,9 @@ public class StandingBehindAnItem(RunningGateway gateway)
     [Fact]
     public async Task the_invitation_form_marks_centres_without_desk_users()
     {
-        var (staffed, empty) = (await gateway.Centre(), await gateway.Centre());
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
-        using var colleague = await Visitor.For(gateway, staffed);
+        var (staffed, empty) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
+        using var colleague = await Visitor.SignInAt(gateway, staffed);
         await writer.Follow("Skriv en sak");
 
         string Label(string centre) =>
@@ -224,9 +224,9 @@ public class StandingBehindAnItem(RunningGateway gateway)
     /// <summary>An item that another centre is asked about.</summary>
     private async Task<Joint> Written(string button)
     {
-        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        var writer = await Visitor.For(gateway, owner);
-        var asked = await Visitor.For(gateway, other);
+        var (owner, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        var writer = await Visitor.SignInAt(gateway, owner);
+        var asked = await Visitor.SignInAt(gateway, other);
         await writer.Follow("Skriv en sak");
         await writer.Press(button, ("tittel-nb", "Et godt tilbud"), ("tekst-nb", Same), ("spor", new[] { other }));
         return new(gateway, writer, asked, owner, other, writer.Path);

@@ -11,10 +11,10 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task a_co_published_update_shows_the_other_centre_on_the_public_page()
     {
-        var (centre, other) = (await gateway.Centre(), await gateway.Centre("regional"));
-        using var writer = await Visitor.For(gateway, centre);
-        using var asked = await Visitor.For(gateway, other);
-        var title = gateway.Name("Bålkveld 4. mars <i>og</i> \"mer\"");
+        var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre("regional"));
+        using var writer = await Visitor.SignInAt(gateway, centre);
+        using var asked = await Visitor.SignInAt(gateway, other);
+        var title = gateway.UniqueName("Bålkveld 4. mars <i>og</i> \"mer\"");
 
         await writer.Follow("Skriv en sak");
         await writer.Press(
@@ -43,7 +43,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task an_update_can_be_published_from_the_nynorsk_desk()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Open("/desk?sprak=nn");
         await writer.Follow("Skriv ei sak");
         await writer.Press("Publiser", ("tittel-nb", "På tur"), ("tekst-nb", "Bli med."));
@@ -55,7 +55,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task an_update_can_be_scheduled_at_the_desk_and_the_schedule_cleared()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Publiser", ("tittel-nb", "Bare en tittel"));
         writer.Shows("Skriv litt tekst");
@@ -70,7 +70,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task missing_alt_text_gets_422_and_the_form_keeps_the_typed_text()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press(
             "Publiser",
@@ -90,7 +90,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task adding_or_removing_a_picture_survives_a_preview_before_saving()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."));
         await writer.Press("Forhåndsvis", ("bilde", Picture()), ("alt", "En tur"));
@@ -108,9 +108,9 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task conflicting_edits_show_both_texts_and_the_writer_chooses_one()
     {
-        var centre = await gateway.Centre();
-        using var one = await Visitor.For(gateway, centre);
-        using var other = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var one = await Visitor.SignInAt(gateway, centre);
+        using var other = await Visitor.SignInAt(gateway, centre);
         await one.Follow("Skriv en sak");
         await one.Press("Lagre uten å publisere", ("tittel-nb", "Møte"), ("tekst-nb", "Kl. 10."));
         await other.Open(one.Address);
@@ -133,7 +133,7 @@ public class WritingTogether(RunningGateway gateway)
     [InlineData("Publiser")]
     public async Task concurrent_edits_of_different_paragraphs_are_merged(string button)
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press(button, ("tittel-nb", "Møte"), ("tekst-nb", "Kl. 10.\n\nI stua."));
         var otherWindow = writer.Page;
@@ -148,7 +148,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task a_conflict_with_the_writers_own_other_window_is_reported_as_such()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Lagre uten å publisere", ("tittel-nb", "Møte"), ("tekst-nb", "Kl. 10."));
         var otherWindow = writer.Page;
@@ -163,7 +163,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task pressing_enter_in_the_update_form_saves_the_update()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.PressEnter(("tittel-nb", "Tur"), ("tekst-nb", "Bli med."));
         writer.Shows("Utkastet er lagret.");
@@ -179,7 +179,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task correcting_a_scheduled_update_keeps_the_publication_time()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("nar", "2099-01-19T18:00"));
         Assert.Equal(
@@ -197,8 +197,8 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task new_updates_and_activities_default_to_nynorsk_at_a_nynorsk_centre()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Open($"/desk/{centre}/senteret");
         await writer.Press("Lagre", ("sprakform", "nn"));
         await writer.Open($"/desk/{centre}");
@@ -229,9 +229,9 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task concurrent_edits_in_different_languages_are_merged()
     {
-        var centre = await gateway.Centre();
-        using var one = await Visitor.For(gateway, centre);
-        using var other = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var one = await Visitor.SignInAt(gateway, centre);
+        using var other = await Visitor.SignInAt(gateway, centre);
         await one.Follow("Skriv en sak");
         await one.Press("Lagre uten å publisere", ("tittel-nb", "Møte"), ("tekst-nb", "Kl. 10."));
         await other.Open(one.Address);
@@ -247,8 +247,8 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task a_form_sent_after_the_session_expired_can_be_resent_after_signing_in()
     {
-        var centre = await gateway.Centre();
-        using var writer = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Follow("Skriv en sak");
         using Visitor signedOut = new(gateway.Public.Http.BaseAddress!) { Page = writer.Page };
 
@@ -258,7 +258,7 @@ public class WritingTogether(RunningGateway gateway)
             ("tekst-nb", "\nMed \"mye\" <b>tekst</b>")
         );
         Assert.Equal(401, signedOut.Status);
-        using Visitor again = await Visitor.For(gateway, centre);
+        using Visitor again = await Visitor.SignInAt(gateway, centre);
         again.Page = signedOut.Page;
         await again.Press("Send det du skrev");
 
@@ -273,7 +273,7 @@ public class WritingTogether(RunningGateway gateway)
     [Fact]
     public async Task an_update_withdrawn_and_erased_at_the_desk_returns_410()
     {
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Publiser", ("tittel-nb", "Feil"), ("tekst-nb", "Navnet på noen"));
         await writer.Follow("Vis på nettstedet");

@@ -8,8 +8,8 @@ public class GettingStarted(RunningGateway gateway)
     [Fact]
     public async Task onboarding_guides_a_new_leader_through_contact_details_opening_hours_and_sign_in()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         Assert.NotNull(leader.Page.QuerySelector("form[data-passkey=create]"));
         leader.ShowsNo("Ingenting venter");
 
@@ -26,7 +26,7 @@ public class GettingStarted(RunningGateway gateway)
         leader.ShowsNo("Kom i gang");
         await leader.Follow("Meg");
         Assert.Matches("(?s)etter 12 timer.*bare den som drifter", leader.Text);
-        await Visitor.Link(gateway, centre, "leader");
+        await Visitor.IssueLink(gateway, centre, "leader");
         await leader.Follow("Meg");
         Assert.Matches(@"Kari\S* kan gi deg en ny lenke", leader.Text);
     }
@@ -43,9 +43,9 @@ public class GettingStarted(RunningGateway gateway)
         string heading
     )
     {
-        var centre = await gateway.Centre();
-        using var editor = await Visitor.For(gateway, centre);
-        using var reader = await Visitor.For(gateway, centre, "reader");
+        var centre = await gateway.CreateCentre();
+        using var editor = await Visitor.SignInAt(gateway, centre);
+        using var reader = await Visitor.SignInAt(gateway, centre, "reader");
 
         var shortcut = editor.Page.QuerySelectorAll(".jobs a").Single(it => it.TextContent == job);
         await editor.Open(shortcut.GetAttribute("href")!);

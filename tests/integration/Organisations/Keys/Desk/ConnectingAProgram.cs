@@ -22,7 +22,7 @@ public class ConnectingAProgram(RunningGateway gateway)
         string scopes
     )
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var leader = await Leader(centre);
         await leader.Press("Lag nøkkel", ("navn", "Vårt <program>"), ("formal", purpose));
         var program = await TakeKey(leader);
@@ -38,7 +38,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     [Fact]
     public async Task a_key_with_several_purposes_has_their_scopes_and_is_listed_with_their_names()
     {
-        using var leader = await Leader(await gateway.Centre());
+        using var leader = await Leader(await gateway.CreateCentre());
         Assert.Empty(leader.Page.QuerySelectorAll("[name=formal]:checked"));
         leader.Shows("Kan ikke signere");
         string[] purposes = ["invitasjoner", "pamelding", "deltakere", "verdicts.write"];
@@ -58,8 +58,8 @@ public class ConnectingAProgram(RunningGateway gateway)
     [Fact]
     public async Task a_key_with_a_scope_beyond_its_purposes_is_listed_with_its_scopes()
     {
-        var centre = await gateway.Centre();
-        await gateway.KeyFor(centre, "editor", "offerings.write", "centres.write");
+        var centre = await gateway.CreateCentre();
+        await gateway.IssueKeyFor(centre, "editor", "offerings.write", "centres.write");
 
         using var leader = await Leader(centre);
 
@@ -69,7 +69,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     [Fact]
     public async Task idempotency_keys_survive_two_key_rotations_and_revocation_is_immediate()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using var leader = await Leader(centre);
         await leader.Press("Lag nøkkel", ("navn", "Nettsted"), ("formal", "nettsted"));
         var first = await TakeKey(leader);
@@ -87,14 +87,14 @@ public class ConnectingAProgram(RunningGateway gateway)
         Assert.Equal(2, leader.Page.QuerySelectorAll(".tasks .state").Length);
 
         Task<Reply> Draft(Client program) =>
-            program.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "post-17"));
+            program.Post("/v1/updates", RunningGateway.DraftBody(centre), ("Idempotency-Key", "post-17"));
     }
 
     [Fact]
     public async Task the_key_page_lists_api_issued_keys_and_warns_while_a_webhook_fails()
     {
-        var centre = await gateway.Centre();
-        var program = await gateway.KeyFor(centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var program = await gateway.IssueKeyFor(centre, "editor");
         await using var receiver = await Receiver.Start();
         var webhook = await program.Post(
             "/v1/webhooks",
@@ -115,7 +115,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     [Theory, InlineData(null), InlineData("ukjent")]
     public async Task a_key_request_without_a_valid_purpose_gets_422(string? purpose)
     {
-        using var leader = await Leader(await gateway.Centre());
+        using var leader = await Leader(await gateway.CreateCentre());
         await leader.Press("Lag nøkkel", ("navn", "Nettsted"), ("formal", purpose));
 
         Assert.Equal((422, "Nettsted"), (leader.Status, Typist.ValueOf(leader, "navn")));
@@ -124,7 +124,7 @@ public class ConnectingAProgram(RunningGateway gateway)
 
     private async Task<Visitor> Leader(string centre)
     {
-        var leader = await Visitor.For(gateway, centre, "leader");
+        var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Follow("API-nøkler");
         return leader;
     }

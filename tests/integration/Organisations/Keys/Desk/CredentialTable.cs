@@ -9,29 +9,29 @@ namespace NetworkBackend.Tests.Keys.Desk;
 /// <param name="server">The running server, which is another one after a restart.</param>
 internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember staff) : IDisposable
 {
-    private readonly List<(string Name, Func<Task<bool>> Works)> rows = [];
-    private readonly List<IDisposable> devices = [];
+    private readonly List<(string Name, Func<Task<bool>> Works)> _rows = [];
+    private readonly List<IDisposable> _devices = [];
 
     public StaffMember Staff => staff;
 
     /// <summary>The cookies of the sessions, by how they began: "link", "mail" and "passkey".</summary>
     public Dictionary<string, string> Sessions { get; } = [];
 
-    public IEnumerable<string> Names => rows.Select(it => it.Name);
+    public IEnumerable<string> Names => _rows.Select(it => it.Name);
 
     private IGrainFactory Grains => server().Services.GetRequiredService<IGrainFactory>();
 
     public static async Task<CredentialTable> Make(Func<RunningGateway> server, StaffMember? staff = null)
     {
-        CredentialTable table = new(server, staff ?? await StaffMember.SignedIn(server()));
+        CredentialTable table = new(server, staff ?? await StaffMember.CreateSignedIn(server()));
         await table.Fill();
         return table;
     }
 
-    public Visitor Browser(string? session = null)
+    public Visitor OpenBrowser(string? session = null)
     {
         Visitor browser = new(server().Public.Http.BaseAddress!);
-        devices.Add(browser);
+        _devices.Add(browser);
         if (session is not null)
         {
             browser.Take(Sessions[session]);
@@ -54,23 +54,23 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
 
     public async Task EndAndReturnRole()
     {
-        var role = $"/v1/centres/{staff.Centre}/staff/{staff.Person}";
-        await server().Operator.Delete(role).IsStatus(204);
-        await server().Operator.Put(role, new { role = "leader" }).IsStatus(200);
+        var rolePath = $"/v1/centres/{staff.Centre}/staff/{staff.Person}";
+        await server().Operator.Delete(rolePath).IsStatus(204);
+        await server().Operator.Put(rolePath, new { role = "leader" }).IsStatus(200);
     }
 
     public async Task LowerAndReturnRole()
     {
-        var role = $"/v1/centres/{staff.Centre}/staff/{staff.Person}";
-        await server().Operator.Put(role, new { role = "reader" }).IsStatus(200);
-        await server().Operator.Put(role, new { role = "leader" }).IsStatus(200);
+        var rolePath = $"/v1/centres/{staff.Centre}/staff/{staff.Person}";
+        await server().Operator.Put(rolePath, new { role = "reader" }).IsStatus(200);
+        await server().Operator.Put(rolePath, new { role = "leader" }).IsStatus(200);
     }
 
     /// <summary>Tries each credential, which uses up the links, and returns the names of those that work.</summary>
-    public async Task<List<string>> Working()
+    public async Task<List<string>> TryEachCredential()
     {
         List<string> working = [];
-        foreach (var (name, works) in rows)
+        foreach (var (name, works) in _rows)
         {
             if (await works())
             {
@@ -83,14 +83,14 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
 
     public void Dispose()
     {
-        devices.ForEach(it => it.Dispose());
+        _devices.ForEach(it => it.Dispose());
         staff.Dispose();
     }
 
     private async Task Fill()
     {
         await staff.SetAddress(staff.Inbox);
-        await StaffMember.Use(staff.Computer, await staff.Link());
+        await StaffMember.Use(staff.Computer, await staff.RequestLink());
         Sessions["link"] = staff.Phone.Cookies;
         Sessions["mail"] = staff.Computer.Cookies;
         Sessions["passkey"] = (await SignInWith(await Passkey("mail"))).Cookies;
@@ -99,24 +99,24 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
             await AddMadeFrom(session);
         }
 
-        var mailed = await staff.Link();
-        rows.Add(("mailed link", () => staff.Opens(mailed, server())));
-        rows.Add(("address", HasAddress));
+        var mailed = await staff.RequestLink();
+        _rows.Add(("mailed link", () => staff.TryOpen(mailed, server())));
+        _rows.Add(("address", HasAddress));
         await AddIdentity("identity of operator", Caller.System);
     }
 
     private async Task AddMadeFrom(string session)
     {
-        rows.Add(($"session of {session}", () => staff.IsSignedIn(Browser(session))));
+        _rows.Add(($"session of {session}", () => staff.IsSignedIn(OpenBrowser(session))));
 
         var passkey = await Passkey(session);
-        rows.Add(($"passkey of {session}", async () => await staff.IsSignedIn(await SignInWith(passkey))));
+        _rows.Add(($"passkey of {session}", async () => await staff.IsSignedIn(await SignInWith(passkey))));
 
-        var browser = Browser(session);
+        var browser = OpenBrowser(session);
         await browser.Open($"{staff.Home}/kolleger");
         await browser.Press("Ny lenke");
         var link = browser.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;
-        rows.Add(($"link of {session}", () => staff.Opens(link, server())));
+        _rows.Add(($"link of {session}", () => staff.TryOpen(link, server())));
 
         await AddKeys(session);
         await AddDoorLink(session);
@@ -135,8 +135,8 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         var issued = await server().Public.With(SecretOf(session)).Post("/v1/keys", request);
         var key = issued.IsStatus(201).Text("key");
         var rotated = await server().Public.With(key).Post($"/v1/keys/{KeyId.In(key)}/rotate", new { });
-        rows.Add(($"key of {session}", () => Authenticates(key)));
-        rows.Add(($"key's successor of {session}", () => Authenticates(rotated.Text("key"))));
+        _rows.Add(($"key of {session}", () => Authenticates(key)));
+        _rows.Add(($"key's successor of {session}", () => Authenticates(rotated.Text("key"))));
     }
 
     private async Task AddDoorLink(string session)
@@ -145,7 +145,7 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         var proposal = ExampleItems.Activity(staff.Centre, "2099-11-01T18:00", "2099-11-01T20:00", seats: 5);
         var activity = (await api.Post("/v1/activities", proposal)).IsStatus(201).Text("id");
         var link = (await api.Post($"/v1/activities/{activity}/door-link", null)).IsStatus(201).Text("link");
-        rows.Add(($"door link of {session}", Works));
+        _rows.Add(($"door link of {session}", Works));
 
         async Task<bool> Works() => (await Grains.Activity(new(activity)).Door(link.Split('/')[^1], default)).Succeeded;
     }
@@ -155,21 +155,21 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         if (by.IsOperator)
         {
             // Operators link identities only for people who work in several places.
-            var secondJob = $"/v1/centres/{await server().Centre()}/staff/{staff.Person}";
+            var secondJob = $"/v1/centres/{await server().CreateCentre()}/staff/{staff.Person}";
             await server().Operator.Put(secondJob, new { role = "reader" }).IsStatus(200);
         }
 
         var identity = $"{staff.Person} {name}";
         Command command = new(by, identity, Fingerprint: "");
         Assert.Null((await Grains.Person(new(staff.Person)).LinkIdentity(command, "entra", identity, default)).Refusal);
-        rows.Add((name, async () => await Grains.PersonQueries.Linked(identity, default) is not null));
+        _rows.Add((name, async () => await Grains.PersonQueries.Linked(identity, default) is not null));
     }
 
     private async Task<PasskeyDevice> Passkey(string session)
     {
         PasskeyDevice device = new();
-        devices.Add(device);
-        var browser = Browser(session);
+        _devices.Add(device);
+        var browser = OpenBrowser(session);
         await browser.Open($"{staff.Home}/meg");
         await device.Complete(browser);
         return device;
@@ -177,7 +177,7 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
 
     private async Task<Visitor> SignInWith(PasskeyDevice device)
     {
-        var browser = Browser();
+        var browser = OpenBrowser();
         await browser.Open("/logg-inn");
         await device.Complete(browser);
         return browser;

@@ -10,7 +10,7 @@ public class OpeningAColleaguesLink(RunningGateway gateway)
     [Theory, InlineData(true), InlineData(false)]
     public async Task a_signed_in_leader_is_warned_and_can_stay_without_using_up_the_link(bool isPasted)
     {
-        using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        using var leader = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
         var link = await AddEva(leader);
 
         await leader.Open(isPasted ? "/logg-inn" : link);
@@ -32,8 +32,8 @@ public class OpeningAColleaguesLink(RunningGateway gateway)
     [Theory, InlineData("nn", "Logg inn som"), InlineData("en", "Sign in as")]
     public async Task a_session_at_another_centre_causes_no_warning(string language, string label)
     {
-        using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
-        using var other = await Visitor.For(gateway, await gateway.Centre());
+        using var leader = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
+        using var other = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
 
         await other.Open($"{await AddEva(leader)}&sprak={language}");
 
@@ -44,7 +44,7 @@ public class OpeningAColleaguesLink(RunningGateway gateway)
     [Fact]
     public async Task a_mistyped_or_used_link_names_nobody_and_opens_no_other_account()
     {
-        using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        using var leader = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
         using Visitor eva = new(gateway.Public.Http.BaseAddress!);
         var link = await AddEva(leader);
         await eva.Open($"{link}x");

@@ -38,11 +38,11 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
 
     private async Task SendPosts()
     {
-        var posts = $"/v1/external-updates/{owner}";
+        var postsPath = $"/v1/external-updates/{owner}";
         string[] files = [await program.Upload($"/v1/files?owner={owner}&name=a.pdf", Papers.Pdf("Hei"))];
         await Send(
             "PUT",
-            $"{posts}/1",
+            $"{postsPath}/1",
             new
             {
                 texts,
@@ -50,16 +50,16 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
                 picture = await program.UploadPicture(owner),
             }
         );
-        await Send("PUT", $"{posts}/1", new { texts, eraseEarlier = true });
-        Assert.Single((await Send("GET", posts)).Items);
-        await Send("DELETE", $"{posts}/1");
+        await Send("PUT", $"{postsPath}/1", new { texts, eraseEarlier = true });
+        Assert.Single((await Send("GET", postsPath)).Items);
+        await Send("DELETE", $"{postsPath}/1");
     }
 
     private async Task AnswerInvitations()
     {
         var draft = new
         {
-            owner = await gateway.Centre(),
+            owner = await gateway.CreateCentre(),
             texts,
             inviteCentres = new[] { owner },
         };
@@ -77,13 +77,13 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
             new
             {
                 owner,
-                title = gateway.Name("Ny lov"),
+                title = gateway.UniqueName("Ny lov"),
                 issuer = "Departementet",
                 deadline = "2099-03-01T23:59",
             }
         );
         var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
-        string[] centres = [await gateway.Centre()];
+        string[] centres = [await gateway.CreateCentre()];
         await Send(
             "POST",
             $"{consultation}/response",
@@ -97,7 +97,7 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
         );
         await program.Put($"{consultation}/response/verdicts/{owner}", new { verdict = "sign" }).IsStatus(403);
 
-        using var leader = await Visitor.For(gateway, owner, "leader");
+        using var leader = await Visitor.SignInAt(gateway, owner, "leader");
         await leader.Open($"/desk/{owner}/svar/{consultation.Split('/')[^1]}");
         await leader.Press("Gi svar", ("svar", "Sign"));
 
@@ -113,7 +113,7 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
             "/v1/webhooks",
             new { url = receiver.Address(), types = new[] { "update.published" } }
         );
-        await RunningGateway.Published(gateway.Operator, owner, "Nytt");
+        await RunningGateway.PublishUpdate(gateway.Operator, owner, "Nytt");
         await Waiting.Until(async () =>
             (await Send("GET", $"{webhook}/deliveries")).Items.Any(it =>
                 it.GetProperty("state").ValueEquals("delivered")
@@ -175,13 +175,15 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
     private async Task RegisterPeople(bool readsAll)
     {
         var activity = (await gateway.Operator.Post("/v1/activities", Seminar)).Header("Location");
-        var list = $"{activity}/registrations";
+        var listPath = $"{activity}/registrations";
         await gateway.Operator.Write("POST", $"{activity}/confirm", body: null);
         await gateway.Operator.Write("POST", $"{activity}/open", body: null);
-        var ofStaff = (await gateway.Operator.Post(list, new { mode = "physical", name = "Kari" })).Header("Location")!;
+        var ofStaff = (await gateway.Operator.Post(listPath, new { mode = "physical", name = "Kari" })).Header(
+            "Location"
+        )!;
 
         var own = await Create(
-            list,
+            listPath,
             new
             {
                 mode = "physical",
@@ -190,9 +192,13 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
             }
         );
         await Send("PATCH", own, new { phone = "22334455" });
-        await Send("POST", $"{list}/list", new { registrations = new[] { new { mode = "physical", name = "Per" } } });
+        await Send(
+            "POST",
+            $"{listPath}/list",
+            new { registrations = new[] { new { mode = "physical", name = "Per" } } }
+        );
         Assert.Equal(readsAll, (await program.Get(ofStaff)).Status == 200);
-        Assert.Equal(readsAll, (await program.Get($"{list}.csv")).Status == 200);
+        Assert.Equal(readsAll, (await program.Get($"{listPath}.csv")).Status == 200);
         await Send("POST", $"{own}/cancel");
         await Send("DELETE", own);
     }

@@ -8,8 +8,8 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task a_sign_in_link_works_only_once()
     {
-        var centre = await gateway.Centre();
-        var code = await Visitor.Link(gateway, centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var code = await Visitor.IssueLink(gateway, centre, "editor");
         using Visitor person = new(gateway.Public.Http.BaseAddress!);
         using Visitor other = new(gateway.Public.Http.BaseAddress!);
         await person.Open($"/logg-inn?kode={code}");
@@ -27,7 +27,7 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task the_session_cookie_lasts_180_days_in_a_browser_with_a_wrong_clock()
     {
-        using var person = await Visitor.For(gateway, await gateway.Centre());
+        using var person = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
 
         var left = person.CookiesExpire.Max().ToUniversalTime() - TestClock.Real.GetUtcNow().UtcDateTime;
 
@@ -37,9 +37,9 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task pressing_the_sign_in_button_twice_gives_the_same_session()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using Visitor person = new(gateway.Public.Http.BaseAddress!);
-        await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, centre, "editor")}");
+        await person.Open($"/logg-inn?kode={await Visitor.IssueLink(gateway, centre, "editor")}");
         var page = person.Page;
         await person.Press("Logg inn");
         using Visitor again = new(gateway.Public.Http.BaseAddress!) { Page = page };
@@ -51,10 +51,10 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task a_used_link_opens_the_desk_only_for_somebody_already_signed_in_there()
     {
-        var (one, other) = (await gateway.Centre(), await gateway.Centre());
+        var (one, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var (code, elsewhere) = (
-            await Visitor.Link(gateway, one, "editor"),
-            await Visitor.Link(gateway, other, "editor")
+            await Visitor.IssueLink(gateway, one, "editor"),
+            await Visitor.IssueLink(gateway, other, "editor")
         );
         using Visitor person = new(gateway.Public.Http.BaseAddress!);
         using Visitor colleague = new(gateway.Public.Http.BaseAddress!);
@@ -79,8 +79,8 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task a_guessed_sign_in_code_does_not_reveal_the_centre()
     {
-        var centre = await gateway.Centre();
-        var code = await Visitor.Link(gateway, centre, "editor");
+        var centre = await gateway.CreateCentre();
+        var code = await Visitor.IssueLink(gateway, centre, "editor");
         using Visitor person = new(gateway.Public.Http.BaseAddress!);
 
         await person.Open($"/logg-inn?kode={code[..^4]}aaaa");
@@ -91,23 +91,23 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task a_sign_in_code_used_as_an_api_key_gets_401()
     {
-        var code = await Visitor.Link(gateway, await gateway.Centre(), "leader");
+        var code = await Visitor.IssueLink(gateway, await gateway.CreateCentre(), "leader");
         Assert.Equal(401, (await gateway.Public.With(code).Get("/v1/keys/current")).Status);
     }
 
     [Fact]
     public async Task a_session_cookie_gets_401_from_the_api()
     {
-        using var person = await Visitor.For(gateway, await gateway.Centre());
+        using var person = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         Assert.Equal(401, (await gateway.Public.Get("/v1/keys/current", ("Cookie", person.Cookies))).Status);
     }
 
     [Fact]
     public async Task removing_a_colleague_ends_their_session_immediately()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
+        using var person = await Visitor.SignInAt(gateway, centre);
         await leader.Follow("Kolleger");
         var colleague = leader
             .Page.QuerySelectorAll(".tasks > li")
@@ -129,8 +129,8 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task the_only_leader_cannot_give_up_the_leader_role()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Follow("Kolleger");
         await leader.Press("Kan bare lese");
         Assert.Equal(422, leader.Status);
@@ -140,9 +140,9 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task signing_out_ends_the_sessions_for_all_organisations()
     {
-        var (one, other) = (await gateway.Centre(), await gateway.Centre());
-        using var person = await Visitor.For(gateway, one);
-        await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, other, "editor")}");
+        var (one, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var person = await Visitor.SignInAt(gateway, one);
+        await person.Open($"/logg-inn?kode={await Visitor.IssueLink(gateway, other, "editor")}");
         await person.Press("Logg inn");
         var before = person.Cookies;
         await person.Follow("Meg");
@@ -161,8 +161,8 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task a_person_can_end_the_session_of_a_lost_phone_from_another_device()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Follow("Kolleger");
         await leader.Press("Lag lenke", ("navn", "Ola"));
         var link = leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!;
@@ -191,9 +191,9 @@ public class SigningIn(RunningGateway gateway)
     [Fact]
     public async Task a_person_signed_in_at_two_centres_gets_a_choice_of_desks()
     {
-        var (one, other) = (await gateway.Centre(), await gateway.Centre());
-        using var person = await Visitor.For(gateway, one);
-        await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, other, "editor")}");
+        var (one, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
+        using var person = await Visitor.SignInAt(gateway, one);
+        await person.Open($"/logg-inn?kode={await Visitor.IssueLink(gateway, other, "editor")}");
         await person.Press("Logg inn");
         await person.Open("/desk");
         Assert.Equal(

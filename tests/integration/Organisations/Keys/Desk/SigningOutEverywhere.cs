@@ -19,24 +19,24 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     )
     {
         using var kari = await CredentialTable.Make(() => gateway);
-        var browser = kari.Browser(session);
+        var browser = kari.OpenBrowser(session);
 
         await kari.SignOutEverywhere(browser);
 
         browser.Shows("Hvordan vil du logge inn neste gang");
         Assert.NotNull(browser.Page.QuerySelector("main a[href$=programmer]"));
         browser.Shows("Sjekk at den er din");
-        Assert.Equal([$"session of {session}", OperatorsIdentity], await kari.Working());
+        Assert.Equal([$"session of {session}", OperatorsIdentity], await kari.TryEachCredential());
         await kari.Staff.SetAddress(kari.Staff.Inbox, browser);
-        Assert.True(await kari.Staff.Opens(await kari.Staff.Link()));
+        Assert.True(await kari.Staff.TryOpen(await kari.Staff.RequestLink()));
     }
 
     [Fact]
     public async Task a_leader_revokes_a_colleagues_credentials_and_the_new_link_survives_a_repeated_request()
     {
         using var kari = await CredentialTable.Make(() => gateway);
-        using var secondJob = await StaffMember.SignedIn(gateway, person: kari.Staff.Person);
-        using var leader = await Visitor.For(gateway, kari.Staff.Centre, "leader");
+        using var secondJob = await StaffMember.CreateSignedIn(gateway, person: kari.Staff.Person);
+        using var leader = await Visitor.SignInAt(gateway, kari.Staff.Centre, "leader");
         await leader.Open($"{kari.Staff.Home}/kolleger/{kari.Staff.Person}/logg-ut-overalt");
         var question = leader.Page;
 
@@ -47,8 +47,8 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         leader.Page = question;
         await leader.Press("Logg ut overalt");
 
-        Assert.Equal([OperatorsIdentity], await kari.Working());
-        Assert.True(await kari.Staff.Opens(link));
+        Assert.Equal([OperatorsIdentity], await kari.TryEachCredential());
+        Assert.True(await kari.Staff.TryOpen(link));
         Assert.True(await secondJob.IsSignedIn(secondJob.Phone));
         var keys = await Grains.KeyQueries.List(
             TestCaller.Leader(new(kari.Staff.Centre)),
@@ -73,17 +73,17 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         Assert.NotNull(await person.EndCredentials(By(late), new(kari.Staff.Centre), default));
         await passkey.AddPasskey(By(late), "Telefon", "public key", default);
         Assert.False((await passkey.Passkey(default)).Succeeded);
-        Assert.Equal(["session of link", OperatorsIdentity], await kari.Working());
+        Assert.Equal(["session of link", OperatorsIdentity], await kari.TryEachCredential());
 
-        Command By(Caller caller) => new(caller, gateway.Name("command"), Fingerprint: "");
+        Command By(Caller caller) => new(caller, gateway.UniqueName("command"), Fingerprint: "");
     }
 
     [Fact]
     public async Task an_editor_another_centres_leader_or_an_old_session_cannot_sign_a_person_out()
     {
-        using var kari = await StaffMember.WithAddress(gateway, role: "reader");
-        using var editor = await Visitor.For(gateway, kari.Centre);
-        using var outsider = await Visitor.For(gateway, await gateway.Centre(), "leader");
+        using var kari = await StaffMember.CreateWithAddress(gateway, role: "reader");
+        using var editor = await Visitor.SignInAt(gateway, kari.Centre);
+        using var outsider = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), "leader");
         await kari.Phone.Follow("Meg");
         await kari.Phone.Follow("Logg ut overalt");
 
@@ -96,20 +96,20 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         gateway.Clock.Now += TimeSpan.FromHours(13);
         await kari.Phone.Press("Logg ut overalt");
 
-        Assert.True(await kari.Opens(await kari.Link()));
+        Assert.True(await kari.TryOpen(await kari.RequestLink()));
     }
 
     [Fact]
     public async Task credentials_created_after_signing_out_everywhere_all_work()
     {
-        using var earlier = await StaffMember.SignedIn(gateway);
+        using var earlier = await StaffMember.CreateSignedIn(gateway);
         await earlier.Phone.Follow("Meg");
         await earlier.Phone.Follow("Logg ut overalt");
         await earlier.Phone.Press("Logg ut overalt");
 
         using var kari = await CredentialTable.Make(() => gateway, earlier);
 
-        Assert.Equal(kari.Names, await kari.Working());
+        Assert.Equal(kari.Names, await kari.TryEachCredential());
     }
 
     [Fact]
@@ -119,8 +119,8 @@ public class SigningOutEverywhere(AgeingSessions gateway)
 
         await kari.EndAndReturnRole();
 
-        Assert.Equal(kari.Names.Where(ReturnsWithRole), await kari.Working());
-        using var returned = await StaffMember.SignedIn(gateway, kari.Staff.Centre, person: kari.Staff.Person);
+        Assert.Equal(kari.Names.Where(ReturnsWithRole), await kari.TryEachCredential());
+        using var returned = await StaffMember.CreateSignedIn(gateway, kari.Staff.Centre, person: kari.Staff.Person);
         Assert.True(await returned.IsSignedIn(returned.Phone));
     }
 
@@ -131,7 +131,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
 
         await kari.LowerAndReturnRole();
 
-        Assert.Equal(kari.Names.Where(OutlastsDemotion), await kari.Working());
+        Assert.Equal(kari.Names.Where(OutlastsDemotion), await kari.TryEachCredential());
     }
 
     [Theory, OnDatabases]
@@ -143,18 +143,18 @@ public class SigningOutEverywhere(AgeingSessions gateway)
         using var returned = await CredentialTable.Make(() => server.Gateway);
         using var demoted = await CredentialTable.Make(() => server.Gateway);
         await server.BackUp();
-        await byHerself.SignOutEverywhere(byHerself.Browser("mail"));
-        using var leader = await Visitor.For(server.Gateway, byLeader.Staff.Centre, "leader");
+        await byHerself.SignOutEverywhere(byHerself.OpenBrowser("mail"));
+        using var leader = await Visitor.SignInAt(server.Gateway, byLeader.Staff.Centre, "leader");
         await byLeader.SignOutEverywhere(leader);
         await returned.EndAndReturnRole();
         await demoted.LowerAndReturnRole();
 
         await server.Restore();
 
-        Assert.Equal(["session of mail", OperatorsIdentity], await byHerself.Working());
-        Assert.Equal([OperatorsIdentity], await byLeader.Working());
-        Assert.Equal(returned.Names.Where(ReturnsWithRole), await returned.Working());
-        Assert.Equal(demoted.Names.Where(OutlastsDemotion), await demoted.Working());
+        Assert.Equal(["session of mail", OperatorsIdentity], await byHerself.TryEachCredential());
+        Assert.Equal([OperatorsIdentity], await byLeader.TryEachCredential());
+        Assert.Equal(returned.Names.Where(ReturnsWithRole), await returned.TryEachCredential());
+        Assert.Equal(demoted.Names.Where(OutlastsDemotion), await demoted.TryEachCredential());
     }
 
     private static bool OutlastsDemotion(string credential) => credential.Split(' ')[0] != "door";

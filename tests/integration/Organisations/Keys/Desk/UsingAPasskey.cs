@@ -9,7 +9,7 @@ public class UsingAPasskey(RunningGateway gateway)
     [Fact]
     public async Task passkey_sign_in_works_for_an_organisation_with_the_longest_allowed_id()
     {
-        var centre = gateway.Name("landsforeningen-for-parorende-innen-psykisk-helse").PadRight(64, 'x');
+        var centre = gateway.UniqueName("landsforeningen-for-parorende-innen-psykisk-helse").PadRight(64, 'x');
         await gateway
             .Operator.Put(
                 $"/v1/centres/{centre}",
@@ -29,7 +29,7 @@ public class UsingAPasskey(RunningGateway gateway)
     [Fact]
     public async Task registering_another_passkey_excludes_the_existing_credentials()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using PasskeyDevice device = new();
         using PasskeyDevice other = new();
         using var person = await WithPasskey(device, centre);
@@ -44,7 +44,7 @@ public class UsingAPasskey(RunningGateway gateway)
     [Fact]
     public async Task a_removed_passkey_gets_401_and_the_device_is_signalled_to_forget_the_credential()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         using PasskeyDevice device = new();
         using var person = await WithPasskey(device, centre);
         await person.Open($"/desk/{centre}/meg");
@@ -62,7 +62,7 @@ public class UsingAPasskey(RunningGateway gateway)
     public async Task a_passkey_timeout_is_reported_without_signalling_removal_to_the_device()
     {
         using PasskeyDevice device = new();
-        using var person = await WithPasskey(device, await gateway.Centre());
+        using var person = await WithPasskey(device, await gateway.CreateCentre());
         await person.Press("Logg ut");
 
         await device.Complete(person, late: true);
@@ -74,10 +74,10 @@ public class UsingAPasskey(RunningGateway gateway)
     [Fact]
     public async Task reauthentication_allows_only_the_passkey_of_the_same_organisation()
     {
-        var (one, two) = (await gateway.Centre(), await gateway.Centre());
+        var (one, two) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         using PasskeyDevice device = new();
         using var person = await WithPasskey(device, one);
-        await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, two, "leader")}");
+        await person.Open($"/logg-inn?kode={await Visitor.IssueLink(gateway, two, "leader")}");
         await person.Press("Logg inn");
         await person.Open($"/desk/{two}/meg");
         await device.Complete(person);
@@ -92,7 +92,7 @@ public class UsingAPasskey(RunningGateway gateway)
     [Fact]
     public async Task a_passkey_opens_its_own_organisations_desk_despite_a_redirect_to_another()
     {
-        var (own, other) = (await gateway.Centre(), await gateway.Centre());
+        var (own, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         using PasskeyDevice device = new();
         using var person = await WithPasskey(device, own);
         await person.Press("Logg ut");
@@ -105,7 +105,7 @@ public class UsingAPasskey(RunningGateway gateway)
 
     private async Task<Visitor> WithPasskey(PasskeyDevice device, string centre)
     {
-        var person = await Visitor.For(gateway, centre, "leader");
+        var person = await Visitor.SignInAt(gateway, centre, "leader");
         await person.Open($"/desk/{centre}/meg");
         await device.Complete(person);
         Assert.Contains("Passnøkkelen er lagret", person.Page.Body!.TextContent, StringComparison.Ordinal);

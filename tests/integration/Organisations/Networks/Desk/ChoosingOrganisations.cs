@@ -13,9 +13,9 @@ public class ChoosingOrganisations(RunningGateway gateway)
         string field
     )
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var members = await NineMembers();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         await leader.Open($"/desk/{centre}/{form}");
 
@@ -31,7 +31,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
     public async Task organisations_chosen_from_the_list_return_as_ticked_checkboxes_after_a_preview()
     {
         var members = await NineMembers();
-        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        using var writer = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await writer.Follow("Skriv en sak");
 
         await writer.Press("Forhåndsvis", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("spor", members));
@@ -43,14 +43,14 @@ public class ChoosingOrganisations(RunningGateway gateway)
     public async Task the_picker_suggests_the_municipality_of_the_centres_town()
     {
         await NineMembers();
-        var centre = await gateway.Centre();
-        var member = await gateway.Member();
-        var town = gateway.Name("Åsen");
+        var centre = await gateway.CreateCentre();
+        var member = await gateway.CreateMember();
+        var town = gateway.UniqueName("Åsen");
         await gateway.Operator.Patch($"/v1/centres/{centre}", new { place = town }, IfMatch.Any).IsStatus(200);
         await gateway
             .Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, IfMatch.Any)
             .IsStatus(200);
-        using var writer = await Visitor.For(gateway, centre);
+        using var writer = await Visitor.SignInAt(gateway, centre);
 
         await writer.Follow("Skriv en sak");
 
@@ -60,9 +60,9 @@ public class ChoosingOrganisations(RunningGateway gateway)
     [Fact]
     public async Task the_picker_suggests_a_recently_invited_partner()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         await NineMembers();
-        using var writer = await Visitor.For(gateway, centre);
+        using var writer = await Visitor.SignInAt(gateway, centre);
         await writer.Follow("Skriv en sak");
         var partner = Values(writer, "[name=spor] option")[^1];
         await writer.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("spor", partner));
@@ -72,7 +72,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
         Assert.Contains(partner, Values(writer, "input[name=spor]"));
     }
 
-    private Task<string[]> NineMembers() => Task.WhenAll(Enumerable.Range(0, 9).Select(_ => gateway.Member()));
+    private Task<string[]> NineMembers() => Task.WhenAll(Enumerable.Range(0, 9).Select(_ => gateway.CreateMember()));
 
     private static string[] Values(Visitor visitor, string selector) =>
         [.. visitor.Page.QuerySelectorAll(selector).Select(it => it.GetAttribute("value")!)];

@@ -11,8 +11,8 @@ public class ChoosingALanguage(RunningGateway gateway)
     [Fact]
     public async Task a_chosen_language_applies_to_the_person_in_any_browser_and_in_email()
     {
-        var centre = await gateway.Centre();
-        using var person = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var person = await Visitor.SignInAt(gateway, centre);
         using Visitor elsewhere = new(gateway.Public.Http.BaseAddress!);
         elsewhere.Take($"{person.Cookies}; sprak=nn");
         await person.Follow("Meg");
@@ -21,11 +21,11 @@ public class ChoosingALanguage(RunningGateway gateway)
         await person.Follow("English");
         await person.Open("/logg-inn?sprak=nb"); // a public page changes no choice
         await elsewhere.Open($"/desk/{centre}?sprak=klingon");
-        using var colleague = await Visitor.For(gateway, centre);
-        await RunningGateway.Draft(gateway.Operator, await gateway.Centre(), "Bålkveld", [centre]);
+        using var colleague = await Visitor.SignInAt(gateway, centre);
+        await RunningGateway.Draft(gateway.Operator, await gateway.CreateCentre(), "Bålkveld", [centre]);
 
         Assert.Equal(("en", "nb"), (LanguageOf(elsewhere), LanguageOf(colleague)));
-        Assert.Matches("^Co-publish this", (await MailTo($"{centre}@senteret.example")).Subject);
+        Assert.Matches("^Co-publish this", (await WaitForMailTo($"{centre}@senteret.example")).Subject);
     }
 
     [Fact]
@@ -37,7 +37,10 @@ public class ChoosingALanguage(RunningGateway gateway)
         await person.Follow("Staff sign-in");
         Assert.Equal("", person.Cookies);
 
-        await person.Press("Sign in", ("kode", await Visitor.Link(gateway, await gateway.Centre(), "editor")));
+        await person.Press(
+            "Sign in",
+            ("kode", await Visitor.IssueLink(gateway, await gateway.CreateCentre(), "editor"))
+        );
         await person.Follow("My account");
 
         Assert.Equal("en", LanguageOf(person));
@@ -46,8 +49,8 @@ public class ChoosingALanguage(RunningGateway gateway)
     [Fact]
     public async Task the_sign_up_language_is_used_for_email_calendar_and_certificate()
     {
-        var centre = await gateway.Centre();
-        using var organiser = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var organiser = await Visitor.SignInAt(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         var (starts, ends) = (TypedTime.Of(TypedTime.Soon), TypedTime.Of(TypedTime.Soon.AddHours(2)));
         await organiser.PublishActivity(("tittel", "Kaffe"), ("sted", "Hamar"), ("fra", starts), ("til", ends));
@@ -56,7 +59,7 @@ public class ChoosingALanguage(RunningGateway gateway)
         await guest.Open($"/pamelding/{path.Split('/')[^1]}?sprak=en");
         await guest.Press("Sign me up", ("navn", "Amal"), ("kontakt", $"{centre}@home.example"));
 
-        var mail = await MailTo($"{centre}@home.example");
+        var mail = await WaitForMailTo($"{centre}@home.example");
         Assert.StartsWith("Appointment ", mail.Subject, StringComparison.Ordinal);
         Uri link = new(mail.Text.Split('\n')[1]);
         await guest.Open(link.PathAndQuery);
@@ -74,13 +77,13 @@ public class ChoosingALanguage(RunningGateway gateway)
 
     private static string? LanguageOf(Visitor visitor) => visitor.Page.DocumentElement.GetAttribute("lang");
 
-    private async Task<MailMessage> MailTo(string address)
+    private async Task<MailMessage> WaitForMailTo(string address)
     {
         await Tests.Waiting.Until(async () =>
         {
             await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.Start(CancellationToken.None);
-            return gateway.Post.Sent.Any(it => it.RecipientAddress == address);
+            return gateway.MailRecorder.Sent.Any(it => it.RecipientAddress == address);
         });
-        return gateway.Post.Sent.First(it => it.RecipientAddress == address);
+        return gateway.MailRecorder.Sent.First(it => it.RecipientAddress == address);
     }
 }

@@ -8,8 +8,8 @@ public class ManagingColleagues(RunningGateway gateway)
     [Fact]
     public async Task a_leader_can_raise_the_role_of_a_colleague_added_by_the_centre()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Follow("Kolleger");
         await leader.Press("Lag lenke", ("navn", "Ola"), ("rolle", "Reader"));
         await leader.Follow("Tilbake");
@@ -25,8 +25,8 @@ public class ManagingColleagues(RunningGateway gateway)
     [Fact]
     public async Task a_leader_can_only_lower_the_role_of_a_colleague_added_by_the_operator()
     {
-        var centre = await gateway.Centre();
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Siri" })).Text("id");
         await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
 

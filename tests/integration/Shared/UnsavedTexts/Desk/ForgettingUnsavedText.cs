@@ -12,8 +12,8 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     [Fact]
     public async Task a_late_autosave_of_an_already_saved_text_is_discarded()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Skriv en sak");
         var (page, form) = (kari.Page, kari.Address);
         await Typist.Type(kari, "tekst-nb", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
@@ -33,8 +33,8 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     [Fact]
     public async Task a_submitted_withdrawal_reason_is_not_kept_as_unsaved_text()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Skriv en sak");
         await kari.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
         await kari.Open($"{kari.Path}/fjern");
@@ -48,8 +48,8 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     [Fact]
     public async Task discarded_text_can_be_recovered_until_permanently_deleted()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await Typist.Type(kari, "om", ("om", "Først."));
         await kari.Open(kari.Page.Body!.GetAttribute("data-page")!);
@@ -75,8 +75,8 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     [Fact]
     public async Task unsaved_text_of_a_withdrawn_update_stays_readable_until_the_update_is_erased()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Skriv en sak");
         await kari.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
         var item = kari.Path;
@@ -96,7 +96,7 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     [Fact]
     public async Task the_form_marks_topics_as_fixed_choices_but_not_tags_which_may_hold_names()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await kari.Follow("Skriv en sak");
 
         Assert.NotNull(kari.Page.QuerySelector("[name=opphav][value*='|tema^'][value*='|emneord~']"));
@@ -105,9 +105,9 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     [Fact]
     public async Task unsaved_text_is_included_in_a_personal_data_access_request()
     {
-        var centre = await gateway.Centre();
-        var name = gateway.Name("Ragnhild");
-        using var leader = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        var name = gateway.UniqueName("Ragnhild");
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
         await leader.Open($"/desk/{centre}/kolleger");
         await leader.Press("Lag lenke", ("navn", name));
         using Visitor colleague = new(gateway.Public.Http.BaseAddress!);

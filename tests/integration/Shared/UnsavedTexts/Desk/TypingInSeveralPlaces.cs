@@ -10,9 +10,9 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     [Fact]
     public async Task unsaved_text_appears_on_the_writers_other_device_but_not_for_colleagues()
     {
-        var centre = await gateway.Centre();
+        var centre = await gateway.CreateCentre();
         var (phone, laptop) = await Devices(centre);
-        using var other = await Visitor.For(gateway, centre, "leader");
+        using var other = await Visitor.SignInAt(gateway, centre, "leader");
         await phone.Follow("Skriv en sak");
         await Typist.Type(phone, "tekst-nb", ("tittel-nb", "Halvferdig"), ("tekst-nb", "Jeg skrev lenge."));
 
@@ -30,8 +30,8 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     [Fact]
     public async Task two_windows_with_the_same_form_keep_separate_unsaved_texts()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/svar/ny");
         var first = kari.Page;
         await kari.Open($"/desk/{centre}/svar/ny");
@@ -56,9 +56,9 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     [Fact]
     public async Task unsaved_text_is_shown_beside_a_version_saved_meanwhile_by_a_colleague()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
-        using var ola = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
+        using var ola = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Skriv en sak");
         await kari.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
         var item = kari.Path;
@@ -91,7 +91,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     [Fact]
     public async Task keeping_the_stored_version_in_a_conflict_sets_the_typed_text_aside()
     {
-        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
         await kari.Follow("Skriv en sak");
         await kari.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
         Assert.Null(kari.Page.QuerySelector("[name=til-side]"));
@@ -111,7 +111,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     /// <summary>Somebody who is signed in twice.</summary>
     private async Task<(Visitor Phone, Visitor Laptop)> Devices(string centre)
     {
-        var person = (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
+        var person = (await gateway.Operator.Post("/v1/persons", new { name = gateway.UniqueName("Kari") })).Text("id");
         await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" }).IsStatus(200);
         List<Visitor> devices = [];
         for (var i = 0; i < 2; i++)

@@ -25,16 +25,16 @@ public class TypingWithoutSaving(RunningGateway gateway)
     [Fact]
     public async Task every_form_of_a_new_centre_restores_unsaved_text()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre, "leader");
         await Typist.WalkThrough(kari, pagesOfANewCentre.Select(it => $"/desk/{centre}/{it}"));
     }
 
     [Fact]
     public async Task unsaved_input_includes_a_second_language_and_an_uploaded_picture()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Follow("Skriv en sak");
         var item = kari.Address;
         await kari.Press(
@@ -55,8 +55,8 @@ public class TypingWithoutSaving(RunningGateway gateway)
     [Fact]
     public async Task a_refused_form_is_kept_as_unsaved_input_without_javascript()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre, "leader");
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre, "leader");
         await kari.Open($"/desk/{centre}/kilder");
         await kari.Press("Legg til", ("adresse", "ftp://example.org"), ("navn", "Nettsiden vår"));
         Assert.Equal(422, kari.Status);
@@ -71,8 +71,8 @@ public class TypingWithoutSaving(RunningGateway gateway)
     [Fact]
     public async Task a_single_changed_opening_time_is_kept_as_unsaved_input()
     {
-        var centre = await gateway.Centre();
-        using var kari = await Visitor.For(gateway, centre);
+        var centre = await gateway.CreateCentre();
+        using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/apningstider");
         await kari.Press("Lagre", ("fra-0", "09:00"), ("til-0", "15:00"));
         await Typist.Type(kari, "fra-0", ("fra-0", "10:00"));

@@ -18,21 +18,21 @@ internal static partial class Typist
     /// Types into every form of these pages, opens it again, and throws the text away. Fails with a line for each that
     /// lost something.
     /// </summary>
-    public static async Task WalkThrough(Visitor who, IEnumerable<string> pages)
+    public static async Task WalkThrough(Visitor visitor, IEnumerable<string> pages)
     {
         List<string> lost = [];
         var forms = 0;
         foreach (var path in pages)
         {
-            await who.Open(path);
-            if (who.Status != 200)
+            await visitor.Open(path);
+            if (visitor.Status != 200)
             {
                 continue;
             }
 
-            var address = who.Address;
+            var address = visitor.Address;
             foreach (
-                var form in who
+                var form in visitor
                     .Page.QuerySelectorAll<IHtmlFormElement>("main form[method=post]")
                     .Where(it => Written(it).Length > 0)
                     .ToArray()
@@ -49,16 +49,16 @@ internal static partial class Typist
                     continue;
                 }
 
-                if (who.Page.QuerySelectorAll("form").Count(it => it.GetAttribute("data-keep") == name) > 1)
+                if (visitor.Page.QuerySelectorAll("form").Count(it => it.GetAttribute("data-keep") == name) > 1)
                 {
                     lost.Add($"{address}: several forms are called {name}");
                 }
 
                 forms++;
                 var typed = Written(form).Select(it => (it.Name, Other(it.Type, it.Value))).ToArray();
-                await Send(who, form, 1, typed);
-                await who.Open(address);
-                var again = who
+                await Send(visitor, form, 1, typed);
+                await visitor.Open(address);
+                var again = visitor
                     .Page.QuerySelectorAll<IHtmlFormElement>("form")
                     .Single(it => it.GetAttribute("data-keep") == name);
                 var shown = Written(again).ToDictionary(it => it.Name, it => it.Value);
@@ -69,10 +69,10 @@ internal static partial class Typist
                             $"{address}: {it.Name} of {name} is '{shown.GetValueOrDefault(it.Name)}', not '{it.Item2}'"
                         )
                 );
-                await who.Press("Kast");
-                await who.Open(address);
+                await visitor.Press("Kast");
+                await visitor.Open(address);
                 lost.AddRange(
-                    who.Page.QuerySelector(".unsaved") is null ? [] : [$"{address}: {name} cannot be thrown away"]
+                    visitor.Page.QuerySelector(".unsaved") is null ? [] : [$"{address}: {name} cannot be thrown away"]
                 );
             }
         }
@@ -82,27 +82,33 @@ internal static partial class Typist
     }
 
     /// <summary>Types into the form that has a field, and waits until it is kept.</summary>
-    public static Task Type(Visitor who, string field, params (string Name, string Value)[] typed) =>
-        Type(who, field, 1, typed);
+    public static Task Type(Visitor visitor, string field, params (string Name, string Value)[] typed) =>
+        Type(visitor, field, 1, typed);
 
-    public static Task Type(Visitor who, string field, int turn, params (string Name, string Value)[] typed) =>
+    public static Task Type(Visitor visitor, string field, int turn, params (string Name, string Value)[] typed) =>
         Send(
-            who,
-            who.Page.QuerySelectorAll<IHtmlFormElement>("form[data-keep]")
+            visitor,
+            visitor
+                .Page.QuerySelectorAll<IHtmlFormElement>("form[data-keep]")
                 .First(it => it.QuerySelector($"[name='{field}']") is not null),
             turn,
             typed
         );
 
-    public static string? ValueOf(Visitor who, string field) =>
-        who.Page.QuerySelector($"main [name='{field}']") switch
+    public static string? ValueOf(Visitor visitor, string field) =>
+        visitor.Page.QuerySelector($"main [name='{field}']") switch
         {
             IHtmlTextAreaElement text => text.Value,
             IHtmlInputElement input => input.Value,
             _ => null,
         };
 
-    private static async Task Send(Visitor who, IHtmlFormElement form, int turn, (string Name, string Value)[] typed)
+    private static async Task Send(
+        Visitor visitor,
+        IHtmlFormElement form,
+        int turn,
+        (string Name, string Value)[] typed
+    )
     {
         foreach (var (name, value) in typed)
         {
@@ -119,9 +125,9 @@ internal static partial class Typist
             }
         }
 
-        var page = who.Page;
+        var page = visitor.Page;
         var keep = page.Body!.GetAttribute("data-keep");
-        await who.Send(
+        await visitor.Send(
             new(HttpMethod.Post, string.Create(CultureInfo.InvariantCulture, $"{keep}?tur={turn}"))
             {
                 Content = new FormUrlEncodedContent(
@@ -130,8 +136,8 @@ internal static partial class Typist
                 ),
             }
         );
-        Assert.Equal(200, who.Status);
-        who.Page = page;
+        Assert.Equal(200, visitor.Status);
+        visitor.Page = page;
     }
 
     private static (string Name, string Type, string Value)[] Written(IHtmlFormElement form) =>

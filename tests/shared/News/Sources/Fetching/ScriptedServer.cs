@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Sources.Fetching;
 internal sealed partial class ScriptedServer : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
-    private readonly CancellationTokenSource _over = new();
+    private readonly CancellationTokenSource _stopping = new();
     private readonly ConcurrentDictionary<string, Func<NetworkStream, string, CancellationToken, Task>> _answers =
         new();
     private readonly ConcurrentBag<Task> _conversations = [];
@@ -38,8 +38,8 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
 
     public Uri At(string path) => new($"http://127.0.0.1:{Port}{path}");
 
-    public ScriptedServer Answers(string path, string head, byte[]? body = null) =>
-        Answers(path, async (stream, _, cancellation) =>
+    public ScriptedServer SetAnswer(string path, string head, byte[]? body = null) =>
+        SetAnswer(path, async (stream, _, cancellation) =>
         {
             var length =
                 head.Contains("Content-Length", StringComparison.OrdinalIgnoreCase)
@@ -56,7 +56,7 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
             await stream.WriteAsync(body ?? [], cancellation);
         });
 
-    public ScriptedServer Answers(string path, Func<NetworkStream, string, CancellationToken, Task> answer)
+    public ScriptedServer SetAnswer(string path, Func<NetworkStream, string, CancellationToken, Task> answer)
     {
         _answers[path] = answer;
         return this;
@@ -64,20 +64,20 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _over.CancelAsync();
+        await _stopping.CancelAsync();
         _listener.Stop();
         await _accepting;
         await Task.WhenAll(_conversations);
-        _over.Dispose();
+        _stopping.Dispose();
     }
 
     private async Task Accept()
     {
-        while (!_over.IsCancellationRequested)
+        while (!_stopping.IsCancellationRequested)
         {
             try
             {
-                _conversations.Add(Converse(await _listener.AcceptTcpClientAsync(_over.Token)));
+                _conversations.Add(Converse(await _listener.AcceptTcpClientAsync(_stopping.Token)));
             }
             catch (Exception e) when (e is OperationCanceledException or SocketException or ObjectDisposedException)
             {
@@ -98,7 +98,7 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
                 MostAtOnce = Math.Max(MostAtOnce, Interlocked.Increment(ref _now));
                 if (_answers.TryGetValue(request.Split(' ').ElementAtOrDefault(1) ?? "", out var answer))
                 {
-                    await answer(stream, request, _over.Token);
+                    await answer(stream, request, _stopping.Token);
                 }
 
                 Interlocked.Decrement(ref _now);
@@ -127,7 +127,7 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
     {
         StringBuilder request = new();
         var buffer = new byte[4096];
-        while (!IsWhole(request.ToString()) && await stream.ReadAsync(buffer, _over.Token) is > 0 and var count)
+        while (!IsWhole(request.ToString()) && await stream.ReadAsync(buffer, _stopping.Token) is > 0 and var count)
         {
             request.Append(Encoding.Latin1.GetString(buffer, 0, count));
         }

@@ -14,7 +14,7 @@ internal static class OtherReaders
 
     private const string Khal = "/usr/bin/khal";
 
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(2);
 
     /// <summary>What stands between the fields that khal says, and after them; no text has it.</summary>
     private const char Between = '\x1F',
@@ -105,7 +105,7 @@ internal static class OtherReaders
 
     private static async Task<T> Read<T>(byte[] file, Func<string, string, Task<T>> read)
     {
-        var folder = Databases.Folder();
+        var folder = Databases.CreateFolder();
         try
         {
             var path = Path.Combine(folder, "calendar.ics");
@@ -143,7 +143,7 @@ internal static class OtherReaders
         }
 
         using var process = Process.Start(start)!;
-        using CancellationTokenSource enough = new(patience);
+        using CancellationTokenSource enough = new(timeout);
         try
         {
             var (said, wrong) = (

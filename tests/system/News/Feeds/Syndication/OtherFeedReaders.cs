@@ -14,7 +14,7 @@ internal static class OtherFeedReaders
 
     private const string Newsboat = "/usr/bin/newsboat";
 
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan timeout = TimeSpan.FromMinutes(2);
 
     public static bool AreHere { get; } =
         File.Exists(Newsboat) && File.Exists("/usr/lib/python3/dist-packages/feedparser/__init__.py");
@@ -33,38 +33,38 @@ internal static class OtherFeedReaders
     /// <summary>Somebody who reads with newsboat, and keeps what was read.</summary>
     public sealed class NewsboatUser : IDisposable
     {
-        private readonly string folder = Databases.Folder();
+        private readonly string _folder = Databases.CreateFolder();
 
-        public NewsboatUser(params string[] addresses) => File.WriteAllLines(Path.Combine(folder, "urls"), addresses);
+        public NewsboatUser(params string[] addresses) => File.WriteAllLines(Path.Combine(_folder, "urls"), addresses);
 
         /// <summary>
         /// Reloads all, and gives what it then has: address, id, title, author, time, whether unread, and text.
         /// </summary>
         public async Task<IReadOnlyList<NewsboatItem>> Reload()
         {
-            File.WriteAllText(Path.Combine(folder, "config"), "");
+            File.WriteAllText(Path.Combine(_folder, "config"), "");
             var files = new[]
             {
                 "-u",
-                Path.Combine(folder, "urls"),
+                Path.Combine(_folder, "urls"),
                 "-c",
-                Path.Combine(folder, "cache.db"),
+                Path.Combine(_folder, "cache.db"),
                 "-C",
-                Path.Combine(folder, "config"),
+                Path.Combine(_folder, "config"),
             };
-            await Run(folder, Newsboat, [.. files, "-x", "reload"]);
+            await Run(_folder, Newsboat, [.. files, "-x", "reload"]);
             return JsonSerializer.Deserialize<IReadOnlyList<NewsboatItem>>(
                 await Run(
-                    folder,
+                    _folder,
                     Python,
                     "-c",
                     "import sqlite3,json,sys; c=sqlite3.connect(sys.argv[1]); print(json.dumps([dict(zip(('Feed','Id','Title','Author','Published','Unread','Text'),r)) for r in c.execute('select feedurl,guid,title,author,pubDate,unread,content from rss_item where deleted=0 order by pubDate desc, id')]))",
-                    Path.Combine(folder, "cache.db")
+                    Path.Combine(_folder, "cache.db")
                 )
             )!;
         }
 
-        public void Dispose() => Directory.Delete(folder, true);
+        public void Dispose() => Directory.Delete(_folder, true);
     }
 
     /// <summary>An item as newsboat keeps it.</summary>
@@ -101,7 +101,7 @@ internal static class OtherFeedReaders
         }
 
         using var process = Process.Start(start)!;
-        using CancellationTokenSource enough = new(patience);
+        using CancellationTokenSource enough = new(timeout);
         try
         {
             var (said, wrong) = (

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Calendars.Files;
 /// </summary>
 internal sealed partial class Definition
 {
-    private readonly List<Observance> observances = [];
+    private readonly List<Observance> _observances = [];
 
     public static Definition Read(byte[] file)
     {
@@ -24,7 +24,7 @@ internal sealed partial class Definition
             read[line.Name] = line.Value;
             if (line is { Name: "END", Value: "DAYLIGHT" or "STANDARD" })
             {
-                definition.observances.Add(Observance.Of(read));
+                definition._observances.Add(Observance.Of(read));
             }
         }
 
@@ -34,7 +34,7 @@ internal sealed partial class Definition
 
     public IEnumerable<(DateTimeOffset At, TimeSpan Offset)> Changes(int first, int last) =>
         from year in Enumerable.Range(first, last - first + 1)
-        from change in observances.Select(it => (it.Onset(year), it.To)).OrderBy(it => it.Item1)
+        from change in _observances.Select(it => (it.Onset(year), it.To)).OrderBy(it => it.Item1)
         select change;
 
     /// <summary>
@@ -44,7 +44,7 @@ internal sealed partial class Definition
     {
         var last = Enumerable
             .Range(local.Year - 1, 2)
-            .SelectMany(year => observances.Select(it => (Onset: it.LocalOnset(year), it.To)))
+            .SelectMany(year => _observances.Select(it => (Onset: it.LocalOnset(year), it.To)))
             .Where(it => it.Onset <= local)
             .MaxBy(it => it.Onset);
         return new(local, last.To);

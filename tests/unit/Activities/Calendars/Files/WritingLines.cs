@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Calendars.Files;
 [Trait("Size", "rest")]
 public class WritingLines
 {
-    private const int MostOctets = 75;
+    private const int MaxOctets = 75;
 
     // csharpier-ignore
     private static readonly string[] pieces =
@@ -80,7 +80,7 @@ public class WritingLines
             + string.Concat(Enumerable.Repeat("👩\u200D", 2_000));
 
         Assert.Equal(title, Octets.Text(Example.Value(Example.Entry with { Title = title }, "SUMMARY;LANGUAGE=nb")));
-        Assert.All(LinesOf(title), it => Assert.InRange(Encoding.UTF8.GetByteCount(it), 1, MostOctets));
+        Assert.All(LinesOf(title), it => Assert.InRange(Encoding.UTF8.GetByteCount(it), 1, MaxOctets));
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public class WritingLines
     }
 
     private static bool IsFit(string line) =>
-        Encoding.UTF8.GetByteCount(line) <= MostOctets && !line.Any(it => char.IsControl(it) && it != '\t');
+        Encoding.UTF8.GetByteCount(line) <= MaxOctets && !line.Any(it => char.IsControl(it) && it != '\t');
 
     private static string[] LinesOf(string title)
     {

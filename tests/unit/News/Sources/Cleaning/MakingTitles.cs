@@ -93,7 +93,7 @@ public class MakingTitles
             isMade: false
         )!;
         Assert.Equal(string.Concat(Enumerable.Repeat("brukermedvirkning ", 6)).TrimEnd() + "…", words);
-        Assert.True(people.Length <= FeedItemTitles.Longest);
+        Assert.True(people.Length <= FeedItemTitles.MaxGeneratedLength);
         Assert.Equal(0, (people.Length - 2) % "👩‍⚕️".Length);
         Assert.Equal((people.Length - 2) / "👩‍⚕️".Length, StringInfo.ParseCombiningCharacters(people).Length - 2);
     }

@@ -366,7 +366,7 @@ public class ReadingAFeed
     [Fact]
     public void ttl_skip_hours_and_skip_days_are_read()
     {
-        var rhythm = GivenFeeds
+        var limits = GivenFeeds
             .Read(
                 GivenFeeds.Rss(
                     "",
@@ -376,7 +376,7 @@ public class ReadingAFeed
             .PollingLimits;
         Assert.Equal(
             (TimeSpan.FromMinutes(90), 1, 0, DayOfWeek.Sunday),
-            (rhythm.AtMostEvery, rhythm.SkipHours[0], rhythm.SkipHours[1], rhythm.SkipDays.Single())
+            (limits.AtMostEvery, limits.SkipHours[0], limits.SkipHours[1], limits.SkipDays.Single())
         );
     }
 }

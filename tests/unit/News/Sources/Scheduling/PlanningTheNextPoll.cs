@@ -93,16 +93,16 @@ public class PlanningTheNextPoll
             };
         for (var i = 0; i < 20_000; i++)
         {
-            FeedPollingLimits rhythm = new(
+            FeedPollingLimits limits = new(
                 Any(),
                 [.. Enumerable.Range(0, 24).Where(_ => random.Next(3) == 0)],
                 [.. Enum.GetValues<DayOfWeek>().Where(_ => random.Next(4) == 0)]
             );
             var next = PollSchedule.NextPollTime(
-                new($"src-{i}", random.Next(3) == 0 ? random.Next(0, int.MaxValue) : 0, Any(), Any(), rhythm, Any()),
+                new($"src-{i}", random.Next(3) == 0 ? random.Next(0, int.MaxValue) : 0, Any(), Any(), limits, Any()),
                 now
             );
-            Assert.InRange(next, now + PollSchedule.Shortest, now + PollSchedule.Longest);
+            Assert.InRange(next, now + PollSchedule.MinInterval, now + PollSchedule.MaxInterval);
         }
     }
 
@@ -128,8 +128,8 @@ public class PlanningTheNextPoll
         Assert.True(next.Max() < 2_200, $"at most {next.Max()} in one minute");
     }
 
-    private static void AssertMinutes(PollContext facts, double from, double to) =>
-        Assert.InRange((PollSchedule.NextPollTime(facts, now) - now).TotalMinutes, from, to);
+    private static void AssertMinutes(PollContext context, double from, double to) =>
+        Assert.InRange((PollSchedule.NextPollTime(context, now) - now).TotalMinutes, from, to);
 }
 
 public class NoticingSilence
