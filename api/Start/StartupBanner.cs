@@ -118,9 +118,14 @@ internal sealed partial class StartupBanner(
 
         if (started.OperatorSignInSecret is { } key)
         {
-            // The code stays last, where scripts look for it.
-            var language = isEnglishFirst ? "sprak=en&" : "";
-            Console.WriteLine($"Sign in           {BrowserUrl()}{DeskLinks.SignIn}?{language}kode={key}");
+            if (isEnglishFirst)
+            {
+                Console.WriteLine($"Operator's pages  {BrowserUrl()}{DeskLinks.SignIn}?sprak=en&kode={key}");
+                Console.WriteLine("                  The same link opens in Norwegian like this:");
+            }
+
+            // Scripts read this line.
+            Console.WriteLine($"Sign in           {BrowserUrl()}{DeskLinks.SignIn}?kode={key}");
             Console.WriteLine("                  This link works once, within a day.");
         }
     }

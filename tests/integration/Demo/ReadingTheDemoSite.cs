@@ -150,7 +150,7 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open("/logg-inn?sprak=en");
 
-        visitor.Shows("bash deploy/run.sh");
+        visitor.Shows("terminal");
         visitor.ShowsNo("Sagatun");
     }
 

@@ -119,7 +119,9 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     {
         var codes = (await _gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(none))!;
         using Visitor second = new(_gateway.Public.Http.BaseAddress!);
-        await second.Open(DemoSignInPages.SignInPathFor(codes, "nb"));
+        await second.Open("/logg-inn");
+        await second.Press("Logg inn", ("kode", second.Origin + DemoSignInPages.SignInPathFor(codes, "nb")));
+        second.Shows("Du blir leder for disse eksemplene");
         await newcomer.Open(DemoSignInPages.SignInPathFor(codes, "nn"));
         await newcomer.Press("Logg inn");
         await newcomer.Follow("Fjell");

@@ -56,7 +56,11 @@ public class StartingAndStopping
         await using var second = await Server.StartOn(database, "--demo-network", "--sign-in-link");
 
         await Tests.Waiting.Until(() => second.Output.Contains("This link works once", StringComparison.Ordinal));
-        Assert.Matches("(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Sign in .*sprak=en", second.Output);
+        Assert.Matches(
+            "(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Operator's pages .*sprak=en",
+            second.Output
+        );
+        Assert.Contains("/logg-inn?kode=", second.Line("Sign in"), StringComparison.Ordinal);
         Assert.EndsWith("?lang=en", second.Line("Joint feed"), StringComparison.Ordinal);
         var link = new Uri(second.Line("In English")).PathAndQuery;
         Assert.Contains("Eksempelsenteret Fjell", await second.Client.GetStringAsync(link), StringComparison.Ordinal);

@@ -18,12 +18,16 @@ internal static class DemoWords
             "Lenka er brukt, for gammal eller ikkje heil. Start tenaren på nytt, så får du ei ny. Det du har gjort, blir ståande.",
             "This link is incomplete, has expired or has already been used. Restart the server to generate a new one. Your work will be kept."];
         public string DemoLinkIsInTerminal => words[
-            "Dette er en demo. Lenken du logger inn med, står i terminalen der du startet serveren. "
-                + "Start den på nytt med «bash deploy/run.sh», så får du en ny. Det du har gjort, blir stående.",
-            "Dette er ein demo. Lenka du loggar inn med, står i terminalen der du starta tenaren. "
-                + "Start han på nytt med «bash deploy/run.sh», så får du ei ny. Det du har gjort, blir ståande.",
-            "This is a demo. Your sign-in link is in the terminal where you started the server. "
-                + "For a new link, restart it with ‘bash deploy/run.sh’. Your work will be kept."];
+            "Dette er en demo. Hver start skriver ut en lenke i terminalen, og den virker én gang. "
+                + "Start serveren på nytt på samme måte, så får du en ny. Det du har gjort, blir stående.",
+            "Dette er ein demo. Kvar start skriv ut ei lenke i terminalen, og ho verkar éin gong. "
+                + "Start tenaren på nytt på same måte, så får du ei ny. Det du har gjort, blir ståande.",
+            "This is a demo. Each start prints a sign-in link in the terminal, which works once. "
+                + "For a new link, restart the server in the same way. Your work will be kept."];
+        public string StepsNeedAllCentres => words[
+            "Her er du bare logget inn for ett senter. For å bytte senter må du starte serveren på nytt og åpne lenken i terminalen.",
+            "Her er du berre logga inn for eitt senter. For å byte senter må du starte tenaren på nytt og opne lenka i terminalen.",
+            "You are signed in to only one centre here. To switch centres, restart the server and open the link that it prints."];
         public string TryTogether => words["Noe å prøve", "Noko å prøve", "Things to try"];
         public string TryUpdate => words["Skriv en felles sak", "Skriv ei felles sak", "Publish together"];
         public string TryUpdateSteps => words[
@@ -51,6 +55,6 @@ internal static class DemoWords
         public string DemoIsLoaded => words[
             "Demonettverket er lastet inn, og eksempelsentrene er funnet på. Vil du ha et eget nettverk, starter du serveren slik:",
             "Demonettverket er lasta inn, og eksempelsentera er funne på. Vil du ha eit eige nettverk, startar du tenaren slik:",
-            "This is the demo network, and its centres are made up. To set up your own network, start the server with:"];
+            "This is the demo network, and its example centres are made up. To set up your own network, start the server with:"];
     }
 }

@@ -1,5 +1,6 @@
 using NetworkBackend.Keys;
 using NetworkBackend.Web.Desk.Colleagues;
+using NetworkBackend.Web.Desk.Demo;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignInByMail;
 using NetworkBackend.Web.Layout;
@@ -117,10 +118,18 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
     private async Task<DeskResponse> SignInWithLinkCode(DeskRequest request, CancellationToken cancellation)
     {
-        var code = PastedLink.ExtractCode(request.ReadLine("kode", PastedLink.MaxLength));
+        var pasted = request.ReadLine("kode", PastedLink.MaxLength);
+        var code = PastedLink.ExtractCode(pasted);
         if (KeyId.In(code) is not { } id)
         {
             return await ShowFailedSignIn(request);
+        }
+
+        // The demo's code would otherwise sign in to only the first of its centres.
+        if (pasted.Contains($"{DemoPaths.SignIn}?", StringComparison.Ordinal))
+        {
+            var isEnglish = pasted.Contains($"{DeskLanguage.Parameter}=en", StringComparison.Ordinal);
+            return DeskResponse.Redirect(DemoSignInPages.SignInPathFor(code, isEnglish ? "en" : "nb"));
         }
 
         var link = await FindLinkTarget(code, cancellation);
