@@ -126,7 +126,10 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
         await page.GotoAsync(_doorLink);
         await Submit(page, "Åpne lista");
         await FindByName(page, "Solveig", "Solveig Lie");
+        await page.Context.SetOfflineAsync(true);
         await page.GetByRole(AriaRole.Button, new() { Name = "Kryss av" }).ClickAsync();
+        await page.GetByText("Ikke lagret ennå").WaitForAsync();
+        await page.Context.SetOfflineAsync(false);
         await page.Locator("li:visible .state.open").WaitForAsync();
     }
 

@@ -1,6 +1,25 @@
 // The attendance list, which is used where the connection is bad.
 
 /**
+ * Says after a moment that a tick is not saved, and from then on asks before the page is left. Returns what ends that.
+ * @param {HTMLElement} status
+ * @param {string} warning
+ */
+function warnUnlessAnswered(status, warning) {
+  const askBeforeLeaving = (/** @type {Event} */ event) => event.preventDefault();
+  const timer = setTimeout(() => {
+    status.textContent = warning;
+    status.classList.add('no');
+    window.addEventListener('beforeunload', askBeforeLeaving);
+  }, 2000);
+  return () => {
+    clearTimeout(timer);
+    status.classList.remove('no');
+    window.removeEventListener('beforeunload', askBeforeLeaving);
+  };
+}
+
+/**
  * Submits a form in the background, and retries until it succeeds, because the connection at the door is often bad. The form's number prevents duplicates.
  * @param {HTMLFormElement} form
  */
@@ -14,9 +33,11 @@ function sendUntilArrived(form) {
     sent.closest('li')?.addEventListener('input', () => (hasTyped = true));
     const url = new URL(form.action);
     url.searchParams.set('rad', 'ja'); // asks for this person's row instead of the whole list
+    const stopWarning = warnUnlessAnswered(sent, form.dataset.unsent ?? '');
     for (;;) {
       const answer = await fetch(url, { method: 'POST', body }).catch(() => null);
       if (answer && answer.status < 500) {
+        stopWarning();
         if (!answer.ok || answer.redirected) {
           sent.replaceWith(form);
           form.submit(); // shows the error, or asks to sign in again

@@ -23,11 +23,13 @@ internal static class AttendanceWords
             $"Har vært med {there} av {all} dager.",
             $"Har vore med {there} av {all} dagar.",
             $"Attended {there} of {all} days."];
+        public string TickIsNotSaved => words[
+            "Ikke lagret ennå. Bli på siden.", "Ikkje lagra enno. Bli på sida.", "Not saved yet. Stay on this page."];
         public string TakeOffList => words["Meld av", "Meld av", "Cancel sign-up"];
         public string TakingOffMeans => words[
-            "Plassen går til den neste på ventelista.",
-            "Plassen går til den neste på ventelista.",
-            "Their place goes to the next person on the waiting list."];
+            "Plassen går til den neste på ventelista som det er plass til.",
+            "Plassen går til den neste på ventelista som det er plass til.",
+            "Their place goes to the next person or group on the waiting list that fits."];
         public string AddSomebody => words[
             "Kom noen uten å være påmeldt?", "Kom nokon utan å vere påmeld?", "Did anyone come without signing up?"];
         public string MessageToAll => words[
