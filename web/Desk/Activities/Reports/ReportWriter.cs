@@ -39,7 +39,11 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
         }
 
-        var refusal = await SaveMinutes(edit, model, cancellation) ?? await SaveReport(request, activity.Id);
+        // A refused form returns with its old version, so a draft's count is decided before its minutes are saved.
+        var isRunningDraft = !activity.IsOver(request.Context.Site.Now) && !ReportForm.EndsActivity(request);
+        var refusal = isRunningDraft
+            ? await SaveReport(request, activity.Id) ?? await SaveMinutes(edit, model, cancellation)
+            : await SaveMinutes(edit, model, cancellation) ?? await SaveReport(request, activity.Id);
         if (refusal is not null)
         {
             return refusal;

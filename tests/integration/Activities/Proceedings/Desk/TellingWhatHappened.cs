@@ -198,6 +198,8 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         _staff.Shows("Utkastet er lagret");
         await _staff.Press("Lagre utkastet", ("kom", "9"), ("tekst-tekst", "Så gikk vi tur."));
         _staff.Shows("antallet kan ikke lagres ennå");
+        var minutes = await gateway.Operator.Get($"/v1/activities/{_id}/minutes").IsStatus(200);
+        Assert.Equal("Vi begynte med kaffe.", minutes.Text("text").Trim());
         Assert.Equal("open", (await gateway.Public.Get($"/v1/activities/{_id}")).Text("state"));
 
         await _staff.Press("Avslutt uten rapport");
