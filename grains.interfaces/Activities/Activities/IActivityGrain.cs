@@ -443,6 +443,14 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("cancel")]
     Task<Outcome<RegistrationView>> Cancel(Command command, RegistrationId id, CancellationToken cancellation);
 
+    /// <summary>Cancels in the same way, unless the state has changed: the person may have accepted meanwhile.</summary>
+    [Alias("cancel-if-unchanged")]
+    Task<Outcome<RegistrationView>> CancelIfUnchanged(
+        Command command,
+        ShownRegistration shown,
+        CancellationToken cancellation
+    );
+
     /// <summary>Accepts the seats that are held for a registration.</summary>
     [Alias("accept-offer")]
     Task<Outcome<RegistrationView>> AcceptOffer(Command command, RegistrationId id, CancellationToken cancellation);

@@ -55,6 +55,7 @@ public sealed partial record WaitingTask(
 
     /// <summary>
     /// The number of the latest change that the task tells of. Each further change makes it a new task.
+    /// For a call, it is a digest of <see cref="Parts"/>, and has no order.
     /// </summary>
     [Id(6)]
     public int? Change { get; init; }

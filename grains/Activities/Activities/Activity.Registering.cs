@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
-using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
 
@@ -69,6 +68,13 @@ internal sealed partial record Activity
         return !isOwn && registration is { IsAddedLate: true, State: not RegistrationState.Cancelled }
             ? EndRegistration(registration, SeatCause.Removal, now)
             : CancelRegistration(id, isOwn, now);
+    }
+
+    public Decision<ActivityEvent> CancelIfUnchanged(ShownRegistration shown, bool isOwn, DateTimeOffset now)
+    {
+        var state = Seats.FindRegistration(shown.Id)?.State;
+        var hasChanged = state is not (null or RegistrationState.Cancelled) && state != shown.State;
+        return hasChanged ? ActivityRefusals.RegistrationChanged : CancelOrUndoRegistration(shown.Id, isOwn, now);
     }
 
     /// <summary>

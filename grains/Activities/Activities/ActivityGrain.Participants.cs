@@ -22,6 +22,12 @@ internal sealed partial class ActivityGrain
     public Task<Outcome<RegistrationView>> Cancel(Command command, RegistrationId id, CancellationToken cancellation) =>
         GetOrCreateParticipants().Registrar.CancelAndEraseNotes(command, id, cancellation);
 
+    public Task<Outcome<RegistrationView>> CancelIfUnchanged(
+        Command command,
+        ShownRegistration shown,
+        CancellationToken cancellation
+    ) => GetOrCreateParticipants().Registrar.CancelIfUnchanged(command, shown, cancellation);
+
     public Task<Outcome<RegistrationView>> AcceptOffer(
         Command command,
         RegistrationId id,

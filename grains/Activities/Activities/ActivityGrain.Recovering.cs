@@ -26,6 +26,8 @@ internal sealed partial class ActivityGrain
 
     protected override async Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation)
     {
+        // Staff are reminded of an offer that waits for a call now, and not after a further time to answer.
+        await RenewUnsentOffers(Clock.Now(), cancellation);
         var renewed = await registrants.LoadRenewedDeadlines(Id, cancellation);
         Command command = new(Caller.System, $"{Id}:renew@{Journal.LastCommit.Version}", "");
         var outcome = await Record(command, Decide, AppendExtras.SkipIfNoEvents, cancellation);

@@ -156,6 +156,9 @@ internal static class ActivityRefusals
     public static Refusal RegistrationOver { get; } = new(RefusalKind.Conflict, "registration.is_over", "The registration has ended. Register again.");
     public static Refusal CountsStay { get; } = new(
         RefusalKind.Conflict, "registration.has_begun", "The last day of the activity has begun, so its registrations can no longer be cancelled.");
+    public static Refusal RegistrationChanged { get; } = new(
+        RefusalKind.Conflict, "registration.changed", "The state of the registration has changed. Read it again.");
+
     public static Refusal NothingOffered { get; } = new(RefusalKind.Conflict, "registration.nothing_offered", "The registration has no offered seats.");
     public static Refusal OfferExpired { get; } = new(RefusalKind.Conflict, "registration.offer_expired", "The offer has expired. Register again.");
     public static Refusal ModeFull { get; } = new(

@@ -67,17 +67,21 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             cancellation
         );
 
-    /// <summary>Those of some participants who have no address, or to whom an e-mail was given up.</summary>
+    /// <summary>
+    /// Those of some participants who have no address, whose address has received nothing yet, or to whom an e-mail was
+    /// given up.
+    /// </summary>
     public Task<ImmutableArray<RegistrationId>> FindUnreachable(
         IEnumerable<RegistrationId> among,
         CancellationToken cancellation
     ) =>
         readModel.Query(
             Statements.WithInList(
-                """
+                $"""
                 SELECT r.registration AS registration FROM registrant r
                 WHERE (r.email IS NULL
-                    OR EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration AND m.next IS NULL))
+                    OR EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration
+                      AND (m.next IS NULL OR m.type = '{ParticipantMail.SignedUp}')))
                   AND r.registration IN
                 """,
                 among.Select(it => it.Value)

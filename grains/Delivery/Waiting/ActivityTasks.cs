@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Waiting;

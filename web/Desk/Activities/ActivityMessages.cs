@@ -181,6 +181,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Personen er meld av. Legg til personen på nytt.",
             "This person’s sign-up has been cancelled. Add them again."),
         new(
+            "registration.changed",
+            "Ingen er meldt av. Påmeldingen er endret i mellomtiden, og personen kan ha takket ja. Se på lista.",
+            "Ingen er meld av. Påmeldinga er endra i mellomtida, og personen kan ha takka ja. Sjå på lista.",
+            "Nothing was cancelled. The sign-up has changed, and the person may have accepted. Check the list."),
+        new(
             "registration.nothing_offered",
             "Plassen er ikke tilbudt lenger.",
             "Plassen er ikkje tilboden lenger.",
@@ -311,9 +316,9 @@ internal sealed class ActivityMessages : IDeskMessages
             "The clocks go back from 03:00 to 02:00 that night, so this time occurs twice. Enter a time before 02:00, or 03:00 or later."),
         new(
             "activity.count_needs_end",
-            "Teksten er lagret. Aktiviteten er ikke over, så antallet kan ikke lagres ennå. Vent med det, eller avslutt aktiviteten.",
-            "Teksten er lagra. Aktiviteten er ikkje over, så talet kan ikkje lagrast enno. Vent med det, eller avslutt aktiviteten.",
-            "Your text is saved. You cannot save attendance until the activity is over, so add it later or end the activity now."),
+            "Aktiviteten er ikke over, så antallet kan ikke lagres ennå. Vent med det, eller avslutt aktiviteten.",
+            "Aktiviteten er ikkje over, så talet kan ikkje lagrast enno. Vent med det, eller avslutt aktiviteten.",
+            "You cannot save attendance until the activity is over, so add it later or end the activity now."),
         new(
             "activity.needs_times",
             "Skriv først når den begynner og slutter.",

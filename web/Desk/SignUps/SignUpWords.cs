@@ -220,9 +220,9 @@ internal static class SignUpWords
         public string? ReasonForLostSeat(SeatCause cause) => cause switch
         {
             SeatCause.OfferExpired => words[
-                "Vi hørte ikke fra deg i tide, så plassen gikk til en annen.",
-                "Vi høyrde ikkje frå deg i tide, så plassen gjekk til ein annan.",
-                "We did not hear from you in time, so the place was given to someone else."],
+                "Det ble en ledig plass til deg, men vi fikk ikke avtalt det med deg i tide.",
+                "Det vart ein ledig plass til deg, men vi fekk ikkje avtalt det med deg i tide.",
+                "A place became available for you, but we could not confirm it with you in time."],
             SeatCause.NotChosen => words[
                 "Du valgte ikke i tide, så plassen gikk til en annen.",
                 "Du valde ikkje i tide, så plassen gjekk til ein annan.",

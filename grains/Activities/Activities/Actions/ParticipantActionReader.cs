@@ -15,7 +15,13 @@ internal sealed class ParticipantActionReader(
         List<(RegistrationId Id, bool IsOwn)> managed = [];
         foreach (var id in query.Registrations)
         {
-            var (registrant, refusal) = managesAll ? default : await lookup.FindForSeatAccess(by, id, cancellation);
+            if (managesAll)
+            {
+                managed.Add((id, IsOwn: false));
+                continue;
+            }
+
+            var (registrant, refusal) = await lookup.FindForSeatAccess(by, id, cancellation);
             if (refusal is null)
             {
                 managed.Add((id, registrant is not null && Registrar.IsOwn(by, registrant)));

@@ -147,6 +147,22 @@ internal sealed class Registrar(
         );
     }
 
+    public Task<Outcome<RegistrationView>> CancelIfUnchanged(
+        Command command,
+        ShownRegistration shown,
+        CancellationToken cancellation
+    )
+    {
+        AppendExtras forgetNotes = new([], [RegistrantErasureStatements.EraseNotes([shown.Id])]);
+        return AuthoriseAndRecordSeatChange(
+            command,
+            shown.Id,
+            (it, isOwn) => it.CancelIfUnchanged(shown, isOwn, activity.Now),
+            forgetNotes,
+            cancellation
+        );
+    }
+
     public async Task<Outcome<RegistrationView>> AcceptSeatOffer(
         Command command,
         RegistrationId id,

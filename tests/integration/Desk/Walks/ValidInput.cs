@@ -27,7 +27,9 @@ internal sealed class ValidInput(DateTimeOffset now, WalkingStaff staff)
         {
             var selected = choice.Options.FirstOrDefault(it => it.HasAttribute("selected")) ?? choice.Options[0];
             var needsChoice = choice.IsRequired || name is "feil-part" or "ny-leder";
-            return selected.Value.Length == 0 && needsChoice ? choice.Options.Last().Value : selected.Value;
+            return selected.Value.Length == 0 && needsChoice
+                ? choice.Options[choice.Options.Length - 1].Value
+                : selected.Value;
         }
 
         if (name is "tekst-del" or "tekst-nb")

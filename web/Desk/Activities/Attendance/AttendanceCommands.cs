@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
@@ -9,6 +8,8 @@ namespace NetworkBackend.Web.Desk.Activities.Attendance;
 /// <summary>Turns the pressed button of an attendance list into a command.</summary>
 internal sealed class AttendanceCommands(DeskRequest request, IActivityGrain activity, DateOnly? day)
 {
+    public const string ShownStateField = "vist-status";
+
     private string Button => AttendanceButtons.PressedIn(request);
 
     /// <summary>Null where the page shows the result itself.</summary>
@@ -62,6 +63,8 @@ internal sealed class AttendanceCommands(DeskRequest request, IActivityGrain act
             ),
             (AttendanceButtons.UndoTick, null) => await activity.TakeBackAttendance(command, id, cancellation),
             (AttendanceButtons.Erase, _) => await activity.EraseEntry(command, id, cancellation),
+            (AttendanceButtons.Remove, _) when request.ReadChoices<RegistrationState>(ShownStateField) is [var shown] =>
+                await activity.CancelIfUnchanged(command, new(id, shown), cancellation),
             (AttendanceButtons.Remove, _) => await activity.Cancel(command, id, cancellation),
             _ => request.Context.Words.UnknownButton,
         };

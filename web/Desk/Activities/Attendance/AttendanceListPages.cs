@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;

@@ -10,7 +10,7 @@ internal static class SeatOfferWords
         public string OfferedAPlace => words["Tilbudt plass", "Tilboden plass", "Offered a place"];
         public string SaidYes => words["Har takket ja", "Har takka ja", "Takes the place"];
         public string SaidNoToOffer => words["Har takket nei", "Har takka nei", "Says no"];
-        public string HasNotBeenTold => words["Vet det ikke ennå", "Veit det ikkje enno", "Has not been told"];
+        public string HasNotBeenTold => words["Ikke varslet", "Ikkje varsla", "Has not been told"];
         public string ToldByEmail => words["Varslet på e-post", "Varsla på e-post", "Told by e-mail"];
         public string OfferReplyDue(string deadline) => words[
             $"Må svare innen {deadline}",

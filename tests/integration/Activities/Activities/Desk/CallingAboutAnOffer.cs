@@ -87,6 +87,23 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         Assert.Equal(mailedBefore + 2, CallMailCount);
     }
 
+    [Theory, InlineData("Har takket nei"), InlineData("Meld av")]
+    public async Task an_older_page_does_not_cancel_somebody_who_has_accepted_since(string button)
+    {
+        using var vera = await gateway.SignUp(ApiPath, "Vera", Phone);
+        await FreeSeat();
+        using var staff = await OpenList();
+        await staff.Follow("Får dere ikke svar? Meld av");
+        await vera.Open(vera.Path);
+        await vera.Press("Ja, jeg vil ha plassen");
+
+        await staff.Press(button);
+
+        staff.Shows("i mellomtiden");
+        await vera.Open(vera.Path);
+        vera.Shows("Du har plass");
+    }
+
     [Fact]
     public async Task a_second_offer_is_emailed_to_staff_and_an_answer_is_not()
     {
