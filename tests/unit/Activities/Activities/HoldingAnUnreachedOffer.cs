@@ -61,6 +61,18 @@ public class HoldingAnUnreachedOffer
         );
     }
 
+    [Fact]
+    public void a_no_to_an_offer_is_refused_after_a_yes_and_can_be_repeated()
+    {
+        ShownRegistration shown = new(Id(2), RegistrationState.Offered);
+        var accepted = OfferSeat(Noon).After(it => it.AcceptSeatOffer(Id(2), Noon, isUnreached: true));
+        var declined = OfferSeat(Noon).After(it => it.CancelIfUnchanged(shown, isOwn: false, Noon));
+
+        Assert.Equal("registration.changed", accepted.CancelIfUnchanged(shown, isOwn: false, Noon).Refusal?.Code);
+        Assert.Equal(RegistrationState.Cancelled, declined.Of(2).State);
+        Assert.Null(declined.CancelIfUnchanged(shown, isOwn: false, Noon).Refusal);
+    }
+
     private static Activity PassTime(Activity activity, DateTimeOffset now) =>
         activity.After(it => it.HoldUnreachedOffers([Id(2)], now)).After(it => it.ApplyDueChanges(now));
 

@@ -107,7 +107,7 @@ public class WritingMailAboutTasks
     {
         var (_, text) = Write(leader, request with { Type = WaitingTypes.Invitation, Activity = new("act-1") });
 
-        Assert.Contains("/desk/fyret/aktiviteter/act-1\n", text, StringComparison.Ordinal);
+        Assert.Contains("/desk/fyret/aktiviteter/act-1#invitasjon\n", text, StringComparison.Ordinal);
     }
 
     [Theory]
