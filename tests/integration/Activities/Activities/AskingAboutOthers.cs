@@ -25,7 +25,7 @@ public class AskingAboutOthers
         CountedReads reads = new();
         await using var silo = await SiloHost.Start(database, with: reads.StandBefore);
         var activity = await Begin(silo);
-        var hers = (await activity.Register(new(Person(1), "register", ""), RegisterEach(), none)).Value!.Id;
+        var hers = (await activity.Register(new(Person(1), "register", ""), SeatRequest(), none)).Value!.Id;
         RegistrationId nobodys = new($"reg-{new string('a', 32)}");
 
         Task<string[]> Asked(RegistrationId which) =>
@@ -55,7 +55,7 @@ public class AskingAboutOthers
                 .Succeeds();
         }
 
-        await activity.Register(new(Person(1), "register", ""), RegisterEach(), none).Succeeds();
+        await activity.Register(new(Person(1), "register", ""), SeatRequest(), none).Succeeds();
 
         Task<string[]> Asked(int person) =>
             reads.During(async () =>
@@ -64,7 +64,7 @@ public class AskingAboutOthers
                     (
                         await activity.Register(
                             new(Person(2), $"ask-{person}", ""),
-                            RegisterEach() with
+                            SeatRequest() with
                             {
                                 Person = Person(person).Person,
                             },

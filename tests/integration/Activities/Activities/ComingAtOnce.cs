@@ -60,7 +60,7 @@ public class ComingAtOnce
                     .Range(0, 8)
                     .Select(i =>
                         silo.Grains.Activity(id)
-                            .Register(new(Person(person, Kbt), $"{person}-{i}", ""), RegisterEach(), none)
+                            .Register(new(Person(person, Kbt), $"{person}-{i}", ""), SeatRequest(), none)
                     )
             );
             Assert.Single(outcomes, it => it.Succeeded);
@@ -112,7 +112,7 @@ public class ComingAtOnce
                 (3, > 0) => await activity.Choose(As(by), registration, (AttendanceMode)random.Next(2), none),
                 _ => await activity.Register(
                     As(by = Person((caller * commands) + i, Kbt)),
-                    RegisterEach((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1),
+                    SeatRequest((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1),
                     none
                 ),
             };

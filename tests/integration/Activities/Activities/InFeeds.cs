@@ -71,7 +71,7 @@ public class InFeeds
         await There(silo).Open(Does(Kbt), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            await There(silo).Register(new(Person(person), $"come-{person}", ""), RegisterEach(), none).Succeeds();
+            await There(silo).Register(new(Person(person), $"come-{person}", ""), SeatRequest(), none).Succeeds();
         }
 
         Assert.Equal(2, (await Update(silo)).Revision);

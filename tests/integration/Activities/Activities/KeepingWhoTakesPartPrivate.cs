@@ -32,7 +32,7 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
         var activity = silo.Grains.Activity(id);
-        var hers = (await activity.Register(new(kari, "register", "r"), RegisterEach(), none)).Value!.Id;
+        var hers = (await activity.Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
         await activity.Choose(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none).Succeeds();
         await activity.Cancel(new(kari, "cancel", "c"), hers, none).Succeeds();
 
@@ -46,7 +46,7 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Create(kind);
         await using var silo = await Begin(database);
         var activity = silo.Grains.Activity(id);
-        var hers = (await activity.Register(new(kari, "register", "r"), RegisterEach(), none)).Value!.Id;
+        var hers = (await activity.Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
         RegistrationId nobodys = new("reg-nnnnnnnnnnnn");
         foreach (var by in new[] { per, Caller.Public, Editor(Bikuben), Reader(Sagatun) })
         {
@@ -81,7 +81,7 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
         var activity = silo.Grains.Activity(id);
-        await activity.Register(new(kari, "register", "r"), RegisterEach(), none).Succeeds();
+        await activity.Register(new(kari, "register", "r"), SeatRequest(), none).Succeeds();
 
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(-30);
         await activity.Act(none);
@@ -103,7 +103,7 @@ public class KeepingWhoTakesPartPrivate
         {
             await Begin(silo);
             var activity = silo.Grains.Activity(id);
-            NewRegistration eva = RegisterEach() with
+            NewRegistration eva = SeatRequest() with
             {
                 Details = new("Eva Sykmeldt", "eva@example.org", null, "Bruker rullestol", null),
             };
@@ -144,7 +144,7 @@ public class KeepingWhoTakesPartPrivate
         await Begin(silo);
         var activity = silo.Grains.Activity(id);
         NewRegistration Somebody(string name) =>
-            RegisterEach() with
+            SeatRequest() with
             {
                 Details = new(name, $"{name}@example.org", null, "Allergi", null),
             };
@@ -180,8 +180,8 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await Begin(database);
         var (activity, person) = (silo.Grains.Activity(id), silo.Grains.Person(kari.Person!.Value));
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = (await activity.Register(new(kari, "register", "r"), RegisterEach(), none)).Value!.Id;
-        var his = (await activity.Register(new(per, "register-2", "r"), RegisterEach(), none)).Value!.Id;
+        var hers = (await activity.Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
+        var his = (await activity.Register(new(per, "register-2", "r"), SeatRequest(), none)).Value!.Id;
         await person.Erase(new(kari, "erase", "e"), none).Succeeds();
 
         await activity.Act(none);
@@ -202,9 +202,7 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await Begin(database);
         var person = silo.Grains.Person(kari.Person!.Value);
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
-        var hers = (await silo.Grains.Activity(id).Register(new(kari, "register", "r"), RegisterEach(), none))
-            .Value!
-            .Id;
+        var hers = (await silo.Grains.Activity(id).Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
         Assert.Equal(
             new PersonRegistration(id, hers, Bikuben),
             Assert.Single((await person.Export(kari, long.MaxValue, 10, none)).Value!.Registrations)

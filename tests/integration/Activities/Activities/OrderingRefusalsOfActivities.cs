@@ -72,7 +72,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     public async Task an_edit_checks_lengths_reason_venue_and_invitations_in_that_order()
     {
         await Accepted(Activity.Propose(ByEditor(), Plan(), default));
-        await Accepted(Activity.Enter(ByEditor(), RegisterEach() with { Details = kari }, default));
+        await Accepted(Activity.Enter(ByEditor(), SeatRequest() with { Details = kari }, default));
         var change = ActivityChange.None with { Profile = inUnknownHouse, InviteMembers = [unknown] };
         var wordy = change with { Welcome = tooLong };
         var cancellation = To(ActivityShape.Cancelled);
@@ -106,7 +106,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     {
         await Accepted(Activity.Propose(ByEditor(), Plan(), default));
         var padding = new string(' ', 4001);
-        var wordy = RegisterEach() with { Details = kari with { Phone = "91234567", Note = tooLong } };
+        var wordy = SeatRequest() with { Details = kari with { Phone = "91234567", Note = tooLong } };
 
         await Refused("activity.no_message", Activity.SendMessage(ByEditor(), padding, default));
         await Refused("text.too_long", Activity.SendMessage(ByEditor(), "Hei" + padding, default));

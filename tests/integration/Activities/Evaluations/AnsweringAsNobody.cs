@@ -223,7 +223,7 @@ public class AnsweringAsNobody
         await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         for (var person = 1; person <= seats; person++)
         {
-            await activity.Register(Of(person, $"register-{person}"), RegisterEach(), none).Succeeds();
+            await activity.Register(Of(person, $"register-{person}"), SeatRequest(), none).Succeeds();
         }
 
         var evaluation = silo.Grains.Evaluation(id);

@@ -145,7 +145,7 @@ public class CountingWhatWasHeld
         (
             await activity.Register(
                 new(Person(person), $"come-{person}", ""),
-                Activities.Example.RegisterEach(mode, party),
+                Activities.Example.SeatRequest(mode, party),
                 none
             )
         )

@@ -109,7 +109,7 @@ public class CorrectingMinutes
             .Succeeds();
         await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
         await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
-        await activity.Register(new(kari, "register", ""), RegisterEach(), none).Succeeds();
+        await activity.Register(new(kari, "register", ""), SeatRequest(), none).Succeeds();
         clock.Now = Ends.AddHours(1);
         await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
         await Write(proceedings, PartId.Minutes, 0, "Referat om Kari Navngitt", "Kari Navngitt fortalte.");

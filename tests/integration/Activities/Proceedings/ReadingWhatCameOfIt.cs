@@ -36,7 +36,7 @@ public class ReadingWhatCameOfIt
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (activity, proceedings) = (await Opened(silo), silo.Grains.Proceedings(id));
-        await activity.Register(new(kari, "register", ""), RegisterEach(), none).Succeeds();
+        await activity.Register(new(kari, "register", ""), SeatRequest(), none).Succeeds();
         Caller[] others = [per, Caller.Public, Editor(Bikuben), Editor(Varres)]; // varres is asked, and has not accepted
 
         Assert.All(await Minutes(proceedings, [Editor(Sagatun), kari, .. others]), it =>
@@ -115,7 +115,7 @@ public class ReadingWhatCameOfIt
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (activity, proceedings) = (await Opened(silo), silo.Grains.Proceedings(id));
-        await activity.Register(new(kari, "register", ""), RegisterEach(), none).Succeeds();
+        await activity.Register(new(kari, "register", ""), SeatRequest(), none).Succeeds();
         await Write(proceedings, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
         clock.Now = Ends.AddHours(1);
         await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();

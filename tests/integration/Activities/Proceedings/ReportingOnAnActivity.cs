@@ -213,7 +213,7 @@ public class ReportingOnAnActivity
         await activity.Open(By(Sagatun, "open"), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
-            await activity.Register(Of(person, $"come-{person}"), RegisterEach(), none).Succeeds();
+            await activity.Register(Of(person, $"come-{person}"), SeatRequest(), none).Succeeds();
         }
 
         await activity.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none).Succeeds();

@@ -40,7 +40,7 @@ internal static class ErasedStory
         Done(await activity.Open(By("open"), null, default));
         RegistrantDetails details = new($"Peter {Names[0]}", "peter@example.org", null, $"Bor hos {Names[0]}", null);
         var registration = Done(
-            await activity.Enter(By("enter"), RegisterEach() with { Details = details }, default)
+            await activity.Enter(By("enter"), SeatRequest() with { Details = details }, default)
         ).Id;
 
         PersonDetails colleague = new($"Ulrik {Names[1]}", $"{Names[1]}@example.org");

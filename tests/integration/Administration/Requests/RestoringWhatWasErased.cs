@@ -82,7 +82,7 @@ public class RestoringWhatWasErased
         {
             registration = await Write(silo.Grains);
             var colleague = TestCaller.Editor(Sagatun, Colleague);
-            await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), RegisterEach(), default).Succeeds();
+            await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), SeatRequest(), default).Succeeds();
             await Note(silo, "");
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
             await Note(silo, "Snakk med Holberg");

@@ -443,7 +443,7 @@ public class DeliveringMail
                 .Grains.Activity(id)
                 .SignUp(
                     new(Caller.Public, address, ""),
-                    RegisterEach() with
+                    SeatRequest() with
                     {
                         Details = new(address.Split('@')[0], address, null, null, null),
                     },

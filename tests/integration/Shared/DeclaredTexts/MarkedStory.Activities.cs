@@ -154,7 +154,7 @@ internal sealed partial class MarkedStory
             new SignUpAnswers(Food: null, Overnight: null, Transport: null)
         );
         var entered = await AssertSucceeded(
-            activity.Enter(By(), RegisterEach() with { Details = details with { Answers = answers } }, default)
+            activity.Enter(By(), SeatRequest() with { Details = details with { Answers = answers } }, default)
         );
         await AssertSucceeded(activity.SendMessage(By(), markers.For(CommandTextFields.Message), default));
         return entered.Id;

@@ -83,7 +83,7 @@ internal static class Example
             .After(it => it.Confirm(Editor(Sagatun), null, Noon))
             .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon));
 
-    public static NewRegistration RegisterEach(
+    public static NewRegistration SeatRequest(
         AttendanceMode mode = AttendanceMode.Physical,
         int party = 1,
         OrganisationId? shareOf = null
@@ -97,7 +97,7 @@ internal static class Example
         OrganisationId? shareOf = null
     ) =>
         current.After(activity =>
-            activity.Register(Person(number, shareOf), Id(number), RegisterEach(mode, party, shareOf), [], Noon)
+            activity.Register(Person(number, shareOf), Id(number), SeatRequest(mode, party, shareOf), [], Noon)
         );
 
     public static Registration Of(this Activity activity, int number) => activity.Seats.FindRegistration(Id(number))!;

@@ -30,7 +30,7 @@ public class AMillionCommands
                 _ => activity.Register(
                     Person(++number),
                     Id(number),
-                    RegisterEach(AttendanceMode.Physical, random.Next(5) == 0 ? random.Next(1, 5) : 1),
+                    SeatRequest(AttendanceMode.Physical, random.Next(5) == 0 ? random.Next(1, 5) : 1),
                     [],
                     now
                 ),

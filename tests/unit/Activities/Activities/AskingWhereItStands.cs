@@ -13,7 +13,7 @@ public class AskingWhereItStands
     {
         var again = opened
             .After(it => it.CancelRegistration(Id(1), isOwn: true, Noon))
-            .After(it => it.Register(Person(1), Id(3), RegisterEach(), [Id(1)], Noon));
+            .After(it => it.Register(Person(1), Id(3), SeatRequest(), [Id(1)], Noon));
         Assert.Equal(Id(3), again.StatusForCaller(Person(1), [Id(1), Id(3)], Noon).Seat);
         Assert.Null(again.StatusForCaller(Person(1), [Id(1)], Noon).Seat);
         Assert.Null(again.StatusForCaller(Person(9), [], Noon).Seat);

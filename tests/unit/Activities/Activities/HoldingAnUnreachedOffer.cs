@@ -87,7 +87,7 @@ public class HoldingAnUnreachedOffer
         };
         return Propose(course)
             .RegisterEach(1)
-            .After(it => it.Register(Person(2), Id(2), RegisterEach(), [], Noon, isFromForm: isFromForm))
+            .After(it => it.Register(Person(2), Id(2), SeatRequest(), [], Noon, isFromForm: isFromForm))
             .RegisterEach(3)
             .After(it => it.CancelRegistration(Id(1), isOwn: true, now));
     }

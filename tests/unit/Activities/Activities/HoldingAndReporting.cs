@@ -228,7 +228,7 @@ public class HoldingAndReporting
         var moved = forgotten.Reshaped(To(ActivityShape.Physical).At(starts), due);
         Assert.Null(moved.RegistrantsErasureDueAt);
         Assert.Equal(0, moved.Seats.Physical!.Taken);
-        var again = moved.After(it => it.Register(Person(2), Id(2), RegisterEach(), [], due));
+        var again = moved.After(it => it.Register(Person(2), Id(2), SeatRequest(), [], due));
         Assert.Equal(Ends.AddYears(1).AddDays(SeatRules.Usual.RetentionDays), again.RegistrantsErasureDueAt);
     }
 }

@@ -12,7 +12,7 @@ public class KeepingTheList
     private static readonly DateTimeOffset nextDay = Ends.AddDays(1);
 
     private static Decision<ActivityEvent> Add(Activity activity, int number, DateTimeOffset now) =>
-        activity.Register(Editor(Sagatun), Id(number), RegisterEach() with { Person = Person(number).Person }, [], now);
+        activity.Register(Editor(Sagatun), Id(number), SeatRequest() with { Person = Person(number).Person }, [], now);
 
     private static Activity WithCallers(params int[] numbers) =>
         numbers.Aggregate(callFirst, (activity, number) => activity.After(Add(activity, number, Noon)));

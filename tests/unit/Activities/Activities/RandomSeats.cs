@@ -160,7 +160,7 @@ public class RandomSeats
             var decision = _it.Register(
                 Person(_number, share),
                 id,
-                RegisterEach(mode, party, share),
+                SeatRequest(mode, party, share),
                 [],
                 _now,
                 isFromForm: _fromForms.Contains(id)

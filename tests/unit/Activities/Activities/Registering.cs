@@ -29,15 +29,15 @@ public class Registering
     {
         Assert.Equal(
             "registration.person_required",
-            OutcomeCode(two.Register(Editor(Sagatun), Id(1), RegisterEach(), [], Noon))
+            OutcomeCode(two.Register(Editor(Sagatun), Id(1), SeatRequest(), [], Noon))
         );
-        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(), [], Noon)));
+        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(), [], Noon)));
     }
 
     [Fact]
     public void only_organisers_can_register_another_person()
     {
-        var other = RegisterEach() with { Person = Person(7).Person };
+        var other = SeatRequest() with { Person = Person(7).Person };
         Assert.Equal("registration.for_others", OutcomeCode(two.Register(Person(1), Id(1), other, [], Noon)));
         Assert.Equal("registration.for_others", OutcomeCode(two.Register(Editor(Varres), Id(1), other, [], Noon)));
         Assert.Equal("yes", OutcomeCode(two.Register(Editor(Kbt), Id(1), other, [], Noon)));
@@ -51,7 +51,7 @@ public class Registering
         var profile = Profile with { Partners = [new(Bikuben, PartnerRole.CoOrganiser)] };
         var shared = two with { Facts = two.Facts! with { Profile = profile } };
         RegistrantDetails details = new("Kari Nordmann", "kari@example.org", Phone: null, Note: null, ExternalId: null);
-        var other = RegisterEach() with { Person = Person(7).Person, Details = hasDetails ? details : null };
+        var other = SeatRequest() with { Person = Person(7).Person, Details = hasDetails ? details : null };
         Assert.Equal(outcome, OutcomeCode(shared.Register(Editor(Bikuben), Id(1), other, [], Noon)));
     }
 
@@ -59,15 +59,12 @@ public class Registering
     public void a_person_can_register_again_only_after_cancelling()
     {
         var come = two.RegisterEach(1);
-        Assert.Equal(
-            "registration.exists",
-            OutcomeCode(come.Register(Person(1), Id(2), RegisterEach(), [Id(1)], Noon))
-        );
+        Assert.Equal("registration.exists", OutcomeCode(come.Register(Person(1), Id(2), SeatRequest(), [Id(1)], Noon)));
         Assert.Equal(
             "yes",
             OutcomeCode(
                 come.After(it => it.CancelRegistration(Id(1), true, Noon))
-                    .Register(Person(1), Id(2), RegisterEach(), [Id(1)], Noon)
+                    .Register(Person(1), Id(2), SeatRequest(), [Id(1)], Noon)
             )
         );
     }
@@ -90,21 +87,21 @@ public class Registering
             "postponed" => Opened.Halted(),
             _ => Opened.Halted(ActivityShape.Cancelled),
         };
-        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1, Kbt), Id(1), RegisterEach(), [], Noon)));
+        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1, Kbt), Id(1), SeatRequest(), [], Noon)));
     }
 
     [Fact]
     public void registration_closes_when_the_activity_starts()
     {
-        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(), [], Starts.AddTicks(-1))));
-        Assert.Equal("registration.not_open", OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(), [], Starts)));
+        Assert.Equal("yes", OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(), [], Starts.AddTicks(-1))));
+        Assert.Equal("registration.not_open", OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(), [], Starts)));
     }
 
     [Fact]
     public void a_digital_registration_for_a_physical_activity_is_refused() =>
         Assert.Equal(
             "registration.no_such_mode",
-            OutcomeCode(two.Register(Person(1), Id(1), RegisterEach(AttendanceMode.Digital), [], Noon))
+            OutcomeCode(two.Register(Person(1), Id(1), SeatRequest(AttendanceMode.Digital), [], Noon))
         );
 
     [Theory]
@@ -126,7 +123,7 @@ public class Registering
                 LargestParty = largest,
             }
         );
-        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1), Id(1), RegisterEach(party: party), [], Noon)));
+        Assert.Equal(outcome, OutcomeCode(activity.Register(Person(1), Id(1), SeatRequest(party: party), [], Noon)));
     }
 
     [Fact]
@@ -153,7 +150,7 @@ public class Registering
     public void the_registration_event_does_not_identify_the_person() =>
         Assert.Equal(
             [new Registered(Id(1), AttendanceMode.Physical, 1, null, false)],
-            two.Register(Person(1), Id(1), RegisterEach(), [], Noon).Events.AsEnumerable()
+            two.Register(Person(1), Id(1), SeatRequest(), [], Noon).Events.AsEnumerable()
         );
 
     [Fact]
@@ -164,12 +161,12 @@ public class Registering
 
         Assert.Equal(
             "registration.not_open",
-            OutcomeCode(elsewhere.Register(Person(1), Id(1), RegisterEach(), [], Noon))
+            OutcomeCode(elsewhere.Register(Person(1), Id(1), SeatRequest(), [], Noon))
         );
         Assert.Equal(
             "yes",
             OutcomeCode(
-                elsewhere.Register(Editor(Sagatun), Id(1), RegisterEach() with { Person = Person(1).Person }, [], Noon)
+                elsewhere.Register(Editor(Sagatun), Id(1), SeatRequest() with { Person = Person(1).Person }, [], Noon)
             )
         );
     }

@@ -58,7 +58,7 @@ public class RunningACourse
     {
         var open = Propose(plan with { SignUpUntil = lastDay is { } days ? first.AddDays(days) : null });
 
-        Assert.Equal(word, OutcomeCode(open.Register(Person(9), Id(9), RegisterEach(), [], Starts.AddDays(today))));
+        Assert.Equal(word, OutcomeCode(open.Register(Person(9), Id(9), SeatRequest(), [], Starts.AddDays(today))));
     }
 
     [Fact]

@@ -38,7 +38,7 @@ public class SharesOfCentres
     [Fact]
     public void a_share_is_only_for_the_centres_own_people_or_people_registered_by_an_organiser()
     {
-        var ofKbt = RegisterEach(shareOf: Kbt);
+        var ofKbt = SeatRequest(shareOf: Kbt);
         Assert.Equal("registration.share_of_others", OutcomeCode(shared.Register(Person(1), Id(1), ofKbt, [], Noon)));
         Assert.Equal(
             "registration.share_of_others",
@@ -55,7 +55,7 @@ public class SharesOfCentres
     public void registering_on_the_share_of_a_centre_without_a_share_is_refused() =>
         Assert.Equal(
             "registration.no_such_share",
-            OutcomeCode(shared.Register(Person(1, Varres), Id(1), RegisterEach(shareOf: Varres), [], Noon))
+            OutcomeCode(shared.Register(Person(1, Varres), Id(1), SeatRequest(shareOf: Varres), [], Noon))
         );
 
     [Fact]
@@ -63,15 +63,15 @@ public class SharesOfCentres
     {
         Assert.Equal(
             "registration.party_too_large",
-            OutcomeCode(shared.Register(Person(1), Id(1), RegisterEach(party: 4), [], Noon))
+            OutcomeCode(shared.Register(Person(1), Id(1), SeatRequest(party: 4), [], Noon))
         );
         Assert.Equal(
             "yes",
-            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), RegisterEach(party: 5, shareOf: Kbt), [], Noon))
+            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), SeatRequest(party: 5, shareOf: Kbt), [], Noon))
         );
         Assert.Equal(
             "registration.party_too_large",
-            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), RegisterEach(party: 6, shareOf: Kbt), [], Noon))
+            OutcomeCode(shared.Register(Person(1, Kbt), Id(1), SeatRequest(party: 6, shareOf: Kbt), [], Noon))
         );
     }
 
@@ -101,7 +101,7 @@ public class SharesOfCentres
         Assert.Equal((5, null), (released.Seats.Physical!.FreeSeatsFor(released.Of(1)), released.SharesUntil));
         Assert.Equal(
             "registration.no_such_share",
-            OutcomeCode(released.Register(Person(2, Kbt), Id(2), RegisterEach(shareOf: Kbt), [], release))
+            OutcomeCode(released.Register(Person(2, Kbt), Id(2), SeatRequest(shareOf: Kbt), [], release))
         );
     }
 

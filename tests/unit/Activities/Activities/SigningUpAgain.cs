@@ -101,7 +101,7 @@ internal static class Repeating
     /// <summary>Number 1 signs up again, as another number.</summary>
     public static Activity Again(this Activity current, int number, bool isKnown = false) =>
         current.After(activity =>
-            activity.Register(Person(number), Id(number), RegisterEach(), [], Noon, new(Id(1), isKnown))
+            activity.Register(Person(number), Id(number), SeatRequest(), [], Noon, new(Id(1), isKnown))
         );
 
     /// <summary>The same as releases before 0.6.0 recorded it.</summary>

@@ -119,7 +119,7 @@ public class SnapshotsOfSeats
         return random.Next(24) switch
         {
             < 10 => ("register", activity =>
-                activity.Register(Person(step, share), Id(step + 1), RegisterEach(mode, party, share), [], now)
+                activity.Register(Person(step, share), Id(step + 1), SeatRequest(mode, party, share), [], now)
             ),
             < 13 => ("cancel", activity => activity.CancelRegistration(id, seats > 5, now)),
             < 15 => ("accept", activity => activity.AcceptSeatOffer(offered, now)),

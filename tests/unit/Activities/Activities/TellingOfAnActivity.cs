@@ -68,11 +68,11 @@ public class TellingOfAnActivity
         new("becomes digital", Opened, it => it.Reshape(To(ActivityShape.Digital)), Said),
         new("moves", Opened, it => it.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1))), Said),
         new("is cancelled", Opened, it => it.Reshape(To(ActivityShape.Cancelled)), Said),
-        new("registers somebody", Opened, it => it.Register(Person(1), Id(1), RegisterEach(), [], Noon), Nothing),
+        new("registers somebody", Opened, it => it.Register(Person(1), Id(1), SeatRequest(), [], Noon), Nothing),
         new(
             "is full",
             OpenWith(new(new(1, []), null, null)),
-            it => it.Register(Person(1), Id(1), RegisterEach(), [], Noon),
+            it => it.Register(Person(1), Id(1), SeatRequest(), [], Noon),
             Nothing
         ),
         new(

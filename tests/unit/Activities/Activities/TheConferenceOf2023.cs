@@ -162,7 +162,7 @@ public class TheConferenceOf2023
         return Enumerable
             .Range(1, interested)
             .Aggregate(open, (it, number) =>
-                it.After(current => current.Register(Person(number), Id(number), RegisterEach(), [], noon))
+                it.After(current => current.Register(Person(number), Id(number), SeatRequest(), [], noon))
             );
     }
 

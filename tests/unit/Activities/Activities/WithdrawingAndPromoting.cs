@@ -61,7 +61,7 @@ public class WithdrawingAndPromoting
     public void registering_again_after_cancelling_goes_to_the_end_of_the_waiting_list()
     {
         var again = full.After(it => it.CancelRegistration(Id(3), true, Noon))
-            .After(it => it.Register(Person(3), Id(30), RegisterEach(), [Id(3)], Noon));
+            .After(it => it.Register(Person(3), Id(30), SeatRequest(), [Id(3)], Noon));
         Assert.Equal(RegistrationIds(4, 30), again.WaitingList());
     }
 

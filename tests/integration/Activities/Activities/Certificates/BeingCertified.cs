@@ -121,7 +121,7 @@ public class BeingCertified
     }
 
     private static async Task<RegistrationId> Come(IActivityGrain activity, int person) =>
-        (await activity.Register(new(Person(person), $"come-{person}", ""), Example.RegisterEach(), none)).Value!.Id;
+        (await activity.Register(new(Person(person), $"come-{person}", ""), Example.SeatRequest(), none)).Value!.Id;
 
     private static Command Does(string what) => new(Editor(Sagatun), what, "");
 }
