@@ -95,6 +95,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     public void every_problem_code_belongs_to_an_operation_or_is_a_listed_exception() =>
         Assert.Equal(
             [
+                "activity.count_needs_end",
                 "activity.no_door_link",
                 "activity.no_message",
                 "auth.link_ended",
@@ -114,6 +115,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "method.not_allowed",
                 "page.id_taken",
                 "person.sign_in_again",
+                "registration.changed",
                 "request.last_leader",
                 "request.not_leader",
                 "weekly.closed_days",

@@ -222,7 +222,8 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
 
         await Reload();
 
-        Assert.Equal(["neste", "svar"], _lead.Page.QuerySelectorAll("aside > .panel").Select(it => it.Id));
+        var steps = _lead.Page.QuerySelectorAll("a.button[href^='#forslag-'], form.verdict");
+        Assert.Equal(["a", "form"], steps.Select(it => it.LocalName));
     }
 
     [Fact]
