@@ -51,7 +51,7 @@ public class FollowingTasks(AgeingSessions gateway)
             ExampleItems.Update(owner, material: new { kind = "report" }, publish: true)
         );
         object[] items = [new { text = longText, name = "Klinikken" }, new { text = "Hold åpent lenger.", service }];
-        await gateway.Operator.Put($"{report}/recommendations", new { items }, ("If-None-Match", "*")).IsStatus(200);
+        await gateway.Operator.Put($"{report}/recommendations", new { items }, ("If-None-Match", "*")).IsStatus(201);
         await _follower.Follow(service, WaitingTypes.Recommendation, "Hold åpent lenger.");
         var answer = new
         {
