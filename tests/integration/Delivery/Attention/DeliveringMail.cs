@@ -386,6 +386,30 @@ public class DeliveringMail
         Assert.Null(await silo.Grains.Mailer.Trouble(none));
     }
 
+    [Fact]
+    public async Task staff_are_reminded_of_a_call_that_became_overdue_during_downtime()
+    {
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, Noon);
+        await using (var silo = await Begin(database, seats: 1))
+        {
+            var ola = await SignUp(silo, Ola);
+            var vera = SeatRequest() with { Details = new("Vera", null, "912 34 567", null, null) };
+            Command atDesk = new(Editor(Sagatun), "enter", "") { IsFromDesk = true };
+            await silo.Grains.Activity(id).Enter(atDesk, vera, none).Succeeds();
+            await silo.Grains.Activity(id).Cancel(new(Editor(Sagatun), "cancel", ""), ola, none).Succeeds();
+        }
+
+        _clock.Now += TimeSpan.FromDays(3);
+        await using var restarted = await SiloHost.Start(database, with: Set);
+        var activity = restarted.Grains.Activity(id);
+        await activity.AsReference<IActsWhenDue>().Act(none);
+
+        var offers = await activity.Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none);
+        var offer = Assert.Single(offers.Value);
+        Assert.Equal(Starts, offer.OfferExpires);
+        Assert.True(offer.IsCallOverdue);
+    }
+
     private async Task OfferToEva(SiloHost silo, MailFault fault)
     {
         var ola = await SignUp(silo, Ola);
