@@ -5,6 +5,7 @@ using NetworkBackend.Api.Health;
 using NetworkBackend.Attention;
 using NetworkBackend.Calendars;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
 using static NetworkBackend.Tests.Activities.Example;
@@ -400,14 +401,21 @@ public class DeliveringMail
         }
 
         _clock.Now += TimeSpan.FromDays(3);
-        await using var restarted = await SiloHost.Start(database, with: Set);
+        await using var restarted = await SiloHost.Start(database, with: SetAndNoticeDowntime);
         var activity = restarted.Grains.Activity(id);
-        await activity.AsReference<IActsWhenDue>().Act(none);
 
-        var offers = await activity.Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none);
-        var offer = Assert.Single(offers.Value);
-        Assert.Equal(Starts, offer.OfferExpires);
-        Assert.True(offer.IsCallOverdue);
+        await Waiting.Until(async () =>
+        {
+            var offers = await activity.Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none);
+            return offers.Value.Single().IsCallOverdue;
+        });
+        Assert.Equal(Starts, await OfferDeadline(restarted));
+
+        void SetAndNoticeDowntime(IServiceCollection services)
+        {
+            Set(services);
+            services.Replace(ServiceDescriptor.Singleton(ClockLimits.Default));
+        }
     }
 
     private async Task OfferToEva(SiloHost silo, MailFault fault)
