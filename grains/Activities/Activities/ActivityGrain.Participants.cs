@@ -269,12 +269,12 @@ internal sealed partial class ActivityGrain
     private async Task<Outcome<RegistrationView>> MarkUnreachedOffers(
         Task<Outcome<RegistrationView>> view,
         CancellationToken cancellation
-    ) => await GetOrCreateParticipants().Offers.Mark(await view, cancellation);
+    ) => await GetOrCreateParticipants().Offers.MarkIfUnreached(await view, cancellation);
 
     private async Task<Outcome<ImmutableArray<RegistrationView>>> MarkUnreachedOffers(
         Task<Outcome<ImmutableArray<RegistrationView>>> views,
         CancellationToken cancellation
-    ) => await GetOrCreateParticipants().Offers.Mark(await views, cancellation);
+    ) => await GetOrCreateParticipants().Offers.MarkIfUnreached(await views, cancellation);
 
     /// <summary>Also lets the grain of an invented id go, because many of these calls record nothing.</summary>
     private ParticipantComponents GetOrCreateParticipants()

@@ -30,7 +30,10 @@ internal sealed class UnreachedOffers(ActivityRecorder activity, FollowUpRows ro
         return unreached;
     }
 
-    public async Task<Outcome<RegistrationView>> Mark(Outcome<RegistrationView> outcome, CancellationToken cancellation)
+    public async Task<Outcome<RegistrationView>> MarkIfUnreached(
+        Outcome<RegistrationView> outcome,
+        CancellationToken cancellation
+    )
     {
         if (outcome.Value is not { State: RegistrationState.Offered } view)
         {
@@ -38,10 +41,10 @@ internal sealed class UnreachedOffers(ActivityRecorder activity, FollowUpRows ro
         }
 
         var unreached = await FindAmong([view.Id], cancellation);
-        return outcome with { Value = Mark(view, unreached) };
+        return outcome with { Value = MarkIfUnreached(view, unreached) };
     }
 
-    public async Task<Outcome<ImmutableArray<RegistrationView>>> Mark(
+    public async Task<Outcome<ImmutableArray<RegistrationView>>> MarkIfUnreached(
         Outcome<ImmutableArray<RegistrationView>> outcome,
         CancellationToken cancellation
     )
@@ -52,10 +55,10 @@ internal sealed class UnreachedOffers(ActivityRecorder activity, FollowUpRows ro
         }
 
         var unreached = await FindAmong(outcome.Value.Select(it => it.Id), cancellation);
-        return outcome with { Value = [.. outcome.Value.Select(it => Mark(it, unreached))] };
+        return outcome with { Value = [.. outcome.Value.Select(it => MarkIfUnreached(it, unreached))] };
     }
 
-    private RegistrationView Mark(RegistrationView view, HashSet<RegistrationId> unreached)
+    private RegistrationView MarkIfUnreached(RegistrationView view, HashSet<RegistrationId> unreached)
     {
         if (view.OfferExpires is null || !unreached.Contains(view.Id))
         {
