@@ -6,7 +6,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 usage() {
   cat <<'TEXT'
-bash deploy/restore.sh --from BACKUP --data FOLDER [--database "Host=…"] [--replace-journal-key]
+bash deploy/restore.sh --from BACKUP --data FOLDER [--database "Host=…"] [--replace-journal-key | --planned-move]
 bash deploy/restore.sh --try --from BACKUPS --data FOLDER [--database "Host=…" --scratch-database NAME]
 
   --from      the folder of the backup, or a folder of backups for the newest whole one
@@ -17,6 +17,8 @@ bash deploy/restore.sh --try --from BACKUPS --data FOLDER [--database "Host=…"
   --replace-journal-key
               if journal.key is lost: makes a new one, or takes the one in the data folder. It can then no longer be
               proved that nobody changed the event log before.
+  --planned-move
+              if the old server has been stopped since before this backup: staff are told of no loss
 
   --try       only proves the backup, or the newest one in the folder: restores it beside the installation of --data
               and --database, verifies the copy, and removes it
@@ -37,7 +39,7 @@ while [ $# -gt 0 ]; do
     --database) need_value "$@"; export NETWORK_DATABASE=$2; shift 2 ;;
     --try) action=--try-restore; shift ;;
     --scratch-database) need_value "$@"; export NETWORK_SCRATCH_DATABASE=$2; shift 2 ;;
-    --replace-journal-key) more+=("$1"); shift ;;
+    --replace-journal-key | --planned-move) more+=("$1"); shift ;;
     *) refuse_option "$1" ;;
   esac
 done

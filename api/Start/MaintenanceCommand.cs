@@ -35,6 +35,9 @@ internal static class MaintenanceCommand
             ([var one], { Role: "api" }) => $"{one} needs the database and cannot be used with --role api.",
             (["--move-to"], { Database: null }) => "--move-to needs --database: the PostgreSQL database to migrate to.",
             (not ["--backup-to"], { WithSecrets: true }) => "--with-secrets can only be used with --backup-to.",
+            (not ["--restore-from"], { PlannedMove: true }) => "--planned-move can only be used with --restore-from.",
+            (_, { PlannedMove: true, ReplaceJournalKey: true }) =>
+                "--planned-move needs the old server's journal key: leave out --replace-journal-key.",
             (not ["--try-restore"], { ScratchDatabase: not null }) =>
                 "--scratch-database can only be used with --try-restore.",
             _ => null,
@@ -122,6 +125,12 @@ internal static class MaintenanceCommand
     private static async Task<bool> Restore(StartOptions options, string backup)
     {
         using var claim = DataFolderLock.AcquireLock(options);
+        if (options.PlannedMove)
+        {
+            await BackupCommands.RestoreForPlannedMove(options.Silo, backup, Console.WriteLine);
+            return true;
+        }
+
         await BackupCommands.Restore(options.Silo, backup, options.ReplaceJournalKey, Console.WriteLine);
         return !options.ReplaceJournalKey || await ReplaceJournalKey(options, NetworkSilo.ReplaceJournalKeyIfLost);
     }

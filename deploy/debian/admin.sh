@@ -11,7 +11,8 @@ usage() {
 network-backend-admin COMMAND [OPTION …]
 
   --sign-in-link         prints a link that signs the operator in once; asks for the key if operator.key is gone
-  --restore-from BACKUP  stops the server, sets its data aside, restores the backup, and starts the server
+  --restore-from BACKUP  stops the server, sets its data aside, restores the backup, and starts the server;
+                         add --planned-move for the last backup of a server that stays stopped
   --try-restore BACKUP   checks that the backup can be restored, while the server runs
   --backup-to FOLDER     makes a named backup, which you must delete yourself, in a new folder in $backups
   --record-copy          records that the backups were copied to another machine; two days without it are a trouble
@@ -175,7 +176,11 @@ restore() {
   local backup is_move aside unit running=() units=(network-backend.service network-backend-backup.timer)
   backup=$(checked_backup "${1:-}")
   # With an option such as --help, the server would report success and restore nothing.
-  [[ $# = 1 || "${*:2}" = --replace-journal-key ]] || fail "A restore takes one backup, and no option but --replace-journal-key."
+  case "${*:2}" in
+    '' | --replace-journal-key) ;;
+    --planned-move) [ -e "$backup/manifest.json" ] || fail "--planned-move needs the path of the old server's last backup." ;;
+    *) fail "A restore takes one backup, and no option but --replace-journal-key or --planned-move." ;;
+  esac
   [ -d "$data" ] || fail "$data is missing. See $manual/backup.md#restore-on-another-machine"
   exec 9>/run/network-backend-restore.lock
   flock --nonblock 9 || fail "Another restore is running."
@@ -194,7 +199,7 @@ restore() {
   if ! replace_data "$aside" "$backup" "${@:2}"; then
     find "$aside" -mindepth 1 -maxdepth 1 -exec mv -t "$data" {} +
     rmdir "$aside"
-    for unit in "${running[@]}"; do systemctl start "$unit"; done
+    for unit in "${running[@]}"; do systemctl start "$unit" || true; done
     echo "The restore failed, and the data is back in place." >&2
     if $is_move || [ ! -e "$data/anchors.log" ]; then
       echo "A backup of another machine needs its journal.key, keys.secret and newest erased.log: $manual/backup.md#restore-on-another-machine" >&2

@@ -144,7 +144,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             cancellation
         );
 
-        var name = Guid.NewGuid().ToString("N");
+        var name = RestoreDueFile.NewRestoreName(target.IsPlannedMove);
         target.WriteSecretsAnchorsAndDueFile(name);
         FailurePoint.TriggerIfSelected("restore-settled");
         await VerifyRestoredJournal(database, manifest, target, say, cancellation);

@@ -7,6 +7,9 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>Restores a backup into an empty database and data folder.</summary>
 internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Secrets secrets)
 {
+    /// <summary>True if the old server was stopped for good before the backup, so that nothing is lost.</summary>
+    public bool IsPlannedMove { get; init; }
+
     /// <param name="backup">The folder of the backup, or a folder of backups.</param>
     /// <param name="isKeyLost">
     /// True if the journal key is lost, so that the event log cannot be verified before the key is replaced.
@@ -19,6 +22,14 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
         var chosen = await chooser.ChooseForRestore(backup, cancellation);
         if (chosen is not null && chosen != backup)
         {
+            // If the last backup was not copied, the newest one here would lose a day, and nobody would be told.
+            if (IsPlannedMove)
+            {
+                throw new StartRefusedException(
+                    "--planned-move needs the path of the old server's last backup, not a folder of backups."
+                );
+            }
+
             say($"Restoring the backup {chosen}");
             backup = chosen;
         }
@@ -39,7 +50,14 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
             await SqliteLeftover.DeleteIfWithoutEvents(options, cancellation);
         }
 
-        RestoreTarget target = new(options.DataFolder, backup, secrets, isKeyLost);
+        RestoreTarget target = new(options.DataFolder, backup, secrets, isKeyLost) { IsPlannedMove = IsPlannedMove };
+        if (IsPlannedMove && FindEvidenceOfLaterWrites(backup) is { } evidence)
+        {
+            throw new StartRefusedException(
+                $"'{evidence}' shows that the old server was used after this backup: name its last backup, or leave out --planned-move."
+            );
+        }
+
         var hasErasures = target.HasErasureLog;
         PrivateFolder.Create(options.DataFolder);
         await copy.Restore(backup, manifest, target, say, cancellation);
@@ -60,5 +78,33 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
                 $"Before you start the server, put keys.secret into '{options.DataFolder}': API keys are derived from it, and the backup does not contain it."
             );
         }
+    }
+
+    /// <summary>The path of a longer erasure log, or of a newer backup beside this one; null if there is none.</summary>
+    private string? FindEvidenceOfLaterWrites(string backup)
+    {
+        if (ErasureLogLength(options.DataFolder) > ErasureLogLength(backup))
+        {
+            return Path.Combine(options.DataFolder, DataFiles.Erased);
+        }
+
+        DirectoryInfo folder = new(backup);
+        if (folder.Parent is null || BackupCandidate.TryRead(folder) is not { } named)
+        {
+            return null;
+        }
+
+        var neighbours = BackupFolders
+            .ListAll(folder.Parent.FullName)
+            .Select(BackupCandidate.TryRead)
+            .OfType<BackupCandidate>();
+        var newer = neighbours.Where(it => it.Manifest.Began > named.Manifest.Began && it.Position > named.Position);
+        return newer.FirstOrDefault(named.SharesInstallationWith)?.Path;
+    }
+
+    private static long ErasureLogLength(string folder)
+    {
+        FileInfo log = new(Path.Combine(folder, DataFiles.Erased));
+        return log.Exists ? log.Length : 0;
     }
 }

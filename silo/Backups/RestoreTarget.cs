@@ -32,6 +32,9 @@ internal sealed class RestoreTarget
         StartRefusedException.ThrowIfReasonGiven(FindReasonToRefuseRestore());
     }
 
+    /// <inheritdoc cref="Restoration.IsPlannedMove"/>
+    public bool IsPlannedMove { get; init; }
+
     private string? FindReasonToRefuseRestore()
     {
         var entries = Directory.Exists(_folder) ? Directory.GetFileSystemEntries(_folder) : [];

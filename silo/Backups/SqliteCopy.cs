@@ -62,7 +62,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         try
         {
             var file = Path.Combine(scratch, DataFiles.Sqlite);
-            var name = Guid.NewGuid().ToString("N");
+            var name = RestoreDueFile.NewRestoreName(target.IsPlannedMove);
 
             // Not byte for byte, because the backups of earlier releases have remains.
             await CopyWithoutErasedData(backup, file);

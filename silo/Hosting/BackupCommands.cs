@@ -105,6 +105,18 @@ public static class BackupCommands
             )
         );
 
+    /// <summary>Restores the last backup of a server that stays stopped, so nobody is told of a loss.</summary>
+    /// <inheritdoc cref="Restore"/>
+    public static Task RestoreForPlannedMove(SiloSettings settings, string backup, Action<string> say) =>
+        RunAndTranslateErrors("The restore failed", () =>
+        {
+            Restoration restoration = new(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings))
+            {
+                IsPlannedMove = true,
+            };
+            return restoration.Run(backup, isKeyLost: false, say, CancellationToken.None);
+        });
+
     /// <summary>
     /// Restores a backup beside the installation, verifies the copy and removes it. Servers may run meanwhile.
     /// </summary>

@@ -62,6 +62,7 @@ internal sealed record OptionGroup(string Title, params ImmutableArray<string> O
             nameof(StartOptions.CountCentres),
             nameof(StartOptions.ChooseBackup),
             nameof(StartOptions.RestoreFrom),
+            nameof(StartOptions.PlannedMove),
             nameof(StartOptions.TryRestore),
             nameof(StartOptions.ScratchDatabase),
             nameof(StartOptions.Restored),

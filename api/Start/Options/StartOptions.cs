@@ -150,6 +150,11 @@ internal sealed record StartOptions
     public string? RestoreFrom { get; init; }
 
     /// <summary>
+    /// With --restore-from: the old server has been stopped since before this backup, so staff are told of no loss.
+    /// </summary>
+    public bool PlannedMove { get; init; }
+
+    /// <summary>
     /// Restores this backup, or the newest one in this folder, beside the installation. Verifies the copy, removes it,
     /// and exits with 0 if it was intact.
     /// </summary>

@@ -34,7 +34,8 @@ internal sealed class RestoreDetector(
             await erasures.EraseAgain(cancellation);
             if (options.WasRestored || !due.IsForKeyReplacementOnly)
             {
-                await record.RecordLossAndDueRemovals(cancellation);
+                var isPlannedMove = due.IsForPlannedMove && !options.WasRestored;
+                await record.RecordLossAndDueRemovals(isPlannedMove, cancellation);
             }
             else if (await LostCommitsMarker.IsMarked(database, cancellation))
             {

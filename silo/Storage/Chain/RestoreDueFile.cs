@@ -17,6 +17,7 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
     private const string Due = " due";
 
     private const string OfNewKey = "key-";
+    private const string OfPlannedMove = "move-";
 
     private string FilePath => Path.Combine(options.DataFolder, DataFiles.RestoreDue);
 
@@ -40,6 +41,12 @@ internal sealed class RestoreDueFile(StorageOptions options, IDatabase database)
 
     /// <summary>True if the epoch begins only because the journal key was replaced, so that nothing was lost.</summary>
     public bool IsForKeyReplacementOnly => Exists && ReadFields()[0].StartsWith(OfNewKey, StringComparison.Ordinal);
+
+    /// <summary>True if the operator has said that nothing was written after the backup.</summary>
+    public bool IsForPlannedMove => Exists && ReadFields()[0].StartsWith(OfPlannedMove, StringComparison.Ordinal);
+
+    public static string NewRestoreName(bool isPlannedMove) =>
+        $"{(isPlannedMove ? OfPlannedMove : "")}{Guid.NewGuid():N}";
 
     /// <summary>
     /// A name for replacing the journal key. If a restore is due as well, it is the name of a restore.

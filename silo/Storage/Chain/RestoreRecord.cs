@@ -26,7 +26,8 @@ internal sealed class RestoreRecord(
     private const int Page = 200;
 
     /// <summary>Safe to repeat.</summary>
-    public async Task RecordLossAndDueRemovals(CancellationToken cancellation)
+    /// <param name="isPlannedMove">True if nothing should be lost. A due step proves that something is.</param>
+    public async Task RecordLossAndDueRemovals(bool isPlannedMove, CancellationToken cancellation)
     {
         ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
         foreach (var page in file.ReadRemovals().Chunk(Page))
@@ -37,6 +38,11 @@ internal sealed class RestoreRecord(
 
         await LoadLastRestore(cancellation);
         if (last.IsUnfinished)
+        {
+            return;
+        }
+
+        if (isPlannedMove && !await HasDueRemovals(cancellation))
         {
             return;
         }
@@ -90,6 +96,16 @@ internal sealed class RestoreRecord(
             cancellation
         );
         return !open.IsEmpty && now - last.PeriodLost?.Until < LastRestore.MaxDoubtPeriod;
+    }
+
+    private async Task<bool> HasDueRemovals(CancellationToken cancellation)
+    {
+        var due = await readModel.Query(
+            $"SELECT stream FROM removal WHERE due LIMIT 1",
+            row => row.Text("stream"),
+            cancellation
+        );
+        return !due.IsEmpty;
     }
 
     private Task<bool> ExecuteAndCommit(Statement[] statements) =>

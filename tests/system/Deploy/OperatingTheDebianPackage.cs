@@ -201,6 +201,11 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
         );
         Assert.Matches("Skipped.*new machine", await Machine.Do(PackageManual.Restore));
         await AssertNews("Morgenkaffe");
+        await Fail($"{PackageManual.Restore} --planned-move", "the old server's last backup");
+        await Machine.Do(
+            $"{PackageManual.Restore}/$(ls /root/old/network-backend-backups | grep Z | tail -n 1) --planned-move"
+        );
+        await AssertNews("Morgenkaffe");
         Assert.Matches("^https://flytta", await Machine.Do($"{PackageManual.SignInLink} </root/operator.key"));
         await Machine.Do($"network-backend-admin --try-restore {Backups}");
 

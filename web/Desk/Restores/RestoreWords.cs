@@ -60,9 +60,9 @@ internal static class RestoreWords
             "Mark as followed up"];
         public string SignUpIsNotFound => words["Vi finner ikke påmeldingen", "Vi finn ikkje påmeldinga", "We could not find your sign-up"];
         public string SignUpMayBeLost => words[
-            "Noen påmeldinger og lenker gikk tapt ved en teknisk feil hos oss. Ring dem som arrangerer, eller meld deg på en gang til.",
-            "Nokre påmeldingar og lenker gjekk tapt ved ein teknisk feil hos oss. Ring dei som arrangerer, eller meld deg på ein gong til.",
-            "We lost some sign-ups and links because of a technical problem. Please call the organisers or sign up again."];
+            "Påmeldingen kan være slettet, ha fått ny lenke, eller ha gått tapt ved en teknisk feil hos oss. Vil du være med, så ring dem som arrangerer, eller meld deg på en gang til.",
+            "Påmeldinga kan vere sletta, ha fått ny lenke, eller ha gått tapt ved ein teknisk feil hos oss. Vil du vere med, så ring dei som arrangerer, eller meld deg på ein gong til.",
+            "Your sign-up may have been erased, given a new link, or lost because of a technical problem. If you want to come, please call the organisers or sign up again."];
         public string FindActivityAgain => words["Finn aktiviteten", "Finn aktiviteten", "Find the activity"];
         public string WhatWasRepeated => words[
             "Dette ble fjernet på nytt",
@@ -81,8 +81,8 @@ internal static class RestoreWords
             "Ingenting er fjerna på nytt.",
             "Nothing needed to be removed again."];
         public string LastRestoreLost(string from, string until) => words[
-            $"Ved siste gjenoppretting forsvant endringene fra {from} til {until}.",
-            $"Ved siste gjenoppretting forsvann endringane frå {from} til {until}.",
-            $"Changes made between {from} and {until} were lost in the last restore."];
+            $"Ved en gjenoppretting forsvant endringene fra {from} til {until}.",
+            $"Ved ei gjenoppretting forsvann endringane frå {from} til {until}.",
+            $"Changes made between {from} and {until} were lost in a restore."];
     }
 }
