@@ -93,7 +93,7 @@ internal static class NameWords
             .. CreateSet(
                 """
                 gate gata vei veg veien vegen plass torg minne minnefond legat stiftelse stiftelsen stifting senter senteret hus huset klinikk klinikken skole
-                skolen skule sykehus sykehuset sjukehus sjukehuset kirke kyrkje kommune fylke dps hf as sa ks-modellen modellen metoden skala skalaen
+                skolen skule sykehus sykehuset sjukehus sjukehuset kirke kyrkje kommune fylke dps hf ks-modellen modellen metoden skala skalaen
                 """
             ),
         ],
@@ -114,6 +114,10 @@ internal static class NameWords
     public static bool IsInstitutionWord(string word) =>
         institutions.Contains(word)
         || institutionEndings.Any(it => word.EndsWith(it, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>The same for the word after a name. Some are verbs there, as in "Kari Berg rådet oss".</summary>
+    public static bool EndsInstitutionName(string word) =>
+        IsInstitutionWord(word) && word is not ("rådet" or "frarådet" or "tilrådet" or "lova");
 
     private static FrozenSet<string> CreateSet(string words) =>
         FrozenSet.ToFrozenSet(

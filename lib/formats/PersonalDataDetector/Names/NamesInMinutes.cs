@@ -3,30 +3,38 @@ using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Shared.PersonalData.Names;
 
-/// <summary>Finds who minutes name: full names anywhere, and every entry of a list of those present.</summary>
+/// <summary>Finds who minutes name: full names, speakers, and every entry of a list of those present.</summary>
 /// <remarks>
 /// Rejected alternative: Comparing the text with the activity's participants. Anybody who can write minutes could then
 /// try names, and learn who is on the list.
 /// </remarks>
 internal static partial class NamesInMinutes
 {
-    /// <summary>The full names, and then the entries of lists. The two can overlap.</summary>
+    /// <summary>The names in sentences, and then the entries of lists. The two can overlap.</summary>
     public static IEnumerable<PossibleFinding> FindIn(string text)
     {
-        var fullNames = LinePattern().Matches(text).SelectMany(FindFullNames);
-        return fullNames
+        var names = LinePattern().Matches(text).SelectMany(FindNames);
+        return names
             .Concat(AttendeeLists.FindEntries(text))
             .Select(it => new PossibleFinding(FindingKind.NameOfAPerson, it.From, it.To, "It may be a person's name."));
     }
 
     /// <summary>One line at a time, because the lines of a list would otherwise make one long name.</summary>
-    private static IEnumerable<(int From, int To)> FindFullNames(Match line) =>
+    private static IEnumerable<(int From, int To)> FindNames(Match line) =>
         from sentence in Sentences.Split(line.Value)
+        let hasQuotation = line.ValueSpan.ContainsAny("«»“”\"")
         from name in PersonNames.FindAtStartOf(line.Value, sentence).Concat(PersonNames.FindIn(line.Value, sentence))
-        where name.LastWordIndex > name.FirstWordIndex
+        where name.LastWordIndex > name.FirstWordIndex || IsSpeaker(sentence, name.FirstWordIndex) || hasQuotation
         let first = sentence.Words[name.FirstWordIndex]
         let last = sentence.Words[name.LastWordIndex]
         select (line.Index + first.From, line.Index + last.To);
+
+    /// <summary>At a small gathering, a given name is enough to know who is quoted.</summary>
+    private static bool IsSpeaker(Sentence sentence, int index) =>
+        sentence.Words.Take(index + 2).Skip(index - 1).Any(it => SpeechVerbPattern().IsMatch(it.Text));
+
+    [GeneratedRegex("^(sa|sier|seier|fortalte|fortalde|forteller|fortel|mente|meinte|spurte|spurde|said|says|told)$")]
+    private static partial Regex SpeechVerbPattern();
 
     [GeneratedRegex(@"[^\n]+")]
     private static partial Regex LinePattern();

@@ -108,7 +108,7 @@ internal static class PersonNames
         || (
             last + 1 < words.Count
             && AreAdjacent(text, words[last], words[last + 1])
-            && NameWords.IsInstitutionWord(words[last + 1].Text)
+            && NameWords.EndsInstitutionName(words[last + 1].Text)
         );
 
     private static bool HasTitleOrOffice(string text, IReadOnlyList<Word> words, int first, int last) =>

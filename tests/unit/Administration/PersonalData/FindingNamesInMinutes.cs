@@ -183,6 +183,20 @@ public partial class FindingNamesInMinutes
     public void a_person_after_a_preposition_is_not_taken_for_a_place(string marked) =>
         Assert.All(NamesIn(marked), name => Assert.Contains(FindIn(marked), name.Overlaps));
 
+    [Theory]
+    [InlineData("Bord 1: [Mona Juvik] sa at turer hjelper."), InlineData("[Mona Juvik] rådet oss til å gå.")]
+    [InlineData("[Njål Sæle] lova å kome."), InlineData("[Dawit Tesfay] frarådet det.")]
+    [InlineData("We chose [Mona Juvik] as chair."), InlineData("Vi leide av Mona Juvik SA og Ola Lie AS.")]
+    public void an_ordinary_word_after_a_name_does_not_make_it_a_company(string marked) =>
+        Assert.Equal(NamesIn(marked), FindIn(marked));
+
+    [Theory]
+    [InlineData("«Jeg sprakk i jula», sa [Gaute]."), InlineData("[Frida] fortalte om vinteren.")]
+    [InlineData("Etterpå meinte [Odd] at det held."), InlineData("Kommunen sa nei. Alle fortalte litt.")]
+    [InlineData("[Siv]: «Jeg gruet meg.»"), InlineData("«Dette reddet meg» – [Geir]")]
+    [InlineData("\"Fint opplegg\" ([Lene], 34)")]
+    public void the_given_name_of_a_speaker_is_found(string marked) => Assert.Equal(NamesIn(marked), FindIn(marked));
+
     [Fact]
     public void other_texts_are_not_searched_for_names() =>
         Assert.Empty(PersonalDataCheck.FindPersonalDataPassages("Til stede: Kari Hansen og Ola", isNews: true));
