@@ -14,7 +14,7 @@ internal static class ChangeOperations
         "listChangesOfMembers", "Lists changes to content for a network's members, oldest first. Only for its members.").WithAccess(staff)
         with { PermissionForMore = UpdatePermissions.Read, MayBeGone = true, Cost = RequestCosts.Page };
     public static Operation ListExportParts { get; } = Operation.CreateRead(
-        "listExportParts", "Lists the parts of an export of all public data, with their hashes and the position in the list of changes.")
+        "listExportParts", "Lists the parts of an export of all public data, with their hashes and the position in the list of changes. Always follow `next`.")
         with { MayBeGone = true, Cost = 100 };
     public static Operation GetExportPart { get; } = Operation.CreateRead(
         "getExportPart", "Returns a part of an export, as one JSON object per line.") with { MayBeGone = true, Cost = 100 };

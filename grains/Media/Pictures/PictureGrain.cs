@@ -96,6 +96,10 @@ internal sealed class PictureGrain(
                 return false;
             }
         }
+        else if (Exists)
+        {
+            return false; // it has just been erased, and the messages stay for Tell
+        }
 
         await Task.WhenAll(messages.Select(it => store.MarkDelivered(Journal.Stream, it.Version, cancellation)));
         return true;
@@ -104,6 +108,12 @@ internal sealed class PictureGrain(
     public async Task<bool> Tell(CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
+        var isErased = Exists && !(await Get(cancellation)).Succeeded;
+        if (isErased && !await RecordErasure(cancellation))
+        {
+            return false;
+        }
+
         var updates = Committed.IsRemoved ? await PictureUses.UpdatesShowing(readModel, Id, cancellation) : [];
         foreach (var update in updates)
         {
@@ -158,6 +168,15 @@ internal sealed class PictureGrain(
         return !found.Succeeded || by.MayReadFor(found.Value.Owner) || await IsVisibleToCaller(by, cancellation)
             ? found
             : PictureRefusals.NotFound;
+    }
+
+    /// <summary>Records the removal of a picture that was erased together with an update's text.</summary>
+    private async Task<bool> RecordErasure(CancellationToken cancellation)
+    {
+        var audience = await PictureUses.ReadChangeAudience(readModel, Id, isRemoved: true, cancellation);
+        Command command = new(Caller.System, $"{Id}:erased", Fingerprint: "");
+        var outcome = await Record(command, it => it.Remove(command.By, audience), AppendExtras.None, cancellation);
+        return outcome.Succeeded;
     }
 
     private async Task<bool> IsVisibleToCaller(Caller by, CancellationToken cancellation)

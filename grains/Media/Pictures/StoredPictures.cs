@@ -69,7 +69,15 @@ internal static class StoredPictures
         ];
 
     /// <summary>Erases the picture of an update whose text is erased, unless something else shows it.</summary>
-    public static ImmutableArray<Statement> EraseIfUnusedStatements(PictureId id, UpdateId update) =>
+    /// <remarks>
+    /// Followers of the change log have a copy of a changed description, so the outbox has its removal announced.
+    /// The first such change is the picture's second event.
+    /// </remarks>
+    public static ImmutableArray<Statement> EraseIfUnusedStatements(
+        PictureId id,
+        UpdateId update,
+        DateTimeOffset now
+    ) =>
         [
             Statement.OfErasure(
                 $"""
@@ -81,6 +89,15 @@ internal static class StoredPictures
                 $"""
                 DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}
                   AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
+                """
+            ),
+            Statement.Of(
+                $"""
+                INSERT INTO untold (stream, version, message, at)
+                SELECT stream, {now.UtcTicks}, {"{}"}, {now} FROM journal
+                WHERE stream = {$"picture/b:{id}"} AND version = 2 AND type = 'picture.described'
+                  AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
+                ON CONFLICT DO NOTHING
                 """
             ),
         ];

@@ -47,7 +47,9 @@ internal sealed partial class UpdateGrain
             [reason],
             [
                 ErasedTexts.EraseStatement(Journal.Stream, hashes),
-                .. context.PicturesToErase.SelectMany(it => StoredPictures.EraseIfUnusedStatements(it, Id)),
+                .. context.PicturesToErase.SelectMany(it =>
+                    StoredPictures.EraseIfUnusedStatements(it, Id, Clock.Now())
+                ),
                 .. FileTables.EraseUnusedFilesStatements(context.FilesToErase, Id),
                 .. before.State == UpdateState.Withdrawn
                     ? new[] { UnsavedCopies.DeleteFormsStatement(Journal.Stream) }
@@ -145,7 +147,7 @@ internal sealed partial class UpdateGrain
     private IEnumerable<Statement> ErasureStatementsFor(TextsRedacted redaction) =>
         [
             ErasedTexts.EraseStatement(Journal.Stream, redaction.Hashes),
-            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseIfUnusedStatements(it, Id)),
+            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseIfUnusedStatements(it, Id, Clock.Now())),
             .. FileTables.EraseUnusedFilesStatements(redaction.Files ?? [], Id),
         ];
 

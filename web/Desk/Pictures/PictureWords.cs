@@ -34,9 +34,9 @@ internal static class PictureWords
             "Slett bildet overalt",
             "Erase photo everywhere"];
         public string ErasingPictureMeans => words[
-            "Bildet og bildeteksten blir borte fra alle saker, aktiviteter og sider, også fra tidligere versjoner.",
-            "Bildet og bildeteksten blir borte frå alle saker, aktivitetar og sider, òg frå tidlegare versjonar.",
-            "The photo and its caption will be removed from all updates, activities and pages, including earlier versions."];
+            "Bildet og bildeteksten blir borte fra alle saker, aktiviteter og sider, også fra tidligere versjoner. Si fra selv til andre som kan ha delt det.",
+            "Bildet og bildeteksten blir borte frå alle saker, aktivitetar og sider, òg frå tidlegare versjonar. Sei frå sjølv til andre som kan ha delt det.",
+            "The photo and its caption will be removed from all updates, activities and pages, including earlier versions. Nobody is notified, so tell anyone who may have shared it."];
         public string PicturesLeftOut => words[
             "Teksten er limt inn uten disse bildene",
             "Teksten er limt inn utan desse bilda",

@@ -57,6 +57,31 @@ public class RememberingWhatShowsAPicture
         Assert.Equal("picture.removed", await LastChange(silo)); // those who saw it may have a copy
     }
 
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_described_picture_that_is_erased_with_its_update_is_removed_in_the_change_log(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Create(kind);
+        await using var silo = await SiloHost.Start(database);
+        var photo = silo.Grains.Picture(picture);
+        var update = silo.Grains.Update(new("upd-oooooooooooo"));
+        UpdateDraft draft = new(Sagatun, new([new("nb", "Bål", "Kom.")], [], [], [], Picture: picture), []);
+        await photo.Store(By("store"), Sagatun, new("Bålet"), [new(480, 360, [1, 2, 3])], none).Succeeds();
+        await update.Draft(By("draft"), draft, none).Succeeds();
+        await update.Publish(By("publish"), none).Succeeds();
+        await photo.Describe(By("describe"), new("Kari ved bålet"), none).Succeeds();
+        await update.Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none).Succeeds();
+
+        await update.EraseEarlier(By("erase"), revision: null, none).Succeeds();
+
+        var stream = photo.GetGrainId().ToString();
+        foreach (var _ in await silo.Get<IEventStore>().ReadOutbox(stream, none))
+        {
+            Assert.True(await silo.Grains.Teller(stream).Tell(none));
+        }
+
+        Assert.Equal("picture.removed", await LastChange(silo));
+    }
+
     private static async Task<string> LastChange(SiloHost silo) =>
         (await silo.Grains.ChangeQueries.After(await silo.Grains.ChangeQueries.Last(none) - 1, [], 10, none))[^1].Type;
 
