@@ -48,9 +48,9 @@ internal static class RequestWords
                 "Folk på bilete, i filmar og i skanna dokument. Sjå gjennom dei sjølv.",
                 "People in photos, videos and scanned documents. You will need to check these yourself."],
             words[
-                "Andre organisasjoners tekster og påmeldinger, også saker som dere publiserer sammen med dem. Da må personen spørre der.",
-                "Tekstar og påmeldingar hos andre organisasjonar, òg saker som de publiserer saman med dei. Då må personen spørje der.",
-                "Other organisations’ content and sign-ups, including any of their updates that you co-publish. The person will need to ask them directly."],
+                "Andre organisasjoners påmeldinger, og tekster som dere ikke er med på. Da må personen spørre der. Søket på nettstedet finner sakene deres, men ikke rapportene.",
+                "Påmeldingar hos andre organisasjonar, og tekstar som de ikkje er med på. Då må personen spørje der. Søket på nettstaden finn sakene deira, men ikkje rapportane.",
+                "Other organisations’ sign-ups, and content you have no part in. The person will need to ask them directly. The public site’s search finds their updates, but not their reports."],
             words[
                 "Det dere ikke får lese, som skjulte svar i en evaluering og tekst som kolleger ikke har lagret.",
                 "Det de ikkje får lese, som skjulte svar i ei evaluering og tekst som kollegaer ikkje har lagra.",
@@ -82,11 +82,11 @@ internal static class RequestWords
             "Har eller har hatt tilgang", "Har eller har hatt tilgang", "Current or former colleague"];
         public string ShowEverything => words["Vis alt", "Vis alt", "View details"];
         public string EverythingIsHere => words[
-            "Dette er alt du kan se om personen, bortsett fra tekster som nevner personen. "
+            "Dette er alt i dette treffet. Personen kan også stå i andre treff, og i tekster. "
                 + "Skriv ut siden, eller lagre den som PDF, og gi den til den som spør. Vær sikker på at det er rett person.",
-            "Dette er alt du kan sjå om personen, bortsett frå tekstar som nemner personen. "
+            "Dette er alt i dette treffet. Personen kan òg stå i andre treff, og i tekstar. "
                 + "Skriv ut sida, eller lagre ho som PDF, og gi ho til den som spør. Ver sikker på at det er rett person.",
-            "This is everything you hold about this person, apart from content that mentions them. Confirm their identity, then print this page or save it as a PDF for them."];
+            "This is everything in this result. The person may also appear in other results, and in your content. Confirm their identity, then print this page or save it as a PDF for them."];
         public string Note => words["Merknad", "Merknad", "Note"];
         public string OwnNumber => words[
             "Nummer i senterets egen liste",

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Requests.Hits;
 
-/// <summary>Finds a name in every text that an organisation's leaders may correct or erase.</summary>
+/// <summary>Finds a name in every text that an organisation's leaders may correct or erase, or co-publish.</summary>
 /// <remarks>
 /// <para>Each kind of text is searched in two steps. The stored texts say which items have the name. The grain of each
 /// such item is then asked twice, as the leader and as the public, so that its own rules decide what a hit shows and
@@ -13,6 +13,7 @@ internal sealed class TextFinder(IGrainFactory grains, IReadModel readModel) : I
     private static readonly Func<TextSearch, IAsyncEnumerable<TextHit>>[] kinds =
     [
         UpdateHits.FindInOwnUpdates,
+        UpdateHits.FindInCoPublishedUpdates,
         UpdateHits.FindInOwnInvitationAnswers,
         RecommendationHits.FindInRecommendations,
         MediaHits.FindInPictureDescriptions,

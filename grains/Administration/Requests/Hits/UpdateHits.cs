@@ -27,6 +27,40 @@ internal static class UpdateHits
         }
     }
 
+    /// <summary>Others' updates in the organisation's own feed. Only their owners can correct them.</summary>
+    public static async IAsyncEnumerable<TextHit> FindInCoPublishedUpdates(TextSearch search)
+    {
+        var own = search.Organisation.Value;
+        var invitations = await search.QueryIds(
+            $"""
+            SELECT u.id AS id FROM update_label l CROSS JOIN update_row u
+            WHERE l.kind = 'party' AND l.value = {own} AND u.id = l.update_id AND u.owner <> {own}
+              AND u.state = 'published' AND u.announced_activity IS NULL AND u.announced_text IS NULL
+            """
+        );
+        foreach (var rows in await search.FindStoredTextsWithTerm(Stream, invitations))
+        {
+            var update = (await search.Grains.Update(new(rows.Key)).Get(search.By, search.Cancellation)).Value;
+            if (update?.Centres.Any(it => it.Id == search.Organisation && it.Consent == ConsentState.Accepted) != true)
+            {
+                continue;
+            }
+
+            TextHit item = new(TextHitKind.Update, rows.Key, TitleOf(update), Excerpts: [])
+            {
+                OrganisationToAsk = update.Owner,
+            };
+            Passages passages = new(PassagesIn(update.Content))
+            {
+                PublicTexts = await ReadPublicPassages(search, update, withEarlier: false),
+            };
+            foreach (var hit in search.HitsIn(item, passages))
+            {
+                yield return hit;
+            }
+        }
+    }
+
     /// <summary>What the organisation wrote when others invited it to co-publish.</summary>
     public static async IAsyncEnumerable<TextHit> FindInOwnInvitationAnswers(TextSearch search)
     {

@@ -293,6 +293,22 @@ public class FindingANameInTexts(RunningGateway gateway)
         leader.ShowsNo((await gateway.Public.Get($"/v1/centres/{declining}")).Text("name"));
     }
 
+    [Theory, InlineData("accept", 1), InlineData("decline", 0)]
+    public async Task another_centres_update_is_found_only_by_its_co_publishers(string answer, int count)
+    {
+        var owner = await gateway.CreateCentre();
+        var centre = await gateway.CreateCentre();
+        var update = ExampleItems.Update(owner, body: Name, inviteCentres: [centre], publish: true);
+        var id = (await gateway.Operator.Post("/v1/updates", update).IsStatus(201)).Text("id");
+        await gateway.Operator.Post($"/v1/updates/{id}/consents/{centre}", new { answer }, IfMatch.Any).IsStatus(200);
+        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
+
+        var hits = await Search(leader, centre);
+
+        Assert.Equal(count, hits.Length);
+        Assert.All(hits, it => Assert.Matches($"(?s)Be .*{owner} om å slette dette.*Offentlig", it.TextContent));
+    }
+
     private static async Task<IElement[]> Search(Visitor leader, string centre, string typed = Name)
     {
         await leader.Open($"/desk/{centre}/innsyn");
