@@ -436,6 +436,14 @@ public sealed partial record ResponseStep(
     /// <inheritdoc cref="Waiting.WaitingTask.TimesMovedEarlier"/>
     [Id(4)]
     public int TimesMovedEarlier { get; init; }
+
+    /// <inheritdoc cref="Waiting.WaitingTask.TimesAnswered"/>
+    [Id(5)]
+    public int TimesAnswered { get; init; }
+
+    /// <inheritdoc cref="Waiting.WaitingTask.IsPaused"/>
+    [Id(6)]
+    public bool IsPaused { get; init; }
 }
 
 /// <summary>What a response requires from an organisation.</summary>

@@ -15,7 +15,7 @@ public enum TaskEventKind
     /// <summary>It said no, or took back its yes.</summary>
     Declined,
 
-    /// <summary>It said no in words to something that is already published.</summary>
+    /// <summary>It said no in words to something that is published or scheduled.</summary>
     Objected,
 
     /// <summary>It changed an activity's time, place, format or state.</summary>

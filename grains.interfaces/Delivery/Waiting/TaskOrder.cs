@@ -22,9 +22,15 @@ public static class TaskOrder
 
     /// <summary>True if somebody else asks for the organisation's yes or no.</summary>
     public static bool IsRequest(WaitingTask task) =>
-        GroupOf(task) == TaskGroup.Invitation || task is { Type: WaitingTypes.Signature, AskedBy: not null };
+        GroupOf(task) == TaskGroup.Invitation
+        || task is { Type: WaitingTypes.Signature, AskedBy: not null, IsPaused: false };
 
     /// <summary>An objection can ask for a photo of somebody to be taken down.</summary>
     private static TaskGroup GroupOf(WaitingTask task) =>
-        task.TellsOf(TaskEventKind.Objected) ? TaskGroup.Urgent : TaskKinds.For(task.Type).Group;
+        task switch
+        {
+            { IsPaused: true } => TaskGroup.Notice,
+            _ when task.TellsOf(TaskEventKind.Objected) => TaskGroup.Urgent,
+            _ => TaskKinds.For(task.Type).Group,
+        };
 }

@@ -36,14 +36,22 @@ public sealed class TaskPhrases(string language)
     /// </summary>
     public string Heading(WaitingTask task) => (task.TextKind, task.Type) switch
     {
+        (_, WaitingTypes.Signature) when task.IsPaused => this[
+            "Teksten er gjort ferdig uten signaturen deres",
+            "Teksten er gjord ferdig utan signaturen dykkar",
+            "The text has been finalised without your signature"],
+        _ when task.IsPaused => this[
+            "Teksten er gjort ferdig, så dere kan ikke kommentere mer",
+            "Teksten er gjord ferdig, så de kan ikkje kommentere meir",
+            "The text has been finalised, so comments are closed"],
         _ when task.IsAskedAgain => this[
             "Teksten er endret. Svar på nytt",
             "Teksten er endra. Svar på nytt",
             "The text has changed. Please confirm your answer"],
         (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Objected) => this[
-            "Nei til en sak dere har publisert. Les hvorfor",
-            "Nei til ei sak de har publisert. Les kvifor",
-            "Someone has objected to your published update"],
+            "Nei til en sak dere publiserer. Les hvorfor",
+            "Nei til ei sak de publiserer. Les kvifor",
+            "Someone has objected to an update you are publishing"],
         (_, WaitingTypes.Answered) when task.TellsOf(TaskEventKind.Declined) => this[
             "Dere har fått nei til saken deres",
             "De har fått nei til saka dykkar",

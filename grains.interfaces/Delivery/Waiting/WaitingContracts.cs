@@ -84,13 +84,25 @@ public sealed partial record WaitingTask(
     [Id(25)]
     public ImmutableArray<string> Parts { get; init; } = [];
 
+    /// <summary>How often the organisation has answered the request to sign before.</summary>
+    [Id(26)]
+    public int TimesAnswered { get; init; }
+
+    /// <summary>True while a finished joint text takes no answer. The task applies again if it is reopened.</summary>
+    [Id(27)]
+    public bool IsPaused { get; init; }
+
     /// <summary>True if one of its events is of this kind.</summary>
     public bool TellsOf(TaskEventKind kind) => Events.Any(it => it.Kind == kind);
 
     /// <summary>Returns the organisations that the task comes from, the latest first.</summary>
     public ImmutableArray<OrganisationId> Senders()
     {
-        var senders = Events.IsEmpty ? [AskedBy] : Events.Reverse().Select(it => it.From);
+        // The heading of several answers tells of the no, which must not seem to come from those who said yes.
+        var refusals = Events.RemoveAll(it => it.Kind is not (TaskEventKind.Declined or TaskEventKind.Objected));
+        var isAnswer = Type is WaitingTypes.Answered or WaitingTypes.ResponseAnswered;
+        var events = isAnswer && !refusals.IsEmpty ? refusals : Events;
+        var senders = events.IsEmpty ? [AskedBy] : events.Reverse().Select(it => it.From);
         return [.. senders.OfType<OrganisationId>().Distinct()];
     }
 

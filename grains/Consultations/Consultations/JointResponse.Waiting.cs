@@ -47,7 +47,11 @@ internal sealed partial record JointResponse
         if (AcceptsVerdicts && PartiesWithPendingVerdict.Contains(organisation))
         {
             var hasAnswered = Verdicts.Any(it => it.Centre == organisation);
-            yield return new(WaitingTypes.Signature, plan.SignOffStop, By: asker) { IsAskedAgain = hasAnswered };
+            yield return new(WaitingTypes.Signature, plan.SignOffStop, By: asker)
+            {
+                IsAskedAgain = hasAnswered,
+                TimesAnswered = AnswerCounts.GetValueOrDefault(organisation.Value),
+            };
         }
 
         foreach (var notices in NoticesShownTo(organisation).GroupBy(it => it.TaskType()))

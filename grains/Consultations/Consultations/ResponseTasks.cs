@@ -36,13 +36,17 @@ internal static class ResponseTasks
 
         var work = WorkTasks(jointText, party, steps.RemoveAll(StaysUntilRead), now)
             .Where(it => it.Type != WaitingTypes.Reading || !discussion.HasReplied)
-            .Select(it => party == jointText.Response.Lead ? it : WithReplyDate(it, jointText));
+            .Select(it => party == jointText.Response.Lead ? it : WithReplyDate(it, jointText))
+            .Select(it => it with { IsPaused = jointText.Response.FixedFile is not null && NeedsOpenText(it) });
         return [.. work, .. notices];
     }
 
     /// <summary>True for the notice of an answer, or that a text, an amendment or a thread is over.</summary>
     public static bool OutlastsDeadline(ResponseStep step) =>
         step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided or WaitingTypes.ResponseAnswered;
+
+    private static bool NeedsOpenText(ResponseStep step) =>
+        step.Type is WaitingTypes.Signature or WaitingTypes.Discussion;
 
     /// <summary>Each contribution makes the discussion a new task, also for staff who have seen it before.</summary>
     private static ResponseStep WithContributions(ResponseStep step, ImmutableArray<WaitingContribution> unanswered) =>

@@ -14,16 +14,20 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
     public WaitingTask[] FindTasksToMail(IEnumerable<WaitingTask> tasks)
     {
         var known = NameListColumn.Split(KnownTaskKeys).ToHashSet();
-        return [.. tasks.Where(ShouldBeMailed).SelectMany(it => UnmailedPartsByEventKind(it, known))];
+        var active = tasks.Where(it => !it.IsPaused && ShouldBeMailed(it));
+        return [.. active.SelectMany(it => UnmailedPartsByEventKind(it, known))];
     }
 
     /// <summary>Completed tasks are forgotten, so that they are e-mailed again if they return.</summary>
     public MailedTasks WithTasksMarkedAsMailed(IReadOnlyCollection<WaitingTask> tasks)
     {
-        var current = tasks.Where(ShouldBeMailed).SelectMany(KeysOf);
+        var known = NameListColumn.Split(KnownTaskKeys).ToHashSet();
+        var current = tasks
+            .Where(ShouldBeMailed)
+            .SelectMany(it => it.IsPaused ? KeysOf(it).Where(known.Contains) : KeysOf(it));
 
         // A draft stays announced while other tasks about its text come and go.
-        var drafts = tasks.Select(DraftKeyOf).Intersect(NameListColumn.Split(KnownTaskKeys));
+        var drafts = tasks.Select(DraftKeyOf).Intersect(known);
         var written = tasks.Where(it => it.Type == WaitingTypes.Section).Select(DraftKeyOf);
         return this with { KnownTaskKeys = NameListColumn.Join(current.Union(drafts).Union(written)) };
     }
@@ -115,6 +119,11 @@ internal sealed record MailedTasks(string KnownTaskKeys, bool IsPublicAddress)
     private static string RequestKeyOf(WaitingTask request)
     {
         var name = (request with { Change = null }).Name;
-        return request.IsAskedAgain ? $"{name} again" : name;
+        return request switch
+        {
+            { IsAskedAgain: false } => name,
+            { TimesAnswered: > 1 } => $"{name} again {request.TimesAnswered}",
+            _ => $"{name} again",
+        };
     }
 }

@@ -57,6 +57,8 @@ internal sealed class JointTextTasks(
             TextKind = profile.Kind,
             Change = step.Change,
             IsAskedAgain = step.IsAskedAgain,
+            TimesAnswered = step.TimesAnswered,
+            IsPaused = step.IsPaused,
             Events = step.Events,
             Origin = step.Origin,
             TimesMovedEarlier = step.TimesMovedEarlier,

@@ -143,7 +143,7 @@ internal sealed partial record Update
         var hasComment = Comments.Any(it => it.Centre == centre);
         return (isNo, hasComment) switch
         {
-            (true, true) when State == UpdateState.Published => TaskEventKind.Objected,
+            (true, true) when IsPublishedOrScheduled => TaskEventKind.Objected,
             (true, _) => TaskEventKind.Declined,
             (false, true) => TaskEventKind.Commented,
             _ => TaskEventKind.Accepted,

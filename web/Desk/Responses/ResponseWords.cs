@@ -147,6 +147,10 @@ internal static class ResponseWords
             $"Mangler svar ({count})", $"Manglar svar ({count})", $"No answer ({count})"];
         public string TextChangedSince => words[
             "teksten er endret siden", "teksten er endra sidan", "before the last edit"];
+        public string SignatureHasLapsed => words[
+            "Teksten er endret siden, så signaturen teller ikke.",
+            "Teksten er endra sidan, så signaturen tel ikkje.",
+            "The text has changed since, so this signature does not count."];
         public string LockingMeans => words[
             "Når teksten er låst, endres den bare med forslag som dere godtar.",
             "Når teksten er låst, blir han berre endra med forslag som de godtek.",

@@ -41,6 +41,10 @@ internal static class ConsentWords
             "has made a correction since you accepted. You are still a co-publisher."];
         public string WhatIsNew => words[
             "Dette er endret siden dere sa ja", "Dette er endra sidan de sa ja", "Changes since you accepted"];
+        public string AcceptedTextIsErased => words[
+            "Teksten dere sa ja til, er slettet, så vi kan ikke vise hva som er endret.",
+            "Teksten de sa ja til, er sletta, så vi kan ikkje vise kva som er endra.",
+            "The text you accepted has been erased, so we cannot show what has changed."];
         public string HasNewContent => words[
             "Saken har fått nytt innhold siden du åpnet den. Les den igjen, og svar så.",
             "Saka har fått nytt innhald sidan du opna ho. Les ho igjen, og svar så.",

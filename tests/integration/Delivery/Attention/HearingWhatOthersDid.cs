@@ -91,8 +91,8 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         [
             "Dere har fått nei til saken deres – fra Brua",
             "Dere har fått ja til saken deres, med en kommentar – fra Varden",
-            "Nei til en sak dere har publisert. Les hvorfor – fra Varden",
-            "Nei til en sak dere har publisert. Les hvorfor – fra Brua",
+            "Nei til en sak dere publiserer. Les hvorfor – fra Varden",
+            "Nei til en sak dere publiserer. Les hvorfor – fra Brua",
         ];
         _fyret.AssertMailed(expected);
         Assert.All([_varden, _brua, _nausta], it => it.AssertMailed(["Står dere bak dette? – fra Fyret"]));
@@ -311,6 +311,22 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         lead.Shows("Ta bort bildet.");
         await lead.Press("Greit");
         lead.ShowsNo("Ta bort bildet.");
+    }
+
+    [Fact]
+    public async Task an_objection_to_a_scheduled_update_is_urgent_and_names_only_the_objector()
+    {
+        var draft = await _fyret.Key.Post("/v1/updates", ExampleItems.Update(_fyret.Id, inviteCentres: Others));
+        var update = draft.Text("id");
+        await _fyret
+            .Key.Put($"/v1/updates/{update}/schedule", new { publishAt = "2099-01-01T09:00" }, IfMatch.Any)
+            .IsStatus(200);
+
+        await Answer(_brua, update, "decline", "Bildet er ikke klarert.");
+        await Answer(_varden, update, "accept");
+
+        using var lead = await Visitor.SignInAt(gateway, _fyret.Id);
+        Assert.Matches("(?s)Nei til en sak dere publiserer.*Fra Brua(?! og).*Med en gang", lead.Text);
     }
 
     private static Task<Reply> Answer(MailedCentre centre, string update, string answer, string? comment = null) =>

@@ -97,7 +97,10 @@ public class FixingTheFile
         Assert.Equal("so", OutcomeCode(opened.Response.DiscardFile(lead, lastHour)));
         Assert.Empty(TasksOf(Varres, opened, lastHour));
         Assert.All([waiting, opened], it =>
-            Assert.Equal(TasksOf(Bikuben, signed, Noon), TasksOf(Bikuben, it, lastHour))
+            Assert.Equal(
+                TasksOf(Bikuben, signed, Noon),
+                TasksOf(Bikuben, it, lastHour).Select(task => task with { IsPaused = false })
+            )
         );
     }
 

@@ -21,6 +21,27 @@ public class ChoosingWhatToMail
         Assert.Empty(publicAddress.FindTasksToMail([request with { AskedBy = null }, AboutText(WaitingTypes.Untold)]));
     }
 
+    [Fact]
+    public void a_public_address_gets_a_second_correction_that_follows_its_answer_at_once()
+    {
+        var corrected = request with { IsAskedAgain = true, TimesAnswered = 1 };
+
+        var told = publicAddress.WithTasksMarkedAsMailed([corrected]);
+
+        Assert.Single(told.FindTasksToMail([corrected with { TimesAnswered = 2 }]));
+    }
+
+    [Fact]
+    public void a_paused_request_is_mailed_on_reopening_unless_it_was_mailed_before()
+    {
+        var paused = request with { IsPaused = true };
+        var told = publicAddress.WithTasksMarkedAsMailed([request]);
+
+        Assert.Empty(publicAddress.FindTasksToMail([paused]));
+        Assert.Single(publicAddress.WithTasksMarkedAsMailed([paused]).FindTasksToMail([request]));
+        Assert.Empty(told.WithTasksMarkedAsMailed([paused]).FindTasksToMail([request]));
+    }
+
     [Theory]
     [InlineData(WaitingTypes.Answered, TaskEventKind.Accepted, false, false)]
     [InlineData(WaitingTypes.Answered, TaskEventKind.Commented, true, false)]

@@ -88,6 +88,7 @@ internal static class SuggestionWords
                 "Godtatt med annen ordlyd", "Godteke med annan ordlyd", "Accepted with other wording"],
             { State: AmendmentState.Accepted } => words["Godtatt", "Godteke", "Accepted"],
             { IsWithdrawn: true } => words["Trukket", "Trekt", "Withdrawn"],
+            { Reason: null } => words["Falt bort", "Falle bort", "Lapsed"],
             _ => words["Avvist", "Avvist", "Rejected"],
         };
 

@@ -106,6 +106,27 @@ public sealed class CollectingFeedback(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_lapsed_reservation_is_shown_as_such_and_a_finished_text_asks_for_no_answer()
+    {
+        using var draft = await SharedDraft.Begin(gateway, Draft, button: "Be om svar");
+        await draft.OpenAs(draft.West);
+        await draft.West.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Helst tre år."));
+        await draft.OpenAs(draft.Lead);
+        draft.Lead.ShowsNo("signaturen teller ikke");
+
+        await draft.Rewrite(Edited);
+        draft.Lead.Shows("signaturen teller ikke");
+        await draft.Lead.Press("Gi svar", ("svar", "Sign"));
+        await draft.Lead.Press("Lag det ferdige svaret");
+
+        await draft.West.Open($"/desk/{draft.West.CurrentOrganisation}");
+        Assert.Matches("(?s)Til orientering.*ferdig uten signaturen deres", draft.West.Text);
+        await draft.Lead.Press("Åpne teksten igjen");
+        await draft.West.Open(draft.West.Path);
+        draft.West.Shows("Svar på nytt");
+    }
+
+    [Fact]
     public async Task a_comment_before_there_is_a_draft_is_no_reply_to_it()
     {
         using var draft = await SharedDraft.Begin(gateway, text: "");
