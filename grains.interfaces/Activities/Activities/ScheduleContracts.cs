@@ -49,6 +49,9 @@ public enum FollowUpKind
 
     /// <summary>Before release 0.6.0, this was a repeated sign-up without a seat of its own.</summary>
     Converted,
+
+    /// <summary>An e-mail to them was given up. The mail queue lists these people.</summary>
+    Undelivered,
 }
 
 /// <summary>A participant whom organisers should contact.</summary>

@@ -51,7 +51,12 @@ public sealed partial record MailChoice(
 /// <summary>A participant who may not have an e-mail.</summary>
 /// <param name="Trouble">Why.</param>
 [GenerateSerializer, Immutable, Alias("undelivered-mail")]
-public sealed partial record UndeliveredMail(RegistrationId Registration, MailTrouble Trouble);
+public sealed partial record UndeliveredMail(RegistrationId Registration, MailTrouble Trouble)
+{
+    /// <summary>True if organisers have contacted the participant since the last e-mail was given up.</summary>
+    [Id(0)]
+    public bool IsFollowedUp { get; init; }
+}
 
 /// <summary>Why no e-mail is sent at the moment.</summary>
 /// <param name="Since">The time of the first failure.</param>

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Access;
+using NetworkBackend.Activities.Seating;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
@@ -69,6 +70,17 @@ internal sealed partial record Activity
     public bool IsCheckInOpen(DateTimeOffset now) =>
         Halt == ActivityHaltState.None && Schedule.HasBegun(now + doorsOpenBefore) && !(DoorLinkExpiresAt <= now);
 
+    /// <summary>The door counts one day at a time, so somebody who came on other days is still expected.</summary>
+    public RegistrationState StateAtTheDoor(Registration registration, DateTimeOffset now)
+    {
+        if (registration.State != RegistrationState.Attended || DayToRecordAttendance(day: null, now) is not { } today)
+        {
+            return registration.State;
+        }
+
+        return DaysAttendedBy(registration).Contains(today) ? RegistrationState.Attended : RegistrationState.Registered;
+    }
+
     public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now, int? demotions = null)
     {
         var refusal = CheckIsOrganiser(by)
@@ -108,7 +120,7 @@ internal sealed partial record Activity
 
         var decision = isHere
             ? RecordAttendance(link.MakerAsCaller, id, now)
-            : TakeBackAttendance(link.MakerAsCaller, id);
+            : TakeBackAttendance(link.MakerAsCaller, id, DayToRecordAttendance(day: null, now));
         return decision with
         {
             Events = [.. decision.Events.Select(it => it is SeatsChanged seats ? seats with { Door = link } : it)],

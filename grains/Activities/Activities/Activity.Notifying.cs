@@ -148,6 +148,7 @@ internal sealed partial record Activity
             // A postponed activity can be cancelled after its date, while people wait for a new one.
             let isLateNews = followUp.Kind == FollowUpKind.Change && registration.Changed?.At > Times.Ends
             where !isOver || isLateNews
+            where followUp.Kind != FollowUpKind.Change || !HasArrivedForOnlyDay(registration)
             orderby registration.Order
             group followUp by (followUp.Kind, Person: registration.DuplicateOf ?? registration.Id) into same
             where same.Key.Kind != FollowUpKind.Duplicate || (same.Count() > 1 && Halt != ActivityHaltState.Cancelled)
@@ -162,10 +163,13 @@ internal sealed partial record Activity
             ({ } refusal, _) => refusal,
             (_, null) => ActivityRefusals.NoRegistration,
             (_, { } registration)
-                when followUp.Kind == FollowUpKind.Change && registration.Changed?.Count != changesSeen =>
-                Decision.AlreadySo,
+                when followUp.Kind is FollowUpKind.Change or FollowUpKind.Undelivered
+                    && (registration.Changed?.Count ?? 0) != changesSeen => Decision.AlreadySo,
             _ => new ParticipantContacted(followUp.Id, followUp.Kind),
         };
+
+    private bool HasArrivedForOnlyDay(Registration registration) =>
+        registration.State == RegistrationState.Attended && Halt == ActivityHaltState.None && DaysIfMultiDay.IsEmpty;
 
     private PlacedActivity ToPlacedActivity(VenueLookup venues) =>
         venues.ResolvePlace(ActivityViews.Of(id: default, this, reason: null, Caller.Public));

@@ -24,6 +24,12 @@ internal static class ParticipantMail
     /// <summary>Something differs for the participant.</summary>
     public const string Reshaped = "activity.reshaped";
 
+    /// <summary>
+    /// Replaces the number of attempts of a message that was given up, once organisers have contacted its recipient.
+    /// The row stays, because the address still does not work.
+    /// </summary>
+    public const long FollowedUp = -1;
+
     private const string Message = "activity.message ";
     private const int AtOnce = 100;
 
@@ -83,6 +89,9 @@ internal static class ParticipantMail
             ),
             Add(signUps[0], LostLink, now),
         ];
+
+    public static Statement MarkFollowedUpStatement(RegistrationId recipient) =>
+        Statement.Of($"UPDATE mail SET attempts = {FollowedUp} WHERE recipient = {recipient.Value} AND next IS NULL");
 
     /// <summary>Removes all messages to a participant.</summary>
     public static Statement DeleteQueuedMailStatement(RegistrationId recipient) =>

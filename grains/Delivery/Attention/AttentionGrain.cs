@@ -155,7 +155,14 @@ internal sealed class AttentionGrain(
     )
     {
         var troubles = await mails.TroublesByRecipient([.. among.Select(it => it.Value)], cancellation);
-        return [.. troubles.Select(it => new UndeliveredMail(new RegistrationId(it.Key), it.Value))];
+        var followedUp = troubles.IsEmpty ? [] : await mails.FollowedUpRecipients(cancellation);
+        return
+        [
+            .. troubles.Select(it => new UndeliveredMail(new RegistrationId(it.Key), it.Value)
+            {
+                IsFollowedUp = followedUp.Contains(it.Key),
+            }),
+        ];
     }
 
     public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) =>

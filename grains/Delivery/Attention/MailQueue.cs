@@ -214,15 +214,20 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         foreach (var some in mailSender.IsConfigured ? recipients.Chunk(AtOnce) : [])
         {
             var mails = await readModel.Query(
-                Statements.WithInList("SELECT recipient, at, next FROM mail WHERE recipient IN", some),
-                row => (Recipient: row.Text("recipient"), Trouble: TroubleIn(row)),
+                Statements.WithInList("SELECT recipient, at, attempts, next FROM mail WHERE recipient IN", some),
+                row =>
+                    (
+                        Recipient: row.Text("recipient"),
+                        Trouble: TroubleIn(row),
+                        IsOpen: row.Long("attempts") != ParticipantMail.FollowedUp
+                    ),
                 cancellation
             );
             troubles = troubles.AddRange(
                 from mail in mails
                 where mail.Trouble != MailTrouble.None
-                group mail.Trouble by mail.Recipient into mine
-                select KeyValuePair.Create(mine.Key, mine.Max())
+                group mail by mail.Recipient into mine
+                select KeyValuePair.Create(mine.Key, mine.MaxBy(it => (it.IsOpen, it.Trouble)).Trouble)
             );
         }
 
@@ -238,6 +243,19 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             return row.Time("at") < clock.Now() - late ? MailTrouble.Delayed : MailTrouble.None;
         }
     }
+
+    /// <summary>The participants whom organisers have contacted about all e-mails that have not arrived.</summary>
+    public Task<ImmutableArray<string>> FollowedUpRecipients(CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT DISTINCT m.recipient AS recipient FROM mail m
+            WHERE m.attempts = {ParticipantMail.FollowedUp}
+              AND NOT EXISTS (SELECT 1 FROM mail o WHERE o.recipient = m.recipient AND o.attempts <> m.attempts
+                AND (o.next IS NULL OR o.at < {clock.Now() - late}))
+            """,
+            row => row.Text("recipient"),
+            cancellation
+        );
 
     /// <summary>
     /// The coming activities of an organiser for which somebody may not have received the latest e-mail. A change never
@@ -260,7 +278,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             $"""
             SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
               JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
-            WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now}
+            WHERE m.type <> {ParticipantMail.LostLink} AND m.attempts <> {ParticipantMail.FollowedUp} AND a.ends > {now}
               AND (m.next IS NULL OR (m.at < {lateBefore} AND (a.dated < {soonUntil} OR m.type = {ParticipantMail.Reshaped})))
             ORDER BY a.id
             """,

@@ -133,6 +133,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
         var unheard = await grains.Attention.Unheard(centre, cancellation);
         var all = await Task.WhenAll(unheard.Select(it => grains.Activity(it).Get(staff, cancellation)));
         return from activity in all.Select(outcome => outcome.Value).OfType<ActivityView>()
+            where activity.State is not (ActivityState.Held or ActivityState.Reported)
             where
                 activity.Organisers.Any(one =>
                     one.Id == centre && one.Consent is ConsentState.Owner or ConsentState.Accepted

@@ -109,7 +109,7 @@ public sealed class KeepingDraftsPrivate(RunningGateway gateway) : IAsyncLifetim
         await Save(page, "Lagre utkastet", ("tekst-tekst", _markers.For("minutes")));
         await Save($"{page}/referat/1", "Lagre", ("tittel-tekst", _markers.For("question")));
         await Save($"{page}/referat/1-1", "Lagre", ("tekst-tekst", _markers.For("notes")));
-        await _staff.Press("Lag en sak av teksten");
+        await _staff.Press("Lagre, og lag en sak av teksten");
         _routes.Ids.Add(_staff.CurrentId);
         await Save("saker/ny", "Lagre uten å publisere", ("tittel-nb", _markers.For("update")));
         _routes.Ids.Add(_staff.CurrentId);

@@ -58,8 +58,13 @@ public class ChangingTheSame(RunningGateway gateway)
         Assert.Equal(("Te", "12"), (Field(other, "tittel"), Field(other, "plasser")));
     }
 
-    [Fact]
-    public async Task moving_a_draft_that_a_colleague_has_published_meanwhile_shows_a_warning()
+    [Theory]
+    [InlineData("Lagre utkastet", "ikke lenger et utkast")]
+    [InlineData("Publiser", "Aktiviteten er publisert i mellomtiden")]
+    public async Task moving_a_draft_that_a_colleague_has_published_meanwhile_shows_a_warning(
+        string button,
+        string warning
+    )
     {
         var (one, other) = await Colleagues();
         using var disposed = one;
@@ -69,13 +74,8 @@ public class ChangingTheSame(RunningGateway gateway)
         await other.Open(one.Address);
         await one.PublishActivity();
 
-        await other.Press(
-            "Lagre utkastet",
-            ("fra", "2099-01-20T18:00"),
-            ("til", "2099-01-20T20:00"),
-            ("om", "Vi prater.")
-        );
-        other.Shows("Aktiviteten er publisert i mellomtiden");
+        await other.Press(button, ("fra", "2099-01-20T18:00"), ("til", "2099-01-20T20:00"), ("om", "Vi prater."));
+        other.Shows(warning);
         await other.Press("Lagre");
 
         Assert.Equal("Vi prater.", Field(other, "om"));

@@ -128,7 +128,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         // The command was interrupted after its first step, and somebody has written on.
         await minutes.Write(command, source.Part, basedOn: 0, text, default).Succeeds();
         await kari.Open($"/desk/{centre}/aktiviteter/{source.Activity}/referat");
-        await kari.Press("Lag en sak av teksten", ("tekst-tekst", "Andre."));
+        await kari.Press("Lagre, og lag en sak av teksten", ("tekst-tekst", "Andre."));
         Assert.Equal("Andre.", Typist.ValueOf(kari, "tekst-nb")?.Trim());
         foreach (var isRepeated in new[] { false, true })
         {
@@ -158,7 +158,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
             await kari.Press("Lagre", ("tittel-tekst", title), ("tekst-tekst", $"Om {title}"));
         }
 
-        await kari.Press("Lag en sak av teksten");
+        await kari.Press("Lagre, og lag en sak av teksten");
 
         Assert.Equal(
             "Om Referat\n\n## Hva\n\nOm Hva\n\n### Bord\n\nOm Bord\n\n## Hvem\n\nOm Hvem",

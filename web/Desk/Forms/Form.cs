@@ -65,6 +65,21 @@ public abstract class Form
     /// <summary>Says whether it is public after a merged request; null if no button changes that.</summary>
     internal Func<DeskRequest, bool>? IsPublicAfterRequest { get; init; }
 
+    /// <summary>True for a text that counts as public, but waits for its time.</summary>
+    internal bool IsScheduled { get; init; }
+
+    /// <summary>Why nobody can read the text yet, as the value of a hidden field; null once it is published.</summary>
+    internal string? UnpublishedState =>
+        this switch
+        {
+            { IsScheduled: true } => "planlagt",
+            { IsPublic: false } => "utkast",
+            _ => null,
+        };
+
+    /// <summary>True for a request whose sender means to publish a draft; null if the form has no such button.</summary>
+    internal Func<DeskRequest, bool>? IsPublishRequest { get; init; }
+
     /// <summary>
     /// Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.
     /// </summary>

@@ -52,6 +52,9 @@ internal sealed class FormEditor(
     IEnumerable<IVersionedTextKind> histories
 ) : ISingleton
 {
+    /// <summary>The hidden field of a form that was opened while its text was not public.</summary>
+    public const string ShownAsDraft = "vist-utkast";
+
     /// <summary>How often a form is merged again when others save between reading and writing.</summary>
     private const int Attempts = 5;
 
@@ -76,6 +79,7 @@ internal sealed class FormEditor(
                 );
                 var hasConflicts = !merged.Context.MergeConflicts.IsEmpty;
                 var error = request.Context.ErrorMessage
+                    ?? DescribeUnexpectedPublication(request, form)
                     ?? FileUploads.DescribeUploadError(request)
                     ?? form.TooLongError(merged);
                 if (error is not null || request.HasField(PersonalDataQuestion.Correct))
@@ -119,6 +123,14 @@ internal sealed class FormEditor(
 
             return request.RedirectToSectionList();
         };
+
+    /// <summary>Null unless somebody means to save a draft that has been published since they opened it.</summary>
+    private static string? DescribeUnexpectedPublication(DeskRequest request, Form form)
+    {
+        var expectsDraft = request.HasField(ShownAsDraft) && form.IsPublishRequest?.Invoke(request) != true;
+        var hasMovedOn = form.IsPublic && request.ReadText(ShownAsDraft) != form.UnpublishedState;
+        return expectsDraft && hasMovedOn ? request.Context.Words.NoLongerADraft : null;
+    }
 
     private async Task<DeskResponse?> AskAboutPersonalData(
         DeskRequest sentRequest,

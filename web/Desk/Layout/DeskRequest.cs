@@ -267,23 +267,30 @@ public sealed record DeskRequest(
 
     /// <summary>
     /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and
-    /// <c>merknad</c>. Empty fields are cleared. An address or number that was not touched is left out: somebody else
-    /// can have corrected it meanwhile, and the wrong one would get the link.
+    /// <c>merknad</c>. Empty fields are cleared. A field that was not touched is left out, because somebody else can
+    /// have corrected or cleared it meanwhile.
     /// </summary>
     public RegistrantDetails ReadCorrectedRegistrant() =>
         new(
-            Name: ReadLine("navn", RegistrantDetailsLimits.Name),
+            Name: IsFieldUnchanged("navn") ? null : ReadLine("navn", RegistrantDetailsLimits.Name),
             Email: IsFieldUnchanged("epost") ? null : ReadEmail("epost") ?? "",
             Phone: IsFieldUnchanged("telefon") ? null : ReadLine("telefon", RegistrantDetailsLimits.Phone),
-            Note: ReadText("merknad", RegistrantDetailsLimits.Note).Trim(),
+            Note: IsFieldUnchanged("merknad") ? null : ReadText("merknad", RegistrantDetailsLimits.Note).Trim(),
             ExternalId: null
         )
         {
             Answers = ReadSignUpAnswers(),
         };
 
-    /// <summary>The number of people in a registration; null if none is given.</summary>
-    public int? PartySize => ReadNumber("antall") is > 0 and var people ? people : null;
+    /// <summary>The number of people in a registration; null if none is given, or it was not touched.</summary>
+    public int? PartySize
+    {
+        get
+        {
+            var people = ReadNumber("antall");
+            return people > 0 && !IsFieldUnchanged("antall") ? people : null;
+        }
+    }
 
     /// <summary>
     /// True if a field has what the page showed. Forms have that in a hidden field whose name begins with <c>var-</c>.
@@ -292,18 +299,19 @@ public sealed record DeskRequest(
 
     /// <summary>
     /// Returns the answers to an activity's questions, from the fields <c>mat</c>, <c>overnatting</c> and
-    /// <c>transport</c>. Missing fields keep their answers.
+    /// <c>transport</c>. Missing and untouched fields keep their answers.
     /// </summary>
     public SignUpAnswers ReadSignUpAnswers() =>
         new(
-            HasField("mat") ? ReadLine("mat") : null,
+            HasField("mat") && !IsFieldUnchanged("mat") ? ReadLine("mat") : null,
             ReadText("overnatting") switch
             {
+                _ when IsFieldUnchanged("overnatting") => null,
                 "ja" => true,
                 "nei" => false,
                 _ => null,
             },
-            HasField("transport") ? ReadLine("transport") : null
+            HasField("transport") && !IsFieldUnchanged("transport") ? ReadLine("transport") : null
         );
 
     /// <summary>

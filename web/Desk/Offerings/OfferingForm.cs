@@ -110,6 +110,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             StoredVersion = StoredOffering?.Version ?? 0,
             EventStreamKey = ("offering", $"{StoredOffering?.Id}"),
             IsPublic = isPublic,
+            IsPublishRequest = it => it.PressedButton == OfferingButtons.Publish,
             IsPublicAfterRequest = it => isPublic || it.PressedButton == OfferingButtons.Publish,
         };
 

@@ -8,6 +8,10 @@ internal static class PersonalDataWords
 {
     extension(DeskWords words)
     {
+        public string NoLongerADraft => words[
+            "Ingenting er lagret ennå. Dette er ikke lenger et utkast, men publisert eller planlagt. Det du lagrer, blir også publisert. Les over, og lagre på nytt.",
+            "Ingenting er lagra enno. Dette er ikkje lenger eit utkast, men publisert eller planlagt. Det du lagrar, blir òg publisert. Les over, og lagre på nytt.",
+            "Nothing has been saved yet. This draft has been published or scheduled, so whatever you save will be published too. Check it, and save again."];
         public string MayAllReadThis => words["Kan alle lese dette?", "Kan alle lese dette?", "Should this be public?"];
         public string LookAtMarked => words[
             "Ingenting nytt er publisert ennå. Se på det som er merket. Andres helse, navn og nummer skal bare stå her hvis de selv har sagt ja til det.",

@@ -61,6 +61,9 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>A hidden field that only programs fill in. Its name means nothing to a browser's autofill.</summary>
     public const string Honeypot = "tillegg";
 
+    /// <summary>The hidden field with the organisers of whom the form says that they see the sign-up.</summary>
+    public const string NamedOrganisers = "vist-arrangor";
+
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
@@ -115,6 +118,11 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             return await RenderSignUpForm(request.WithError(message), activity, cancellation);
         }
 
+        if (DescribeNewOrganisers(request, activity) is { } warning)
+        {
+            return await RenderSignUpForm(request.WithError(warning), activity, cancellation);
+        }
+
         var details = request.ReadRegistrant() with
         {
             Note = request.ReadTextOrNull("merknad", 1000),
@@ -147,6 +155,20 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(activity.Id, code)),
             SignUpMessages.SignedUp
         );
+    }
+
+    /// <summary>Null unless a centre has joined since the form promised who would see the sign-up.</summary>
+    private static string? DescribeNewOrganisers(DeskRequest request, ActivityView activity)
+    {
+        var named = request.SubmittedFields[NamedOrganisers];
+        var added = activity.Organisers.Select(it => it.Id).Where(it => !named.Contains(it.Value)).ToArray();
+        if (named.Count == 0 || added.Length == 0)
+        {
+            return null;
+        }
+
+        var words = request.Context.Words;
+        return $"{words.NotSignedUpYet} {words.NewOrganisersWarning(request.Context.Site.JoinNames(added))}";
     }
 
     private async Task<DeskResponse> ShowOwnRegistration(DeskRequest request, CancellationToken cancellation)
@@ -362,6 +384,11 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         if (request.HasInvalidEmail("epost"))
         {
             return await ShowOwnRegistration(request.WithError(request.Context.Words.WriteWholeAddress), cancellation);
+        }
+
+        if (ConflictingAnswers.AddWarning(request, ownRegistration.Details) is { } warned)
+        {
+            return await ShowOwnRegistration(warned, cancellation);
         }
 
         var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };

@@ -102,6 +102,19 @@ internal static class SignUpWords
             "Blir et annet senter med og arrangerer senere, ser det bare navnet ditt, og først den dagen aktiviteten er.",
             "Blir eit anna senter med og arrangerer seinare, ser det berre namnet ditt, og først den dagen aktiviteten er.",
             "If another centre joins as an organiser later, it will only see your name, and only from the day of the activity."];
+        public string NewOrganisersWarning(string names) => words[
+            $"{names} er nå med og arrangerer, og vil også se det du skriver. Send på nytt hvis det er greit.",
+            $"{names} er no med og arrangerer, og vil òg sjå det du skriv. Send på nytt om det er greitt.",
+            $"The organisers now include {names}, who will also see what you write. Send the form again if that is OK."];
+        public string AnswerChangedMeanwhile(string stored) => stored.Length == 0
+            ? words[
+                "Ingenting er lagret ennå. Noen har i mellomtiden tømt et felt som du har endret. Ta bort det gamle, og lagre på nytt.",
+                "Ingenting er lagra enno. Nokon har i mellomtida tømt eit felt som du har endra. Ta bort det gamle, og lagre på nytt.",
+                "Nothing has been saved yet. Someone has just cleared a field you edited. Remove the old text, and save again."]
+            : words[
+                $"Ingenting er lagret ennå. Noen har i mellomtiden skrevet «{stored}» i samme felt. Ta med det som skal stå, og lagre på nytt.",
+                $"Ingenting er lagra enno. Nokon har i mellomtida skrive «{stored}» i same felt. Ta med det som skal stå, og lagre på nytt.",
+                $"Nothing has been saved yet. Someone has just written ‘{stored}’ in the same field. Include what should stay, and save again."];
         public string YouWillWait => words[
             "Det er fullt nå. Du kommer på venteliste, og får plassen hvis noen melder seg av.",
             "Det er fullt no. Du kjem på venteliste, og får plassen om nokon melder seg av.",

@@ -42,6 +42,8 @@ internal static class UpdateForm
                 ? new(DraftVersions.Name, $"{savedUpdate?.Id}", DraftVersions.Published)
                 : new(DraftVersions.Name, $"{savedUpdate?.Id}"),
             IsPublic = isOut || savedUpdate?.PublishAt is not null,
+            IsScheduled = !isOut && savedUpdate?.PublishAt is not null,
+            IsPublishRequest = it => it.PressedButton is UpdateButtons.Publish or UpdateButtons.PublishNow,
             IsPublicAfterRequest = it =>
                 !IsNonSavingButton(it)
                 && (isOut || ReadPublicationSchedule(it, savedUpdate) is { IsNow: true } or { At: not null }),

@@ -77,16 +77,24 @@ internal sealed class ActivityCheckIn(
             from registration in registrations
             where
                 registration is { State: not RegistrationState.Cancelled, IsMuted: false } && registration.Mode == mode
-            select new DoorPerson(registration.Id, registration.Details?.Name, registration.Party, registration.State);
+            select new DoorPerson(
+                registration.Id,
+                registration.Details?.Name,
+                registration.Party,
+                StateOf(registration.Id)
+            );
         var expected = activity
             .State.Seats.All.Values.Where(it => it.BlocksSeatsForOthers && it.Mode == mode)
             .ToArray();
         return new DoorView(view, IsOpen: true, [.. people])
         {
-            Arrived = expected.Where(it => it.State == RegistrationState.Attended).Sum(it => it.Party),
+            Arrived = expected.Where(it => StateOf(it.Id) == RegistrationState.Attended).Sum(it => it.Party),
             Expected = expected.Sum(it => it.Party),
             AllowsUndo = !activity.State.IsAttendanceFinal,
         };
+
+        RegistrationState StateOf(RegistrationId id) =>
+            activity.State.StateAtTheDoor(activity.State.Seats.FindRegistration(id)!, activity.Now);
     }
 
     public async Task<Refusal?> SetAttendanceByDoorLink(

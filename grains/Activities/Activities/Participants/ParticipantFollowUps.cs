@@ -28,10 +28,19 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
             return refusal;
         }
 
+        var extras = AppendExtras.None;
+        if (followUp.Kind == FollowUpKind.Undelivered)
+        {
+            extras = AppendExtras.SkipIfNoEvents with
+            {
+                ExtraStatements = [ParticipantMail.MarkFollowedUpStatement(followUp.Id)],
+            };
+        }
+
         var outcome = await activity.RecordDecision(
             command,
             it => it.CompleteFollowUp(command.By, followUp, changesSeen),
-            AppendExtras.None,
+            extras,
             cancellation
         );
         return outcome.Refusal;

@@ -50,7 +50,7 @@ public class BelongingToANetwork(RunningGateway gateway)
         using var editor = await Visitor.SignInAt(gateway, network.Centre);
         await editor.Open($"/desk/{network.Centre}/aktiviteter/{id}/referat");
         await editor.Press("Lagre", ("tittel-tekst", "Referat"), ("tekst-tekst", "Vi møttes."));
-        await editor.Press("Lag en sak av teksten");
+        await editor.Press("Lagre, og lag en sak av teksten");
         var news = await centre.Get($"/v1/updates/{editor.CurrentId}");
         var by = TestCaller.Editor(new(network.Centre));
         ActivityAgain again = new(new(TestClock.Now.AddDays(9), null), null, new(network.Centre));

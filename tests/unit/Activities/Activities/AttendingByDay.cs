@@ -129,6 +129,23 @@ public class AttendingByDay
         );
     }
 
+    [Fact]
+    public void the_door_shows_and_undoes_only_the_ticks_of_the_current_day()
+    {
+        var linked = course.After(it => it.MakeDoorLink(Editor(Sagatun), "one", Noon));
+        var cameFirst = Tick(linked, isHere: true, day: 0);
+        var cameTwice = Tick(cameFirst, isHere: true, day: 1);
+
+        Assert.Equal(RegistrationState.Attended, cameFirst.StateAtTheDoor(cameFirst.Of(1), Time(0, hours: 7)));
+        Assert.Equal(RegistrationState.Registered, cameFirst.StateAtTheDoor(cameFirst.Of(1), Time(1)));
+        Assert.Equal(RegistrationState.Attended, cameTwice.StateAtTheDoor(cameTwice.Of(1), Time(1)));
+        var undone = Tick(cameTwice, isHere: false, day: 1);
+        Assert.Equal([days[0]], DaysOf(Tick(undone, isHere: false, day: 1)));
+
+        static Activity Tick(Activity activity, bool isHere, int day) =>
+            activity.After(activity.SetAttendanceByDoorLink(activity.Door!, Id(1), isHere, Time(day)));
+    }
+
     private static DateOnly[] DaysOf(Activity activity) => [.. activity.DaysAttendedBy(activity.Of(1))];
 
     private static Activity Open(NewActivity activity) =>

@@ -92,9 +92,17 @@ internal sealed class AttendanceCommands(DeskRequest request, IActivityGrain act
         return sent.Refusal;
     }
 
-    private Task<Refusal?> CompleteFollowUp(Command command, RegistrationId id, CancellationToken cancellation)
+    private async Task<Refusal?> CompleteFollowUp(Command command, RegistrationId id, CancellationToken cancellation)
     {
         ParticipantFollowUp followUp = new(id, request.ReadChoice("om", FollowUpKind.Change));
-        return activity.CompleteFollowUp(command, followUp, request.ReadNumber("sett") ?? 0, cancellation);
+        var changesSeen = request.ReadNumber("sett") ?? 0;
+        var registration = await activity.Registration(request.By, id, cancellation);
+        var isCall = followUp.Kind is FollowUpKind.Change or FollowUpKind.Undelivered;
+        if (isCall && registration.Value?.Changed?.Count > changesSeen)
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.ChangedSinceTheCall);
+        }
+
+        return await activity.CompleteFollowUp(command, followUp, changesSeen, cancellation);
     }
 }

@@ -27,8 +27,8 @@ public sealed record AttendanceListModel(
     public (RegistrationId Of, string Code)? RequestedSeatLink { get; init; }
 
     /// <summary>Those who may not have an e-mail.</summary>
-    public ImmutableDictionary<RegistrationId, MailTrouble> MailTroubleByRegistration { get; init; } =
-        ImmutableDictionary<RegistrationId, MailTrouble>.Empty;
+    public ImmutableDictionary<RegistrationId, UndeliveredMail> UndeliveredMail { get; init; } =
+        ImmutableDictionary<RegistrationId, UndeliveredMail>.Empty;
 
     /// <summary>Those whom organisers should contact.</summary>
     public ImmutableArray<ParticipantFollowUp> FollowUps { get; init; } = [];
@@ -67,7 +67,10 @@ public sealed record AttendanceListModel(
         && (Address.Day is not { } day || (!registration.Days.IsDefault && registration.Days.Contains(day)));
 
     public MailTrouble MailTroubleOf(RegistrationView registration) =>
-        MailTroubleByRegistration.GetValueOrDefault(registration.Id);
+        UndeliveredMail.GetValueOrDefault(registration.Id)?.Trouble ?? MailTrouble.None;
+
+    public bool NeedsCallAboutMail(RegistrationView registration) =>
+        UndeliveredMail.GetValueOrDefault(registration.Id) is { IsFollowedUp: false };
 
     /// <summary>True if somebody may not know of their offer, also while its e-mail is only delayed.</summary>
     public bool IsUntoldOffer(RegistrationView registration) =>

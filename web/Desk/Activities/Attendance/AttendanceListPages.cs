@@ -1,6 +1,7 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -133,6 +134,12 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         CancellationToken cancellation
     )
     {
+        var stored = await grains.Activity(id).Registration(request.By, registrationId, cancellation);
+        if (ConflictingAnswers.AddWarning(request, stored.Value?.Details) is { } warned)
+        {
+            return await Show(warned, cancellation);
+        }
+
         var corrected = await grains
             .Activity(id)
             .CorrectParty(

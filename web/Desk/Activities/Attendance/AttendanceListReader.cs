@@ -54,12 +54,14 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
     {
         var address = AttendanceListAddress.Read(request, activity.Id);
         var day = SelectDay(activity, address.Day, request.Context.Site.Now);
-        ParticipantActionsQuery query = new([.. registrations.Select(it => it.Id)], day);
+        ImmutableArray<RegistrationId> ids = [.. registrations.Select(it => it.Id)];
+        var undelivered = await grains.Attention.Undelivered(ids, cancellation);
+        ParticipantActionsQuery query = new(ids, day);
         var actions = await grains.Activity(activity.Id).ParticipantActions(request.By, query, cancellation);
         return new(activity, registrations, actions.ByRegistration(), address with { Day = day })
         {
             ChecksInAddedPeople = actions.ChecksInAddedPeople,
-            MailTroubleByRegistration = await grains.ReadMailFailures(registrations, cancellation),
+            UndeliveredMail = undelivered.ToImmutableDictionary(it => it.Registration),
         };
     }
 

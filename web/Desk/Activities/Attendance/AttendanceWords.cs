@@ -34,7 +34,10 @@ internal static class AttendanceWords
             "Kom noen uten å være påmeldt?", "Kom nokon utan å vere påmeld?", "Did anyone come without signing up?"];
         public string MessageToAll => words[
             "Beskjed til alle som har plass", "Beskjed til alle som har plass", "Message all participants"];
-        public string MessageMeans => words["De får den på e-post.", "Dei får ho på e-post.", "Your message will be e-mailed to everyone with a place."];
+        public string MessageMeans => words[
+            "De får den på e-post. De som får plass senere, får den ikke.",
+            "Dei får ho på e-post. Dei som får plass seinare, får ho ikkje.",
+            "Your message will be e-mailed to everyone with a place, but not to people who get one later."];
         public string NoMailServer => words[
             "Dette nettstedet sender ikke e-post.",
             "Denne nettstaden sender ikkje e-post.",
@@ -190,9 +193,17 @@ internal static class AttendanceWords
                 $"The e-mail to {address} could not be delivered, and there is no phone number. If the address is wrong, correct it here and we will resend it."],
         };
 
-        public string OwnerSeesDetailsNotice(string owner) => words[
-            $"{owner} ser også navnet og kontaktopplysningene. Si det til den du melder på.",
-            $"{owner} ser òg namnet og kontaktopplysningane. Sei det til den du melder på.",
-            $"{owner} will also see this person’s name and contact details, so let them know."];
+        public string ChangedSinceTheCall => words[
+            "Aktiviteten er endret igjen siden du åpnet lista. Se etter at personen har fått vite det som gjelder nå.",
+            "Aktiviteten er endra igjen sidan du opna lista. Sjå etter at personen har fått vite det som gjeld no.",
+            "The activity has changed again since you opened the list. Make sure this person has the current details."];
+        public string OwnerContactsEarlierSignUps(string owner) => words[
+            $"Noen meldte seg på før dere ble med. Spør {owner} om allergiene deres, og om hvem av dem som må ringes.",
+            $"Nokre melde seg på før de vart med. Spør {owner} om allergiane deira, og om kven av dei som må ringjast.",
+            $"Some people signed up before you joined. Ask {owner} about their allergies, and which of them need a call."];
+        public string OthersSeeDetailsNotice(string others) => words[
+            $"{others} ser også navnet og kontaktopplysningene. Si det til den du melder på.",
+            $"{others} ser òg namnet og kontaktopplysningane. Sei det til den du melder på.",
+            $"{others} will also see this person’s name and contact details, so let them know."];
     }
 }

@@ -9,8 +9,9 @@ internal sealed class MessageRecipients(AttendanceListModel list)
     /// <summary>Some mail programs cut longer links.</summary>
     private const int MaxLinkLength = 1_900;
 
-    /// <summary>How many of them no e-mail reaches.</summary>
-    public int CallCount => Participants.Count(list.LacksEmail);
+    /// <summary>How many of them no e-mail reaches, except those who were erased.</summary>
+    public int CallCount =>
+        Participants.Count(it => list.LacksEmail(it) && (it.Details is not null || it.Person is not null));
 
     /// <summary>Their e-mail addresses, for organisers who write in their own mail program.</summary>
     public ImmutableArray<string> Addresses =>

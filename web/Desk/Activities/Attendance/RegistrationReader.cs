@@ -1,5 +1,4 @@
 using NetworkBackend.Activities;
-using NetworkBackend.Attention;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Attendance;
@@ -25,15 +24,4 @@ internal static class RegistrationReader
         );
         return refusal is null ? allRegistrations : refusal;
     }
-
-    /// <summary>Returns those who may not have an e-mail.</summary>
-    public static async Task<ImmutableDictionary<RegistrationId, MailTrouble>> ReadMailFailures(
-        this IGrainFactory grains,
-        IEnumerable<RegistrationView> among,
-        CancellationToken cancellation
-    ) =>
-        (await grains.Attention.Undelivered([.. among.Select(it => it.Id)], cancellation)).ToImmutableDictionary(
-            it => it.Registration,
-            it => it.Trouble
-        );
 }

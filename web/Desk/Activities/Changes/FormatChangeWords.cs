@@ -45,7 +45,9 @@ internal static class FormatChangeWords
             $"Nothing was saved. Make the change under ‘{words.ChangeShape}’ on this page."];
         public string NobodyYet => words["Ingen er påmeldt ennå.", "Ingen er påmelde enno.", "No one has signed up yet."];
         public string StayAsTheyAre => words[
-            "beholder plassen som nå", "beheld plassen som no", "will keep their place"];
+            "beholder plassen sin, eller plassen i køen",
+            "beheld plassen sin, eller plassen i køen",
+            "will keep their place, or their turn on the waiting list"];
         public string LoseTheirSeats => words[
             "mister plassen, og kommer på venteliste",
             "mistar plassen, og kjem på venteliste",

@@ -45,6 +45,7 @@ internal static class ActivityForm
             EventStreamKey = ("activity", $"{activity?.Id}"),
             VersionHistoryKey = new(ActivityVersions.Name, $"{activity?.Id}"),
             IsPublic = !isDraft,
+            IsPublishRequest = IsPublishRequest,
             IsPublicAfterRequest = it => !isDraft || IsPublishRequest(it),
         };
         form.AddText(ActivityProfileFields.Title, words.Title, "tittel")

@@ -10,9 +10,9 @@ internal static class ProceedingsWords
     {
         public string AfterTheActivity => words["Etter aktiviteten", "Etter aktiviteten", "After the activity"];
         public string ReportingMeans => words[
-            "Rapporten tar med gruppearbeid og resultatet av evalueringen. Bilder legger du i en sak etterpå.",
-            "Rapporten tek med gruppearbeid og resultatet av evalueringa. Bilete legg du i ei sak etterpå.",
-            "The report includes any group work and evaluation results. You can share photos in an update afterwards."];
+            "Rapporten tar med gruppearbeid, og resultatet av evalueringen når dere har avsluttet den. Bilder legger du i en sak etterpå.",
+            "Rapporten tek med gruppearbeid, og resultatet av evalueringa når de har avslutta ho. Bilete legg du i ei sak etterpå.",
+            "The report includes any group work, and the results of an evaluation once you have closed it. You can share photos in an update afterwards."];
         public string PublishedReport => words["Rapporten", "Rapporten", "Published report"];
         public string HeadingOfMinutes => words["Overskrift", "Overskrift", "Heading"];
         public string HeadingAndVersions => words[
@@ -65,7 +65,7 @@ internal static class ProceedingsWords
         public string NewQuestion => words["Nytt spørsmål", "Nytt spørsmål", "Add question"];
         public string NewTable => words["Nytt bord", "Nytt bord", "Add table"];
         public string MakeUpdateOfIt => words[
-            "Lag en sak av teksten", "Lag ei sak av teksten", "Turn this into an update"];
+            "Lagre, og lag en sak av teksten", "Lagre, og lag ei sak av teksten", "Save and turn into an update"];
         public string GroupWorkFollows => words[
             "Saken blir et utkast med referatet og gruppearbeidet. Blir det for langt, får den bare referatet.",
             "Saka blir eit utkast med referatet og gruppearbeidet. Blir det for langt, får ho berre referatet.",

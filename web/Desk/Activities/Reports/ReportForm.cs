@@ -40,6 +40,7 @@ internal static class ReportForm
                 ProceedingsPages.FormatPartIdForUrl(PartId.Minutes)
             ),
             IsPublic = isPublic,
+            IsPublishRequest = it => it.PressedButton == ActivityButtons.PublishReport,
             IsPublicAfterRequest = _ => isPublic || publishes,
             AsksAboutPersonNames = true,
             AlsoPublishedTexts = publishes ? await ReadGroupWorkTexts(request, activity.Id, cancellation) : [],

@@ -196,6 +196,36 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         staff.Shows("1 har plass og 1 er tilbudt plass · 2 på venteliste");
     }
 
+    [Fact]
+    public async Task a_call_settles_an_undelivered_email_until_the_next_change()
+    {
+        var address = gateway.Mailbox("vera");
+        gateway.MailRecorder.Refused[address] = MailFault.Refused;
+        using var vera = await gateway.SignUp(ApiPath, "Vera", address);
+        await PassHours(1);
+        using var staff = await OpenList();
+        using var olderPage = await OpenList();
+        Assert.True(await HasUndeliveredMailTask());
+
+        await staff.Press("Har fått beskjed");
+        Assert.Null(staff.Page.QuerySelector("#ring"));
+        Assert.False(await HasUndeliveredMailTask());
+
+        var cancellation = new { to = "cancelled", reason = "Sykdom" };
+        await _centre.SendAndWaitForMail(it => it.Post($"{ApiPath}/shape", cancellation, IfMatch.Any));
+        await PassHours(1);
+        await olderPage.Press("Har fått beskjed");
+        olderPage.Shows("Aktiviteten er endret igjen");
+        olderPage.Shows($"E-posten til {address} kom ikke fram");
+        Assert.True(await HasUndeliveredMailTask());
+    }
+
+    private async Task<bool> HasUndeliveredMailTask()
+    {
+        var tasks = await _centre.Key.Get($"/v1/centres/{_centre.Id}/waiting").IsStatus(200);
+        return tasks.Items.Any(it => it.GetProperty("type").GetString() == "activity.unheard");
+    }
+
     private async Task<string> RegisterByProgram(string name)
     {
         var registered = await _centre

@@ -63,13 +63,28 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         Assert.Equal(people > 0 ? 1 : 0, Assert.Single(figures.Items).GetProperty("counted").GetInt32());
     }
 
+    [Theory, InlineData("referat"), InlineData("referat/1")]
+    public async Task a_page_that_promised_a_draft_adds_nothing_to_a_report_published_since(string page)
+    {
+        await Publish();
+        using var colleague = await Visitor.SignInAt(gateway, _network.Centre);
+        await colleague.Open($"{AtDesk}/{page}");
+        await Report(count: "");
+
+        await colleague.Press("Lagre", ("tittel-tekst", "Internt"), ("tekst-tekst", "Vaktene sviktet."));
+
+        colleague.Shows("ikke lenger et utkast");
+        colleague.Shows("Vaktene sviktet.");
+        await SmallNetwork.Expect(gateway, "Vaktene", isListed: false, $"/aktiviteter/{_id}");
+    }
+
     [Fact]
     public async Task news_made_from_minutes_links_to_the_activity_only_while_the_activity_is_listed()
     {
         await Publish();
         await _staff.Open($"{AtDesk}/referat");
         await _staff.Press("Lagre", ("tekst-tekst", "Vi snakket om håp."));
-        await _staff.Press("Lag en sak av teksten");
+        await _staff.Press("Lagre, og lag en sak av teksten");
         var update = _staff.CurrentId;
         await _network.Coordinator.Post($"/v1/updates/{update}/publish", null, IfMatch.Any).IsStatus(200);
         string[] outputs = [$"/nyheter/{update}", $"/v1/updates/{update}"];
@@ -225,6 +240,27 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await Waiting.Until(async () => !await PublicPageHas("Vi talte"));
     }
 
+    [Fact]
+    public async Task undoing_a_guests_second_day_keeps_the_first()
+    {
+        var centre = await gateway.CreateCentre();
+        var first = $"{TestClock.Now.AddDays(-4):yyyy-MM-dd}";
+        var second = $"{TestClock.Now.AddDays(-3):yyyy-MM-dd}";
+        var gathering = ExampleItems.Activity(centre, $"{first}T10:00", $"{second}T15:00", seats: 5);
+        var id = (await gateway.Operator.Post("/v1/activities", gathering).IsStatus(201)).Text("id");
+        await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, IfMatch.Any).IsStatus(200);
+        using var staff = await Visitor.SignInAt(gateway, centre);
+        await staff.Open($"/desk/{centre}/aktiviteter/{id}/folk?dag={first}");
+        await staff.Press("Legg til", ("navn", "Siv"));
+        staff.ShowsNo("Fjern fra lista");
+        await staff.Open($"{staff.Path}?dag={second}");
+        await staff.Press("Kryss av");
+
+        await staff.Press("Angre");
+
+        staff.Shows("1 av 2 dager");
+    }
+
     [Theory, InlineData(true), InlineData(false)]
     public async Task a_guest_who_is_added_afterwards_gets_no_email_about_a_seat(bool isReported)
     {
@@ -318,7 +354,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
         await _staff.Open($"{AtDesk}/referat");
         await _staff.Press("Lagre utkastet", ("tekst-tekst", "Vi snakket om håp."));
 
-        await _staff.Press("Lag en sak av teksten", ("kom", "9"));
+        await _staff.Press("Lagre, og lag en sak av teksten", ("kom", "9"));
 
         _staff.Shows("Du har endret antallet");
         await _staff.Press("Publiser rapporten");
