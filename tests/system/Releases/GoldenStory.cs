@@ -63,6 +63,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await RecordChangedParties();
         await RecordChangesByACentre();
         await RecordLateParticipantAndNewsFromMinutes();
+        await RecordFeedbackOnADraft();
         await RecordRequestedData();
     }
 
