@@ -40,8 +40,8 @@ public class MovingAsPlanned
         await using var server = await moved.Start();
         var tasks = await server.Operator.GetStringAsync("/v1/centres/kbt/waiting");
         Assert.Equal(isOldServerUsedAgain, tasks.Contains("restore.check", StringComparison.Ordinal));
-        var keys = await server.Operator.GetStringAsync("/v1/keys?organisation=kbt");
-        Assert.Equal(isOldServerUsedAgain, !keys.Contains("\"revoked\":null", StringComparison.Ordinal));
+        var keys = await server.Operator.GetStringAsync("/v1/keys");
+        Assert.Equal(isOldServerUsedAgain, keys.Contains("\"revoked\":\"", StringComparison.Ordinal));
     }
 
     private static async Task AssertRefusedWithNewerErasures(Installation old, string backup)
