@@ -23,11 +23,23 @@ internal static partial class NamesInMinutes
     private static IEnumerable<(int From, int To)> FindNames(Match line) =>
         from sentence in Sentences.Split(line.Value)
         let hasQuotation = line.ValueSpan.ContainsAny("«»“”\"")
-        from name in PersonNames.FindAtStartOf(line.Value, sentence).Concat(PersonNames.FindIn(line.Value, sentence))
+        from name in FindCandidates(line.Value, sentence)
         where name.LastWordIndex > name.FirstWordIndex || IsSpeaker(sentence, name.FirstWordIndex) || hasQuotation
         let first = sentence.Words[name.FirstWordIndex]
         let last = sentence.Words[name.LastWordIndex]
         select (line.Index + first.From, line.Index + last.To);
+
+    private static IEnumerable<PersonName> FindCandidates(string line, Sentence sentence)
+    {
+        var names = PersonNames.FindAtStartOf(line, sentence).Concat(PersonNames.FindIn(line, sentence));
+
+        // Before a colon, a name that is also a word, such as Siv, labels a speaker.
+        var first = sentence.Words[0];
+        var isLabel = NameWords.AlsoWords.Contains(first.Text) && line.AsSpan(first.To).StartsWith(':');
+        return isLabel
+            ? names.Prepend(new PersonName(FirstWordIndex: 0, LastWordIndex: 0, HasTitleOrOffice: false))
+            : names;
+    }
 
     /// <summary>At a small gathering, a given name is enough to know who is quoted.</summary>
     private static bool IsSpeaker(Sentence sentence, int index) =>
