@@ -198,9 +198,9 @@ internal static class AttendanceWords
             "Aktiviteten er endra igjen sidan du opna lista. Sjå etter at personen har fått vite det som gjeld no.",
             "The activity has changed again since you opened the list. Make sure this person has the current details."];
         public string OwnerContactsEarlierSignUps(string owner) => words[
-            $"Noen meldte seg på før dere ble med. Spør {owner} om allergiene deres, og om hvem av dem som må ringes.",
-            $"Nokre melde seg på før de vart med. Spør {owner} om allergiane deira, og om kven av dei som må ringjast.",
-            $"Some people signed up before you joined. Ask {owner} about their allergies, and which of them need a call."];
+            $"Noen meldte seg på før dere ble med. {owner} har opplysningene deres, og må ta seg av allergier og telefoner.",
+            $"Nokre melde seg på før de vart med. {owner} har opplysningane deira, og må ta seg av allergiar og telefonar.",
+            $"Some people signed up before you joined. {owner} has their details, and needs to take care of any allergies and calls."];
         public string OthersSeeDetailsNotice(string others) => words[
             $"{others} ser også navnet og kontaktopplysningene. Si det til den du melder på.",
             $"{others} ser òg namnet og kontaktopplysningane. Sei det til den du melder på.",
