@@ -125,7 +125,7 @@ public partial class WorkingInABrowser
         }
     }
 
-    /// <summary>By keyboard alone: one Tab to the buttons, the next one to the text.</summary>
+    /// <summary>By keyboard alone: Tab leads to the text, and Shift+Tab from there to the buttons.</summary>
     [FirefoxFact, Trait("Size", "long")]
     public async Task the_rich_text_editor_produces_the_expected_markdown_in_firefox()
     {
@@ -137,7 +137,7 @@ public partial class WorkingInABrowser
         await firefox.WaitUntil("location.pathname.startsWith('/desk/')");
         await firefox.Open($"{site.Address}/desk/sagatun/saker/ny");
         await firefox.Run("document.querySelector('[name=tittel-nb]').focus()");
-        await firefox.Type("Tur{Tab}{Tab}Bli med til {Control+b}elva{Control+b} nå{Enter}Kaffe");
+        await firefox.Type("Tur{Tab}Bli med til {Control+b}elva{Control+b} nå{Enter}Kaffe");
         await firefox.Type("{Shift+Tab}{Right}{Right}{Right}{Enter} og te{Enter}Tur{Enter}{Enter}Takk!");
         await firefox.Run("getSelection().selectAllChildren(document.querySelector('.written b'))");
         await firefox.Type("fjorden");
