@@ -16,7 +16,7 @@ internal static class AllowedResponseOperations
         ResponseAction.WriteSection or ResponseAction.AddSection => [PutSection],
         ResponseAction.ArrangeSections => [MoveSection, DeleteSection],
         ResponseAction.Discuss => [WriteComment, ProposeAmendment],
-        ResponseAction.DecideAmendment => [AcceptAmendment, RejectAmendment],
+        ResponseAction.DecideAmendment => [AcceptAmendment, AcceptRewordedAmendment, RejectAmendment],
         ResponseAction.RenewAmendment => [RenewAmendment],
         ResponseAction.ConfirmFinding => [ConfirmFinding],
         ResponseAction.Freeze => [FreezeResponse],

@@ -101,7 +101,11 @@ internal static class ConsultationApiRules
 
     public static ApiRule MergingAmendments =>
         new(
-            [ConsultationOperations.AcceptAmendment, ConsultationOperations.RenewAmendment],
+            [
+                ConsultationOperations.AcceptAmendment,
+                ConsultationOperations.AcceptRewordedAmendment,
+                ConsultationOperations.RenewAmendment,
+            ],
             """
             Only the sentences that an amendment changes count, however wide its range is. They follow their paragraph if it
             has moved. Different additions at one place all apply, in the order of acceptance, and the same change counts
@@ -109,17 +113,21 @@ internal static class ConsultationApiRules
 
             An amendment collides where somebody else has changed the same sentence, or where its paragraph is gone or cannot
             be told from another. So do a list and its introduction, a move and a deletion, and a sentence that would be
-            doubled. Accepting then returns `409 amendment.collides`, and `collision` shows the first such passage.
+            doubled. `…/accept` then returns `409 amendment.collides`, and `collision` shows the first such passage.
 
-            To resolve it, accept with the whole section in `text`, and its version in `basedOn`. With other words than its
-            own, the amendment is `accepted` and `reworded`. Its author can also renew it, even after a rejection. That
-            creates a new amendment, and an open one becomes `rejected`.
+            To resolve it, call `…/accept-reworded` with the whole section in `text`, and its version in `basedOn`. With other
+            words than its own, the amendment is `accepted` and `reworded`. Its author can also renew it, even after a
+            rejection. That creates a new amendment, and an open one becomes `rejected`.
             """
         );
 
     public static ApiRule CorrectionsByTheLead =>
         new(
-            [ConsultationOperations.PutSection, ConsultationOperations.AcceptAmendment],
+            [
+                ConsultationOperations.PutSection,
+                ConsultationOperations.AcceptAmendment,
+                ConsultationOperations.AcceptRewordedAmendment,
+            ],
             """
             **Corrections with `leadFinishes`.** Once the parties have been asked, only the lead writes sections or accepts
             amendments. Every party that has answered is then asked again, including those that said no. The same happens

@@ -298,13 +298,14 @@ internal sealed class ConsultationEndpoints : IEndpoints
     private static async Task<ApiResult<JointResponseResponse>> BeginSigning(
         ConsultationId id,
         RequireReview review,
-        Write<ReplyDateRequest> write,
+        SigningReplyDate replyBy,
+        Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
         var consultation = grains.Consultation(id);
-        var day = write.Body.ReplyBy;
+        var day = replyBy.Day;
         ReviewedStep step = new(LockingStep.BeginSigning, Confirmed: []) { ReplyBy = day };
         var outcome = review.IsOn
             ? await consultation.Advance(write.Command, step, cancellation)

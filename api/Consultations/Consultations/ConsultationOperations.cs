@@ -89,6 +89,8 @@ internal static class ConsultationOperations
         "getAmendment", "Returns an amendment with the current text, and any conflicts.", "responses.read").WithAccess(staffOfParticipants);
     public static Operation AcceptAmendment { get; } = Operation.CreateWrite(
         "acceptAmendment", "Accepts an amendment and merges it into the current text.", "responses.write").WithAccess(editorsOfSectionOrLead);
+    public static Operation AcceptRewordedAmendment { get; } = Operation.CreateWrite(
+        "acceptRewordedAmendment", "Accepts an amendment in your own wording.", "responses.write").WithAccess(editorsOfSectionOrLead);
     public static Operation RenewAmendment { get; } = Operation.CreateWrite(
         "renewAmendment", "Proposes an amendment that collides again, on the new text.", "responses.write", 201)
         .WithAccess(editorsOfAuthor);

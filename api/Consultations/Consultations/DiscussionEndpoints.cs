@@ -64,6 +64,8 @@ internal static class DiscussionEndpoints
         group.MapMethods("/{id}/response/amendments", Endpoints.GetAndHeadMethods, ListAmendments).WithOperation(ConsultationOperations.ListAmendments);
         group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.GetAndHeadMethods, GetAmendment).WithOperation(ConsultationOperations.GetAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", AcceptAmendment).WithOperation(ConsultationOperations.AcceptAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept-reworded", AcceptRewordedAmendment)
+            .WithOperation(ConsultationOperations.AcceptRewordedAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", RenewAmendment).WithOperation(ConsultationOperations.RenewAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", RejectAmendment).WithOperation(ConsultationOperations.RejectAmendment);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", AddComment).WithOperation(ConsultationOperations.WriteComment);
@@ -175,7 +177,19 @@ internal static class DiscussionEndpoints
     private static async Task<ApiResult<AmendmentShownResponse>> AcceptAmendment(
         ConsultationId id,
         int number,
-        Write<AcceptAmendmentRequest> write,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await grains.Consultation(id).AcceptAmendment(write.Command, number, cancellation);
+        return outcome.ToResult(AmendmentShownResponse.From);
+    }
+
+    private static async Task<ApiResult<AmendmentShownResponse>> AcceptRewordedAmendment(
+        ConsultationId id,
+        int number,
+        Write<RewordedAmendmentRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )

@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Persons;
@@ -33,16 +32,16 @@ internal sealed record AmendmentRequest
     public ProposedAmendment ToAmendment() => new(BasedOn, From, To, Replacement) { Explanation = Explanation };
 }
 
-/// <summary>How to accept an amendment. Without a body, it is merged with the current text.</summary>
-internal sealed record AcceptAmendmentRequest : IOptionalBody
+/// <summary>The wording with which an amendment is accepted.</summary>
+internal sealed record RewordedAmendmentRequest
 {
     /// <summary>The section's version that you have read. If there is a newer one, nothing changes.</summary>
     [Range(1, 1_000_000)]
-    public int? BasedOn { get; init; }
+    public required int BasedOn { get; init; }
 
-    /// <summary>The whole section in your own wording, in Markdown. It requires <c>basedOn</c>.</summary>
+    /// <summary>The whole section in your own wording, in Markdown.</summary>
     [StringLength(AmendmentAcceptanceLimits.Text)]
-    public string? Text { get; init; }
+    public required string Text { get; init; }
 }
 
 /// <summary>An amendment to propose again.</summary>

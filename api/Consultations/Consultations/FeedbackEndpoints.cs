@@ -14,7 +14,7 @@ internal sealed record ExplanationRequest
 }
 
 /// <summary>When the lead wants the parties' answers.</summary>
-internal sealed record ReplyDateRequest : IOptionalBody
+internal sealed record ReplyDateRequest
 {
     /// <summary>The last day, in Norwegian time. Omit it for none. It locks nothing.</summary>
     public DateOnly? ReplyBy { get; init; }

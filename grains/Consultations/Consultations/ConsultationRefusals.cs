@@ -97,7 +97,8 @@ internal static class ConsultationRefusals
     public static Refusal AmendmentConflict { get; } = new(
         RefusalKind.Conflict, "amendment.collides",
         "Words that the amendment changes were changed by somebody else. "
-        + "`GET …/amendments/{a}` returns the current text in `collision`. Accept it with your own `text` and `basedOn`, reject it, or have its author propose it again with `POST …/renew`.");
+        + "`GET …/amendments/{a}` returns the current text in `collision`. "
+        + "Send the whole section in your own wording with `POST …/accept-reworded`, reject the amendment, or have its author propose it again with `POST …/renew`.");
     public static Refusal NoComment { get; } = new(RefusalKind.Invalid, "comment.no_text", "Send the comment in `text`.");
     public static Refusal NoThread { get; } = new(
         RefusalKind.NotFound, "comment.not_found", "The response has no comment with this number. `…/sections/{n}/comments` lists the comments.");

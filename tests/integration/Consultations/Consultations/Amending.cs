@@ -41,6 +41,9 @@ public class Amending
 
         Assert.Equal(AmendmentState.Accepted, accepted.Amendment.State);
         Assert.Equal("Vi avviser forslaget. Vi ber om god tid. Vi takker.\n", await Now(consultation));
+        AmendmentAcceptance withoutVersion = new(inTheWay, BasedOn: null, "Egne ord.", Confirmed: []);
+        var reworded = await consultation.SettleAmendment(Does(centres[0]), withoutVersion, none);
+        Assert.Equal("amendment.no_version", reworded.Refusal?.Code);
         var refused = await consultation.AcceptAmendment(Does(centres[0]), inTheWay, none);
         Assert.Equal("amendment.collides", refused.Refusal?.Code);
         var collision = (await consultation.Amendment(Editor(centres[2]), inTheWay, none)).Value!.Collision!;

@@ -80,7 +80,7 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
         await PassDays(4);
         Assert.Equal([0, 1, 3, 2], MailCounts);
 
-        await _fyret.SendAndWaitForMail(it => it.Post($"{Response}/signing", new { replyBy = DayIn(5) }));
+        await _fyret.SendAndWaitForMail(it => it.Post($"{Response}/signing?replyBy={DayIn(5)}", null));
         await _brua.Answer(Response, "sign");
         await PassDays(8);
         Assert.Equal([1, 2, 5, 3], MailCounts);

@@ -107,10 +107,10 @@ internal sealed partial class Story
         await Post($"{responsePath}/abandon", new { reason = "Forslaget er trukket" });
         await Post($"{itemPath}/close");
         await WalkOralHearing();
-        await SetReplyDate();
+        await WalkFeedback();
     }
 
-    private async Task SetReplyDate()
+    private async Task WalkFeedback()
     {
         var leader = await gateway.CreatePersonFor(_owner, "leader");
         var registered = await leader.Post(
@@ -132,6 +132,18 @@ internal sealed partial class Story
             )
             .IsStatus(201);
         await Put($"{response}/reply-by", new { replyBy = "2099-02-20" });
+        var amendment = new
+        {
+            basedOn = 1,
+            from = 3,
+            to = 10,
+            replacement = "liker",
+        };
+        await leader.Post($"{response}/sections/1/amendments", amendment).IsStatus(201);
+        await Post(
+            $"{response}/amendments/1/accept-reworded",
+            new { basedOn = 1, text = "Vi er glade for forslaget." }
+        );
     }
 
     private async Task WalkOralHearing()

@@ -45,10 +45,6 @@ public class TheExamples
             examples.Keep("getLive", null, await gateway.Public.Get("/health/live"));
             examples.Keep("acceptMembership", new { since = "2026-01-01" });
             examples.Keep("hearHub", "<rss version='2.0'>…</rss>");
-
-            // The story omits these optional bodies.
-            examples.Keep("acceptAmendment", new { basedOn = 2, text = "Vi er glade for forslaget." });
-            examples.Keep("beginSigning", new { replyBy = "2026-03-20" });
             await File.WriteAllTextAsync(Path.Combine(Repository.Root, "api", "examples.json"), examples.ToString());
         }
         finally

@@ -29,6 +29,9 @@ public class BreakingNobody
         @"query to has to match ^\d{4}-\d{2}-\d{2}(T.{1,189})?$ now",
         // RFC 5546 wants an organiser where there is a method, and calendars have none. The media type is the same.
         "200 is not text/calendar; charset=utf-8; method=PUBLISH any more",
+        // Released in 0.3.0. Requests without a body still work, but a regenerated client needs an argument.
+        "POST /v1/activities/{}/confirm: a body is taken now",
+        "POST /v1/activities/{}/hold: a body is taken now",
     ];
 
     [Fact]

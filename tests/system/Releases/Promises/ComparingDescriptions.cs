@@ -126,6 +126,7 @@ public class ComparingDescriptions
                 "true",
                 "PUT /things/{}: a body is needed now"
             },
+            { "an optional body is added", $"{Get}.requestBody", "{}", "GET /things/{}: a body is taken now" },
             {
                 "another type is sent",
                 "paths./things/{id}.put.requestBody.content",

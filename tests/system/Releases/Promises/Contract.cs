@@ -101,9 +101,13 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
     {
         if (!old.TryGetProperty("requestBody", out var had))
         {
-            return now.TryGetProperty("requestBody", out var added) && IsTrue(Resolved(added, after), "required")
-                ? ["a body is needed now"]
-                : [];
+            if (!now.TryGetProperty("requestBody", out var added))
+            {
+                return [];
+            }
+
+            // Kiota makes a required argument even of an optional body, so existing calls no longer compile.
+            return [IsTrue(Resolved(added, after), "required") ? "a body is needed now" : "a body is taken now"];
         }
 
         if (!now.TryGetProperty("requestBody", out var has))

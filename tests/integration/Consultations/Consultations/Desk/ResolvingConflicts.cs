@@ -135,12 +135,12 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
         using var draft = await BeginWithConflict();
         var lead = await gateway.IssueKeyFor(draft.Lead.CurrentOrganisation, "editor");
         var author = await gateway.IssueKeyFor(draft.South.CurrentOrganisation, "editor");
-        var accept = $"{draft.ResponsePath}/amendments/2/accept";
+        var accept = $"{draft.ResponsePath}/amendments/2/accept-reworded";
         var text = "Gi oss fire år.";
 
-        await lead.Post(accept, null).IsProblem(409, "amendment.collides");
+        await lead.Post($"{draft.ResponsePath}/amendments/2/accept", null).IsProblem(409, "amendment.collides");
         await author.Post(accept, new { text, basedOn = 2 }).IsProblem(403, "response.not_lead");
-        await lead.Post(accept, new { text }).IsProblem(422, "amendment.no_version");
+        await lead.Post(accept, new { text }).IsProblem(400, "body.invalid");
         await lead.Post(accept, new { text, basedOn = 1 }).IsProblem(409, "verdict.text_changed");
         var unchanged = new { text = await draft.ReadText(), basedOn = 2 };
         await lead.Post(accept, unchanged).IsProblem(422, "amendment.text_unchanged");
