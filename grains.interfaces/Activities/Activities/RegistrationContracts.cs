@@ -113,6 +113,10 @@ public sealed partial record NewRegistration(
     /// <summary>True to use the activity's only mode instead of <see cref="Mode"/>. A hybrid one refuses it.</summary>
     [Id(5)]
     public bool IsModeOmitted { get; init; }
+
+    /// <summary>The organisers whom the public form named as its readers; null if unknown.</summary>
+    [Id(6)]
+    public ImmutableArray<OrganisationId>? NamedOrganisers { get; init; }
 }
 
 /// <summary>A registration, as returned to the participant and to organisers.</summary>

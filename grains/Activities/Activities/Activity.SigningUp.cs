@@ -42,7 +42,8 @@ internal sealed partial record Activity
             ?? CheckSignUpIsOpen(by, now)
             ?? CheckModeIsKnown(registration)
             ?? CheckRequestedSeats(by, requested)
-            ?? CheckRegistrantTextLimits(registration.Details);
+            ?? CheckRegistrantTextLimits(registration.Details)
+            ?? CheckNamedOrganisers(registration);
         if (refusal is not null)
         {
             return refusal;
@@ -60,6 +61,17 @@ internal sealed partial record Activity
             IsAddedLate = HasTakenPlace(now),
             IsFromForm = isFromForm,
         };
+    }
+
+    /// <summary>Refuses a sign-up if a centre has joined since its form promised who would see it.</summary>
+    private Refusal? CheckNamedOrganisers(NewRegistration registration)
+    {
+        if (registration.NamedOrganisers is not { } named)
+        {
+            return null;
+        }
+
+        return OwnerAndAcceptedCentres.All(named.Contains) ? null : ActivityRefusals.NewOrganiser;
     }
 
     private Refusal? CheckModeIsKnown(NewRegistration registration) =>

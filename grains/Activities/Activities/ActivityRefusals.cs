@@ -124,6 +124,8 @@ internal static class ActivityRefusals
     public static Refusal NoName { get; } = new(
         RefusalKind.Invalid, "registration.no_name",
         "Send the person's `name`. Only people whom you register by `name` can have `email`, `phone`, `note`, answers and `externalId`.");
+    public static Refusal NewOrganiser { get; } = new(
+        RefusalKind.Conflict, "registration.new_organiser", "Another organiser has joined, and would see the sign-up. Tell the participant, and send it again.");
     public static Refusal NoContact { get; } = new(
         RefusalKind.Invalid, "registration.no_contact", "Give your name, and an e-mail address or a phone number.");
     public static Refusal NotEntered { get; } = new(

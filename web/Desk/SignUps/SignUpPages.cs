@@ -118,11 +118,6 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             return await RenderSignUpForm(request.WithError(message), activity, cancellation);
         }
 
-        if (DescribeNewOrganisers(request, activity) is { } warning)
-        {
-            return await RenderSignUpForm(request.WithError(warning), activity, cancellation);
-        }
-
         var details = request.ReadRegistrant() with
         {
             Note = request.ReadTextOrNull("merknad", 1000),
@@ -142,8 +137,14 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         )
         {
             Language = request.Context.Words.Language,
+            NamedOrganisers = ReadNamedOrganisers(request),
         };
         var signedUp = await grains.Activity(activity.Id).SignUp(request.CreateCommand(), registration, cancellation);
+        if (signedUp.Refusal?.Code == "registration.new_organiser")
+        {
+            return await WarnOfNewOrganisers(request, activity, cancellation);
+        }
+
         if (!signedUp.Succeeded)
         {
             return await RenderSignUpForm(request.WithError(signedUp.Refusal), activity, cancellation);
@@ -157,18 +158,28 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         );
     }
 
-    /// <summary>Null unless a centre has joined since the form promised who would see the sign-up.</summary>
-    private static string? DescribeNewOrganisers(DeskRequest request, ActivityView activity)
+    /// <summary>Null for a form of a release before 0.12.0.</summary>
+    private static ImmutableArray<OrganisationId>? ReadNamedOrganisers(DeskRequest request)
     {
-        var named = request.SubmittedFields[NamedOrganisers];
-        var added = activity.Organisers.Select(it => it.Id).Where(it => !named.Contains(it.Value)).ToArray();
-        if (named.Count == 0 || added.Length == 0)
-        {
-            return null;
-        }
+        var named = request.SubmittedFields[NamedOrganisers].Where(it => OrganisationId.TryFrom(it, out _));
+        return request.HasField(NamedOrganisers) ? [.. named.Select(it => new OrganisationId(it!))] : null;
+    }
 
+    private async Task<DeskResponse> WarnOfNewOrganisers(
+        DeskRequest request,
+        ActivityView earlier,
+        CancellationToken cancellation
+    )
+    {
+        // A centre can have joined during this request.
+        var activity = await FindActivity(request, cancellation) ?? earlier;
+        var added = activity.Organisers.Select(it => it.Id).Except(ReadNamedOrganisers(request) ?? []);
         var words = request.Context.Words;
-        return $"{words.NotSignedUpYet} {words.NewOrganisersWarning(request.Context.Site.JoinNames(added))}";
+        var warning = words.NewOrganisersWarning(request.Context.Site.JoinNames(added));
+        var warned = request
+            .WithFields((NamedOrganisers, activity.Organisers.Select(it => it.Id.Value).ToArray()))
+            .WithError($"{words.NotSignedUpYet} {warning}");
+        return await RenderSignUpForm(warned, activity, cancellation);
     }
 
     private async Task<DeskResponse> ShowOwnRegistration(DeskRequest request, CancellationToken cancellation)
