@@ -58,7 +58,12 @@ public enum FollowUpKind
 /// <param name="Id">The registration.</param>
 /// <param name="Kind">Why.</param>
 [GenerateSerializer, Immutable, Alias("participant-follow-up")]
-public sealed partial record ParticipantFollowUp(RegistrationId Id, FollowUpKind Kind);
+public sealed partial record ParticipantFollowUp(RegistrationId Id, FollowUpKind Kind)
+{
+    /// <summary>When the organiser opened the list. A call settles no later e-mail. Null means now.</summary>
+    [Id(0)]
+    public DateTimeOffset? ListedAt { get; init; }
+}
 
 /// <summary>Moves or drops one day of a course, unless attendance is recorded for it.</summary>
 /// <param name="Day">The day in Norway.</param>

@@ -90,8 +90,13 @@ internal static class ParticipantMail
             Add(signUps[0], LostLink, now),
         ];
 
-    public static Statement MarkFollowedUpStatement(RegistrationId recipient) =>
-        Statement.Of($"UPDATE mail SET attempts = {FollowedUp} WHERE recipient = {recipient.Value} AND next IS NULL");
+    public static Statement MarkFollowedUpStatement(RegistrationId recipient, DateTimeOffset queuedUntil) =>
+        Statement.Of(
+            $"""
+            UPDATE mail SET attempts = {FollowedUp}
+            WHERE recipient = {recipient.Value} AND next IS NULL AND at <= {queuedUntil}
+            """
+        );
 
     /// <summary>Removes all messages to a participant.</summary>
     public static Statement DeleteQueuedMailStatement(RegistrationId recipient) =>

@@ -31,9 +31,10 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
         var extras = AppendExtras.None;
         if (followUp.Kind == FollowUpKind.Undelivered)
         {
+            var listedAt = followUp.ListedAt ?? activity.Now;
             extras = AppendExtras.SkipIfNoEvents with
             {
-                ExtraStatements = [ParticipantMail.MarkFollowedUpStatement(followUp.Id)],
+                ExtraStatements = [ParticipantMail.MarkFollowedUpStatement(followUp.Id, listedAt)],
             };
         }
 

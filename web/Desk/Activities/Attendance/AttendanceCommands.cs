@@ -1,4 +1,6 @@
+using System.Globalization;
 using NetworkBackend.Activities;
+using NetworkBackend.Attention;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
@@ -6,9 +8,15 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Activities.Attendance;
 
 /// <summary>Turns the pressed button of an attendance list into a command.</summary>
-internal sealed class AttendanceCommands(DeskRequest request, IActivityGrain activity, DateOnly? day)
+internal sealed class AttendanceCommands(
+    DeskRequest request,
+    IActivityGrain activity,
+    IAttention attention,
+    DateOnly? day
+)
 {
     public const string ShownStateField = "vist-status";
+    public const string ListedAtField = "vist-tid";
 
     private string Button => AttendanceButtons.PressedIn(request);
 
@@ -94,7 +102,8 @@ internal sealed class AttendanceCommands(DeskRequest request, IActivityGrain act
 
     private async Task<Refusal?> CompleteFollowUp(Command command, RegistrationId id, CancellationToken cancellation)
     {
-        ParticipantFollowUp followUp = new(id, request.ReadChoice("om", FollowUpKind.Change));
+        var kind = request.ReadChoice("om", FollowUpKind.Change);
+        ParticipantFollowUp followUp = new(id, kind) { ListedAt = ReadListedAt() };
         var changesSeen = request.ReadNumber("sett") ?? 0;
         var registration = await activity.Registration(request.By, id, cancellation);
         var isCall = followUp.Kind is FollowUpKind.Change or FollowUpKind.Undelivered;
@@ -103,6 +112,19 @@ internal sealed class AttendanceCommands(DeskRequest request, IActivityGrain act
             return DeskWords.InvalidInputRefusal(request.Context.Words.ChangedSinceTheCall);
         }
 
-        return await activity.CompleteFollowUp(command, followUp, changesSeen, cancellation);
+        var refusal = await activity.CompleteFollowUp(command, followUp, changesSeen, cancellation);
+        if (refusal is not null || followUp.Kind != FollowUpKind.Undelivered)
+        {
+            return refusal;
+        }
+
+        var undelivered = await attention.Undelivered([id], cancellation);
+        var hasFailedAgain = undelivered.Any(it => it is { Trouble: MailTrouble.Failed, IsFollowedUp: false });
+        return hasFailedAgain ? DeskWords.InvalidInputRefusal(request.Context.Words.MailFailedSinceTheCall) : null;
     }
+
+    private DateTimeOffset? ReadListedAt() =>
+        DateTimeOffset.TryParse(request.ReadText(ListedAtField), CultureInfo.InvariantCulture, out var listedAt)
+            ? listedAt.ToUniversalTime()
+            : null;
 }

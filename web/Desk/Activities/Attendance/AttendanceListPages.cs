@@ -81,7 +81,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     private async Task<DeskResponse> SendCommand(DeskRequest request, ActivityId id, CancellationToken cancellation)
     {
         var address = AttendanceListAddress.Read(request, id);
-        AttendanceCommands commands = new(request, grains.Activity(id), address.Day);
+        AttendanceCommands commands = new(request, grains.Activity(id), grains.Attention, address.Day);
         if (await commands.Send(address.Person, cancellation) is { } refusal)
         {
             return await Show(request.WithError(refusal), cancellation);
@@ -137,7 +137,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         var stored = await grains.Activity(id).Registration(request.By, registrationId, cancellation);
         if (ConflictingAnswers.AddWarning(request, stored.Value?.Details) is { } warned)
         {
-            return await Show(warned, cancellation);
+            // The warning stands above the whole list.
+            var warning = $"{stored.Value?.Details?.Name}: {warned.Context.ErrorMessage}";
+            return await Show(warned.WithError(warning), cancellation);
         }
 
         var corrected = await grains

@@ -197,6 +197,10 @@ internal static class AttendanceWords
             "Aktiviteten er endret igjen siden du åpnet lista. Se etter at personen har fått vite det som gjelder nå.",
             "Aktiviteten er endra igjen sidan du opna lista. Sjå etter at personen har fått vite det som gjeld no.",
             "The activity has changed again since you opened the list. Make sure this person has the current details."];
+        public string MailFailedSinceTheCall => words[
+            "Det er sendt en ny e-post siden du åpnet lista, og den kom heller ikke fram. Se etter at personen har fått den beskjeden også.",
+            "Det er sendt ein ny e-post sidan du opna lista, og han kom heller ikkje fram. Sjå etter at personen har fått den beskjeden òg.",
+            "Another e-mail has failed since you opened the list. Make sure this person has that message too."];
         public string OwnerContactsEarlierSignUps(string owner) => words[
             $"Noen meldte seg på før dere ble med. {owner} har opplysningene deres, og må ta seg av allergier og telefoner.",
             $"Nokre melde seg på før de vart med. {owner} har opplysningane deira, og må ta seg av allergiar og telefonar.",

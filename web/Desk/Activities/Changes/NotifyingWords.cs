@@ -36,6 +36,10 @@ internal static class NotifyingWords
             "Får ikke e-post. Ring og si fra.",
             "Får ikkje e-post. Ring og sei frå.",
             "Cannot be reached by e-mail. Please call them."];
+        public string CannotBeCalled => words[
+            "Har ikke oppgitt telefonnummer. Si fra på en annen måte.",
+            "Har ikkje gitt opp telefonnummer. Sei frå på ein annan måte.",
+            "Gave no phone number. Please reach them another way."];
         public string MayBeDuplicate => words[
             "Kan være påmeldt flere ganger. Snakk med personen før dere melder av noen: hvem som helst kan skrive et navn.",
             "Kan vere påmeld fleire gonger. Snakk med personen før de melder av nokon: kven som helst kan skrive eit namn.",

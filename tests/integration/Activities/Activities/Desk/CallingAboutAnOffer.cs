@@ -220,6 +220,45 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         Assert.True(await HasUndeliveredMailTask());
     }
 
+    [Fact]
+    public async Task a_call_settles_no_message_that_was_sent_after_the_list_was_opened()
+    {
+        var address = gateway.Mailbox("vera");
+        gateway.MailRecorder.Refused[address] = MailFault.Refused;
+        await FreeSeat();
+        using var vera = await gateway.SignUp(ApiPath, "Vera", address);
+        await PassHours(1);
+        using var caller = await OpenList();
+        await PassHours(1);
+        using var colleague = await OpenList();
+        await colleague.Press("Send til alle", ("beskjed", "Ta med varme klær."));
+        await PassHours(1);
+
+        await caller.Press("Har fått beskjed");
+
+        caller.Shows("den kom heller ikke fram");
+        Assert.True(await HasUndeliveredMailTask());
+        await caller.Press("Har fått beskjed");
+        Assert.False(await HasUndeliveredMailTask());
+    }
+
+    [Fact]
+    public async Task staff_are_asked_to_call_only_people_who_gave_a_number()
+    {
+        await FreeSeat();
+        using var vera = await gateway.SignUp(ApiPath, "Vera", Phone);
+        var cancellation = new { to = "cancelled", reason = "Sykdom" };
+        await _centre.Key.Post($"{ApiPath}/shape", cancellation, IfMatch.Any).IsStatus(200);
+
+        using var staff = await OpenList();
+
+        Assert.Collection(
+            staff.Page.QuerySelectorAll(".calls li").Select(it => it.TextContent),
+            bjorn => Assert.Contains("Har ikke oppgitt telefonnummer", bjorn, StringComparison.Ordinal),
+            other => Assert.Contains("Ring og si fra", other, StringComparison.Ordinal)
+        );
+    }
+
     private async Task<bool> HasUndeliveredMailTask()
     {
         var tasks = await _centre.Key.Get($"/v1/centres/{_centre.Id}/waiting").IsStatus(200);
