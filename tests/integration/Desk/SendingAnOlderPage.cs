@@ -51,6 +51,7 @@ public class SendingAnOlderPage(RunningGateway gateway)
         await SaveNote(second, "Melk");
 
         second.Shows("skrevet «Peanøtter»");
+        Assert.Equal(second == staff, second.Text.Contains("Kari: Ingenting er lagret", StringComparison.Ordinal));
         await SaveNote(second, "Melk og peanøtter");
         await kari.Open(kari.Path);
         kari.Shows("Melk og peanøtter");
@@ -59,8 +60,8 @@ public class SendingAnOlderPage(RunningGateway gateway)
             writer.Press(writer == staff ? "Lagre endringen" : SaveOwnDetails, ("merknad", note));
     }
 
-    [Fact]
-    public async Task a_sign_up_names_an_organiser_that_has_joined_since_before_anything_is_stored()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task a_sign_up_names_an_organiser_that_has_joined_since_before_anything_is_stored(bool mistypesFirst)
     {
         var partner = await gateway.CreateCentre();
         var id = await OpenActivity(await gateway.CreateCentre(), invited: [partner]);
@@ -69,6 +70,10 @@ public class SendingAnOlderPage(RunningGateway gateway)
         await gateway
             .Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null, IfMatch.Any)
             .IsStatus(200);
+        if (mistypesFirst)
+        {
+            await kari.Press("Meld meg på", ("navn", "Kari"), ("kontakt", "kari"));
+        }
 
         await kari.Press("Meld meg på", ("navn", "Kari"), ("kontakt", "912 34 567"));
 
@@ -76,6 +81,46 @@ public class SendingAnOlderPage(RunningGateway gateway)
         Assert.Empty((await gateway.Operator.Get($"/v1/activities/{id}/registrations")).Items);
         await kari.Press("Meld meg på");
         kari.Shows("Du har plass");
+    }
+
+    [Fact]
+    public async Task a_sign_up_that_is_resent_after_an_organiser_joined_gets_its_first_answer()
+    {
+        var partner = await gateway.CreateCentre();
+        var id = await OpenActivity(await gateway.CreateCentre(), invited: [partner]);
+        using Visitor kari = new(gateway.Public.Http.BaseAddress!);
+        await kari.Open($"/pamelding/{id}");
+        var form = kari.Page;
+        await kari.Press("Meld meg på", ("navn", "Kari"), ("kontakt", "912 34 567"));
+        var ownPage = kari.Path;
+        await gateway
+            .Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null, IfMatch.Any)
+            .IsStatus(200);
+
+        kari.Page = form;
+        await kari.Press("Meld meg på", ("navn", "Kari"), ("kontakt", "912 34 567"));
+
+        Assert.Equal(ownPage, kari.Path);
+        Assert.Single((await gateway.Operator.Get($"/v1/activities/{id}/registrations")).Items);
+    }
+
+    [Theory, InlineData("tekst-nb", true), InlineData("tittel-nb", true), InlineData("tekst-nb", false)]
+    public async Task a_conflict_has_a_preselected_answer_only_in_a_draft(string field, bool isPublished)
+    {
+        var centre = await gateway.CreateCentre();
+        var update = await gateway.Operator.Post("/v1/updates", ExampleItems.Update(centre, publish: isPublished));
+        var save = isPublished ? "Lagre endringen" : "Lagre uten å publisere";
+        using var first = await Visitor.SignInAt(gateway, centre);
+        using var second = await Visitor.SignInAt(gateway, centre);
+        await first.Open($"/desk/{centre}/saker/{update.Text("id")}");
+        await second.Open(first.Path);
+        await first.Press(save, (field, "Noen bakte"));
+
+        await second.Press(save, (field, "Gunnvor stekte"));
+
+        var choices = second.Page.QuerySelectorAll($"[name=velg-{field}]").OfType<IHtmlInputElement>().ToArray();
+        Assert.Equal(isPublished, choices.Any(it => it.IsRequired));
+        Assert.Equal(!isPublished, choices.Any(it => it.IsChecked));
     }
 
     [Theory, InlineData(false), InlineData(true)]

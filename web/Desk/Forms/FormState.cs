@@ -52,6 +52,12 @@ public sealed class FormState(
             it.Type != InputType.Hidden && it.DisplayValue.Length > 0 && OutdatedBaseDigest(it) is not null
         );
 
+    /// <summary>The visible inputs whose unsaved values differ from the stored ones.</summary>
+    internal IEnumerable<Field> InputsWithUnsavedChanges =>
+        _inputs.Values.Where(it =>
+            it.Type != InputType.Hidden && _typed.TryGetValue(it.Name, out var unsaved) && DiffersFromStored(unsaved)
+        );
+
     /// <summary>Unsaved text for which the form has no input any more.</summary>
     internal IEnumerable<string> UnsavedTextsWithoutInput =>
         FormOrigin.ChangedTexts(_typed.Values.Where(it => !_inputs.ContainsKey(it.Name)));

@@ -18,6 +18,10 @@ internal static class UnsavedWords
             "Dette er ikke lagret ennå. Du skrev det",
             "Dette er ikkje lagra enno. Du skreiv det",
             "You have unsaved changes from"];
+        public string SavingIncludesChanges => words[
+            "Lagrer du nå, blir også disse endringene med:",
+            "Lagrar du no, blir også desse endringane med:",
+            "If you save now, these changes are included:"];
         public string Discard => words["Kast", "Kast", "Discard"];
         public string AlsoWrote => words["Du skrev også dette", "Du skreiv også dette", "You also have unsaved text from"];
         public string HasNoField => words[

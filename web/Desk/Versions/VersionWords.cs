@@ -21,6 +21,10 @@ internal static class VersionWords
             "Keep both, one below the other, so I can merge them"];
         public string KeepMine => words["Behold det du skrev nå", "Behald det du skreiv no", "Keep my version"];
         public string KeepStored => words["Behold det som er lagret", "Behald det som er lagra", "Keep the saved version"];
+        public string RemovedNameWouldReturn => words[
+            "Er et navn eller noe annet personlig tatt bort i det som er lagret? Da må du ikke ta det med igjen.",
+            "Er eit namn eller noko anna personleg teke bort i det som er lagra? Då må du ikkje ta det med igjen.",
+            "If the saved version leaves out a name or other personal details, do not put them back."];
         public string NothingSaved => words[
             "Velg, og lagre igjen. Det er ikke lagret ennå.",
             "Vel, og lagre igjen. Det er ikkje lagra enno.",

@@ -28,6 +28,23 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_published_update_lists_the_unsaved_changes_that_the_next_save_would_publish()
+    {
+        var centre = await gateway.CreateCentre();
+        var update = await gateway.Operator.Post("/v1/updates", ExampleItems.Update(centre, publish: true));
+        using var kari = await Visitor.SignInAt(gateway, centre);
+        var path = $"/desk/{centre}/saker/{update.Text("id")}";
+        await kari.Open(path);
+        var text = $"{Typist.ValueOf(kari, "tekst-nb")}\n\nVaktene sviktet.";
+        await Typist.Type(kari, "tekst-nb", ("tittel-nb", "Ny tittel"), ("tekst-nb", text));
+
+        await kari.Open(path);
+
+        var changes = kari.Page.QuerySelectorAll(".unsaved-change .as-written").Select(it => it.TextContent.Trim());
+        Assert.Equal(["Ny tittel", "Vaktene sviktet."], changes);
+    }
+
+    [Fact]
     public async Task two_windows_with_the_same_form_keep_separate_unsaved_texts()
     {
         var centre = await gateway.CreateCentre();
