@@ -147,6 +147,10 @@ internal static class ResponseWords
             $"Mangler svar ({count})", $"Manglar svar ({count})", $"No answer ({count})"];
         public string TextChangedSince => words[
             "teksten er endret siden", "teksten er endra sidan", "before the last edit"];
+        public string FinishedWithoutYou => words[
+            "Dere står ikke blant dem som har signert den ferdige teksten.",
+            "De står ikkje blant dei som har signert den ferdige teksten.",
+            "You are not among the signatories of the final text."];
         public string SignatureHasLapsed => words[
             "Teksten er endret siden, så signaturen teller ikke.",
             "Teksten er endra sidan, så signaturen tel ikkje.",

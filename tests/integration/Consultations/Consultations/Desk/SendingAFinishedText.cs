@@ -48,6 +48,20 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task only_a_party_that_did_not_sign_reads_that_it_is_left_out()
+    {
+        const string LeftOut = "Dere står ikke blant dem som har signert";
+        var text = await Staged.On(gateway, TextStage.FileFixed);
+        using var lead = await text.Open(text.Lead);
+
+        await lead.Press(Sent);
+
+        using var party = await text.Open(text.Party);
+        party.Shows(LeftOut);
+        lead.ShowsNo(LeftOut);
+    }
+
+    [Fact]
     public async Task the_lead_is_warned_if_the_hearing_moves_after_the_file_was_made()
     {
         const string Warning = "fila kan ha den gamle tiden";
