@@ -88,6 +88,15 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
     }
 
     [Fact]
+    public async Task a_request_without_a_body_does_not_clear_the_reply_date()
+    {
+        await _fyret.Key.Put($"{Response}/reply-by", null).IsStatus(400);
+
+        var response = await _fyret.Key.Get(Response);
+        Assert.Equal(DayIn(6), response.Text("replyBy"));
+    }
+
+    [Fact]
     public async Task the_lead_is_reminded_once_of_a_text_that_all_have_signed()
     {
         await _fyret.SendAndWaitForMail(it => it.Post($"{Response}/signing", null));
