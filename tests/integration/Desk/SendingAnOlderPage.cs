@@ -123,6 +123,29 @@ public class SendingAnOlderPage(RunningGateway gateway)
         Assert.Equal(!isPublished, choices.Any(it => it.IsChecked));
     }
 
+    [Theory, InlineData("min", "Gunnvor stekte vafler."), InlineData("deres", "Noen stekte kaker.")]
+    public async Task the_answer_to_a_conflict_holds_if_another_paragraph_is_edited_too(string side, string kept)
+    {
+        var centre = await gateway.CreateCentre();
+        var update = await gateway.Operator.Post("/v1/updates", ExampleItems.Update(centre, publish: true));
+        var path = $"/desk/{centre}/saker/{update.Text("id")}";
+        using var first = await Visitor.SignInAt(gateway, centre);
+        using var second = await Visitor.SignInAt(gateway, centre);
+        await first.Open(path);
+        await first.Press("Lagre endringen", ("tekst-nb", "Gunnvor stekte lapper.\n\nVelkommen."));
+        await first.Open(path);
+        await second.Open(path);
+        await first.Press("Lagre endringen", ("tekst-nb", "Noen stekte kaker.\n\nVelkommen."));
+        await second.Press("Lagre endringen", ("tekst-nb", "Gunnvor stekte vafler.\n\nVelkommen."));
+        var answer = second.Page.QuerySelector($"[value^={side}-]")!.GetAttribute("value");
+        var edited = "Gunnvor stekte vafler.\n\nNoen stekte kaker.\n\nVelkommen!";
+
+        await second.Press("Lagre endringen", ("velg-tekst-nb", answer), ("tekst-nb", edited));
+
+        await first.Open(path);
+        Assert.Equal($"{kept}\n\nVelkommen!", first.Page.QuerySelector("[name=tekst-nb]")!.TextContent.Trim());
+    }
+
     [Theory, InlineData(false), InlineData(true)]
     public async Task a_draft_update_that_has_been_published_is_saved_only_after_a_warning(bool wasScheduled)
     {

@@ -64,15 +64,8 @@ internal static class FormMerge
             var answer = field.MatchesDigest(before) ? request.ReadText(Choice + field.Name) : "";
             if (answer.Split('-') is [var side, var digest] && request.HasField($"{side}-{field.Name}"))
             {
-                // Somebody who has edited the text with both means that one.
-                merged.Add(
-                    (
-                        field.Name,
-                        digest == typedField.ValueDigest
-                            ? request.ReadText($"{side}-{field.Name}")
-                            : typedField.StoredValues
-                    )
-                );
+                var isEdited = digest != typedField.ValueDigest;
+                merged.Add((field.Name, ApplyChoice(request, field.Name, side, isEdited)));
             }
             else if (!isSent || typedField.ValueDigest == before || answer == Theirs)
             {
@@ -89,6 +82,20 @@ internal static class FormMerge
         }
 
         return (request with { Context = request.Context with { MergeConflicts = [.. conflicts] } }).WithFields(merged);
+    }
+
+    /// <summary>Returns the chosen side of a conflict, with any later edits of the text that had both sides.</summary>
+    private static string ApplyChoice(DeskRequest request, string field, string side, bool isEdited)
+    {
+        var chosen = request.ReadText($"{side}-{field}");
+        if (!isEdited)
+        {
+            return chosen;
+        }
+
+        var otherSide = side == Mine ? Theirs : Mine;
+        var rejected = request.ReadText($"{otherSide}-{field}");
+        return RejectedParagraphs.RemoveFrom(request.ReadText(field), chosen, rejected);
     }
 
     /// <summary>
