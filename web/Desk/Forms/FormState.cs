@@ -52,11 +52,13 @@ public sealed class FormState(
             it.Type != InputType.Hidden && it.DisplayValue.Length > 0 && OutdatedBaseDigest(it) is not null
         );
 
-    /// <summary>The visible inputs whose unsaved values differ from the stored ones.</summary>
-    internal IEnumerable<Field> InputsWithUnsavedChanges =>
-        _inputs.Values.Where(it =>
-            it.Type != InputType.Hidden && _typed.TryGetValue(it.Name, out var unsaved) && DiffersFromStored(unsaved)
-        );
+    /// <summary>The fields whose unsaved values differ from the stored ones. A group of inputs is one field.</summary>
+    internal IEnumerable<UnsavedChange> UnsavedChanges =>
+        _inputs
+            .Values.Where(HasVisibleUnsavedChange)
+            .Select(WholeFieldOf)
+            .DistinctBy(it => it.Name)
+            .Select(DescribeUnsavedChange);
 
     /// <summary>Unsaved text for which the form has no input any more.</summary>
     internal IEnumerable<string> UnsavedTextsWithoutInput =>
@@ -148,6 +150,25 @@ public sealed class FormState(
                 .UnsavedFormTexts.SubmittedOrigin?.InitialFieldDigests.FirstOrDefault(it => it.Name == input.Name)
                 ?.ValueDigest
             : null;
+
+    private bool HasVisibleUnsavedChange(Field input) =>
+        input.Type != InputType.Hidden && _typed.TryGetValue(input.Name, out var unsaved) && DiffersFromStored(unsaved);
+
+    private Field WholeFieldOf(Field input) =>
+        form?.Fields.FirstOrDefault(field => field.GroupInputsOrSelf.Any(it => it.Name == input.Name)) ?? input;
+
+    private UnsavedChange DescribeUnsavedChange(Field stored)
+    {
+        var isChangedByOthers = stored.GroupInputsOrSelf.Any(it => OutdatedBaseDigest(it) is not null);
+        return new(stored, WithShownValues(stored), isChangedByOthers);
+    }
+
+    private Field WithShownValues(Field field) =>
+        field with
+        {
+            StoredValues = ValuesToShow(field),
+            GroupInputs = [.. field.GroupInputs.Select(WithShownValues)],
+        };
 
     private bool DiffersFromStored(TypedField unsaved) =>
         !FormOrigin.IsBaseVersionField(unsaved.Name)

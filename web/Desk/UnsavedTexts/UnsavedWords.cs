@@ -22,6 +22,10 @@ internal static class UnsavedWords
             "Lagrer du nå, blir også disse endringene med:",
             "Lagrar du no, blir også desse endringane med:",
             "If you save now, these changes are included:"];
+        public string BothHaveChangedField => words[
+            "Dette er endret siden du skrev. Når du lagrer, flettes endringene, eller du får velge.",
+            "Dette er endra sidan du skreiv. Når du lagrar, blir endringane fletta, eller du får velje.",
+            "This has changed since you edited it. When you save, the changes are merged, or you get to choose."];
         public string Discard => words["Kast", "Kast", "Discard"];
         public string AlsoWrote => words["Du skrev også dette", "Du skreiv også dette", "You also have unsaved text from"];
         public string HasNoField => words[

@@ -40,8 +40,43 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
 
         await kari.Open(path);
 
-        var changes = kari.Page.QuerySelectorAll(".unsaved-change .as-written").Select(it => it.TextContent.Trim());
-        Assert.Equal(["Ny tittel", "Vaktene sviktet."], changes);
+        Assert.Equal(["Ny tittel", "Vaktene sviktet."], ListChanges(kari, "ins"));
+    }
+
+    [Fact]
+    public async Task the_list_of_unsaved_changes_does_not_repeat_words_that_a_colleague_has_removed()
+    {
+        var centre = await gateway.CreateCentre();
+        var update = await gateway.Operator.Post("/v1/updates", ExampleItems.Update(centre, publish: true));
+        var path = $"/desk/{centre}/saker/{update.Text("id")}";
+        using var kari = await Visitor.SignInAt(gateway, centre);
+        using var ola = await Visitor.SignInAt(gateway, centre);
+        await kari.Open(path);
+        await ola.Open(path);
+        await Typist.Type(kari, "tekst-nb", ("tekst-nb", "Gunnvor stekte vafler."));
+        await ola.Press("Lagre endringen", ("tekst-nb", "Noen stekte vafler."));
+
+        await kari.Open(path);
+
+        Assert.Empty(ListChanges(kari, ".as-written"));
+        kari.Shows("Dette er endret siden du skrev");
+    }
+
+    [Fact]
+    public async Task an_unsaved_change_of_a_time_is_listed_with_the_old_time_and_readable_dates()
+    {
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
+        await kari.Open($"{kari.Path}/aktiviteter/ny");
+        await kari.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
+        await kari.PublishActivity();
+        var path = kari.Path;
+        await Typist.Type(kari, "fra", ("fra", "2099-01-19T17:00"));
+
+        await kari.Open(path);
+
+        const string Day = "Mandag 19. januar 2099";
+        Assert.Equal([$"{Day} kl. 18 – {Day} kl. 20"], ListChanges(kari, "del"));
+        Assert.Equal([$"{Day} kl. 17 – {Day} kl. 20"], ListChanges(kari, "ins"));
     }
 
     [Fact]
@@ -152,4 +187,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
 
         return (devices[0], devices[1]);
     }
+
+    private static IEnumerable<string> ListChanges(Visitor writer, string selector) =>
+        writer.Page.QuerySelectorAll($".unsaved-change {selector}").Select(it => it.TextContent.Trim());
 }

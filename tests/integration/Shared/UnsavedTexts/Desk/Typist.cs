@@ -125,6 +125,8 @@ internal static partial class Typist
             }
         }
 
+        var lists = form.Elements.OfType<IHtmlSelectElement>().Where(it => it.Name is not null && it.Length > 0);
+        var choices = lists.Select(it => KeyValuePair.Create(it.Name!, it.Value ?? it.Options.First().Value));
         var page = visitor.Page;
         var keep = page.Body!.GetAttribute("data-keep");
         await visitor.Send(
@@ -133,6 +135,7 @@ internal static partial class Typist
                 Content = new FormUrlEncodedContent(
                     form.Elements.SelectMany(Visitor.Filled)
                         .Select(it => KeyValuePair.Create(it.Name, (string)it.Value!))
+                        .Concat(choices)
                 ),
             }
         );
