@@ -90,11 +90,12 @@ internal static class ParticipantMail
             Add(signUps[0], LostLink, now),
         ];
 
-    public static Statement MarkFollowedUpStatement(RegistrationId recipient, DateTimeOffset queuedUntil) =>
+    /// <summary>Settles the failed messages that were queued before staff opened the list of people to call.</summary>
+    public static Statement MarkFollowedUpStatement(RegistrationId recipient, DateTimeOffset listedAt) =>
         Statement.Of(
             $"""
             UPDATE mail SET attempts = {FollowedUp}
-            WHERE recipient = {recipient.Value} AND next IS NULL AND at <= {queuedUntil}
+            WHERE recipient = {recipient.Value} AND next IS NULL AND at <= {listedAt}
             """
         );
 

@@ -113,16 +113,28 @@ internal sealed class AttendanceCommands(
         }
 
         var refusal = await activity.CompleteFollowUp(command, followUp, changesSeen, cancellation);
-        if (refusal is not null || followUp.Kind != FollowUpKind.Undelivered)
+        if (refusal is not null || followUp.Kind != FollowUpKind.Undelivered || !registration.Succeeded)
         {
             return refusal;
         }
 
-        var undelivered = await attention.Undelivered([id], cancellation);
-        var hasFailedAgain = undelivered.Any(it => it is { Trouble: MailTrouble.Failed, IsFollowedUp: false });
-        return hasFailedAgain ? DeskWords.InvalidInputRefusal(request.Context.Words.MailFailedSinceTheCall) : null;
+        return await WarnOfLaterFailedMail(registration.Value, cancellation);
     }
 
+    /// <summary>Explains why somebody is still listed after a call has been recorded; null if they are not.</summary>
+    private async Task<Refusal?> WarnOfLaterFailedMail(RegistrationView person, CancellationToken cancellation)
+    {
+        var undelivered = await attention.Undelivered([person.Id], cancellation);
+        if (!undelivered.Any(it => it is { Trouble: MailTrouble.Failed, IsFollowedUp: false }))
+        {
+            return null;
+        }
+
+        var words = request.Context.Words;
+        return DeskWords.InvalidInputRefusal(words.MailFailedSinceTheCall(words.NameOf(person)));
+    }
+
+    /// <summary>Null for a page of a release before 0.13.0.</summary>
     private DateTimeOffset? ReadListedAt() =>
         DateTimeOffset.TryParse(request.ReadText(ListedAtField), CultureInfo.InvariantCulture, out var listedAt)
             ? listedAt.ToUniversalTime()

@@ -106,9 +106,9 @@ internal static class AttendanceWords
             "Vis dei som ikkje har e-post",
             "Show people with no e-mail"];
         public string CallThoseWithoutEmail(int people) => words[
-            $"{people} får ikke e-post, og må ringes.",
-            $"{people} får ikkje e-post, og må ringjast.",
-            $"{people} cannot be reached by e-mail and will need a phone call."];
+            $"{people} får ikke e-post, og må få beskjed på annen måte.",
+            $"{people} får ikkje e-post, og må få beskjed på annan måte.",
+            $"{people} cannot be reached by e-mail and must be told another way."];
         public string CallParticipant(string phone) => words[$"Ring {phone}", $"Ring {phone}", $"Call {phone}"];
         public string CorrectAddress => words["Rett adressen", "Rett adressa", "Correct the address"];
         public string OwnerHasContactDetails(string owner) => words[
@@ -197,10 +197,10 @@ internal static class AttendanceWords
             "Aktiviteten er endret igjen siden du åpnet lista. Se etter at personen har fått vite det som gjelder nå.",
             "Aktiviteten er endra igjen sidan du opna lista. Sjå etter at personen har fått vite det som gjeld no.",
             "The activity has changed again since you opened the list. Make sure this person has the current details."];
-        public string MailFailedSinceTheCall => words[
-            "Det er sendt en ny e-post siden du åpnet lista, og den kom heller ikke fram. Se etter at personen har fått den beskjeden også.",
-            "Det er sendt ein ny e-post sidan du opna lista, og han kom heller ikkje fram. Sjå etter at personen har fått den beskjeden òg.",
-            "Another e-mail has failed since you opened the list. Make sure this person has that message too."];
+        public string MailFailedSinceTheCall(string name) => words[
+            $"{name} har gått glipp av en e-post til, som ble sendt etter at du åpnet lista. Hør om noen har sendt en beskjed til alle, og gi den videre.",
+            $"{name} har gått glipp av ein e-post til, som vart send etter at du opna lista. Høyr om nokon har sendt ein beskjed til alle, og gi han vidare.",
+            $"{name} has missed another e-mail, sent after you opened the list. Check whether anyone has messaged all participants, and pass that on."];
         public string OwnerContactsEarlierSignUps(string owner) => words[
             $"Noen meldte seg på før dere ble med. {owner} har opplysningene deres, og må ta seg av allergier og telefoner.",
             $"Nokre melde seg på før de vart med. {owner} har opplysningane deira, og må ta seg av allergiar og telefonar.",

@@ -94,9 +94,9 @@ internal static class FormatChangeWords
             "Utan svar beheld dei plassen.",
             "If they do not reply, they will keep their place."];
         public string RingThese => words[
-            "Disse får ikke e-post. Dem må dere ringe:",
-            "Desse får ikkje e-post. Dei må de ringje:",
-            "We cannot e-mail these people, so please call them:"];
+            "Disse får ikke e-post. Dem må dere gi beskjed selv:",
+            "Desse får ikkje e-post. Dei må de gi beskjed sjølve:",
+            "We cannot e-mail these people, so please contact them yourself:"];
         public string IsMoved => words["Den får nytt tidspunkt", "Den får nytt tidspunkt", "Reschedule this activity?"];
 
         /// <summary>

@@ -77,12 +77,15 @@ internal static class NotifyingWords
             "Ei endring gjekk tapt ved ein teknisk feil. Skriv både tid og stad, også det som er som før.",
             "A recent change was lost because of a technical problem. Enter both the time and the location, even if only one has changed."];
 
-        /// <summary>For example "4 får e-post. 2 må ringes."; empty for nobody.</summary>
+        /// <summary>For example "4 får e-post. 2 må få beskjed på annen måte."; empty for nobody.</summary>
         public string MailAndCallCountsText(int mails, int calls)
         {
             var byMail = words[$"{mails} får e-post.", $"{mails} får e-post.", $"{mails} will be notified by e-mail."];
-            var byPhone = words[$"{calls} må ringes.", $"{calls} må ringjast.", $"{calls} will need a phone call."];
-            return $"{(mails > 0 ? byMail : "")} {(calls > 0 ? byPhone : "")}".Trim();
+            var byStaff = words[
+                $"{calls} må få beskjed på annen måte.",
+                $"{calls} må få beskjed på annan måte.",
+                $"{calls} must be told another way."];
+            return $"{(mails > 0 ? byMail : "")} {(calls > 0 ? byStaff : "")}".Trim();
         }
 
         /// <summary>What has changed, e.g. "tid, sted".</summary>

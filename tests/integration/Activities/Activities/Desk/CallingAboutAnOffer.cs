@@ -236,7 +236,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
 
         await caller.Press("Har fått beskjed");
 
-        caller.Shows("den kom heller ikke fram");
+        caller.Shows("Vera har gått glipp av en e-post til");
         Assert.True(await HasUndeliveredMailTask());
         await caller.Press("Har fått beskjed");
         Assert.False(await HasUndeliveredMailTask());

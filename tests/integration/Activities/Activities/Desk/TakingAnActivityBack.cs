@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
 {
     private const string Sensitive = "Kari er syk";
-    private const string Counts = "2 får e-post. 1 må ringes.";
+    private const string Counts = "2 får e-post. 1 må få beskjed på annen måte.";
 
     private Visitor _staff = null!;
     private string _owner = "",
