@@ -47,16 +47,19 @@ public class SendingAFinishedText(RunningGateway gateway)
         Assert.Equal(file, (await gateway.Public.Get($"{text.Api}/submission/file")).Body);
     }
 
-    [Fact]
-    public async Task only_a_party_that_did_not_sign_reads_that_it_is_left_out()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task only_a_party_that_did_not_sign_reads_that_it_is_left_out(bool isSent)
     {
         const string LeftOut = "Dere står ikke blant dem som har signert";
         var text = await Staged.On(gateway, TextStage.FileFixed);
         using var lead = await text.Open(text.Lead);
-
-        await lead.Press(Sent);
+        if (isSent)
+        {
+            await lead.Press(Sent);
+        }
 
         using var party = await text.Open(text.Party);
+
         party.Shows(LeftOut);
         lead.ShowsNo(LeftOut);
     }
