@@ -161,8 +161,21 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>Null for a form of a release before 0.12.0.</summary>
     private static ImmutableArray<OrganisationId>? ReadNamedOrganisers(DeskRequest request)
     {
-        var named = request.SubmittedFields[NamedOrganisers].Where(it => OrganisationId.TryFrom(it, out _));
-        return request.HasField(NamedOrganisers) ? [.. named.Select(it => new OrganisationId(it!))] : null;
+        if (!request.HasField(NamedOrganisers))
+        {
+            return null;
+        }
+
+        var named = ImmutableArray.CreateBuilder<OrganisationId>();
+        foreach (var value in request.SubmittedFields[NamedOrganisers])
+        {
+            if (OrganisationId.TryFrom(value, out var organiser))
+            {
+                named.Add(organiser);
+            }
+        }
+
+        return named.ToImmutable();
     }
 
     private async Task<DeskResponse> WarnOfNewOrganisers(
