@@ -126,7 +126,7 @@ internal static partial class Typist
         }
 
         var lists = form.Elements.OfType<IHtmlSelectElement>().Where(it => it.Name is not null && it.Length > 0);
-        var choices = lists.Select(it => KeyValuePair.Create(it.Name!, it.Value ?? it.Options.First().Value));
+        var choices = lists.Select(it => KeyValuePair.Create(it.Name!, it.Value ?? it.Options[0].Value));
         var page = visitor.Page;
         var keep = page.Body!.GetAttribute("data-keep");
         await visitor.Send(
