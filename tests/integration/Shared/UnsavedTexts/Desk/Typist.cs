@@ -125,8 +125,7 @@ internal static partial class Typist
             }
         }
 
-        var lists = form.Elements.OfType<IHtmlSelectElement>().Where(it => it.Name is not null && it.Length > 0);
-        var choices = lists.Select(it => KeyValuePair.Create(it.Name!, it.Value ?? it.Options[0].Value));
+        var choices = form.Elements.OfType<IHtmlSelectElement>().SelectMany(ReadChoices);
         var page = visitor.Page;
         var keep = page.Body!.GetAttribute("data-keep");
         await visitor.Send(
@@ -141,6 +140,14 @@ internal static partial class Typist
         );
         Assert.Equal(200, visitor.Status);
         visitor.Page = page;
+    }
+
+    /// <summary>Without a selection, a browser sends the first option, unless the list allows several.</summary>
+    private static IEnumerable<KeyValuePair<string, string>> ReadChoices(IHtmlSelectElement list)
+    {
+        var selected = list.Options.Where(it => it.HasAttribute("selected"));
+        var sent = list.IsMultiple ? selected : selected.Concat(list.Options).Take(1);
+        return sent.Select(it => KeyValuePair.Create(list.Name ?? "", it.Value));
     }
 
     private static (string Name, string Type, string Value)[] Written(IHtmlFormElement form) =>
