@@ -8,7 +8,7 @@ using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Persons;
 using NetworkBackend.Attention;
 using NetworkBackend.Persons;
-using NetworkBackend.Web.Desk.SignUps;
+using NetworkBackend.Web.SignUps;
 
 namespace NetworkBackend.Api.Activities;
 

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Updates;
 using NetworkBackend.Waiting;
@@ -144,6 +145,35 @@ internal sealed partial record Activity
     /// True once the link between registrations and persons is deleted. A later registration resets it.
     /// </summary>
     public bool IsForgotten { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DoorLinkKey? Door { get; init; }
+
+    /// <summary>The proposed dates, in chronological order.</summary>
+    public ImmutableArray<DateOption> Dates { get; init; } = [];
+
+    /// <summary>The networks that it can never name again.</summary>
+    public ImmutableArray<NetworkRemoval> Removals { get; init; } = [];
+
+    public bool HasUnreadRemoval { get; init; }
+
+    /// <summary>How often earlier texts were erased. The announcement follows each time.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Redactions { get; init; }
+
+    /// <summary>The number of edits that were made at the desk.</summary>
+    public int DeskEdits { get; init; }
+
+    /// <summary>
+    /// The organisers that have not seen the last change of time, format or state yet. They have booked rooms and
+    /// people for it.
+    /// </summary>
+    public ImmutableArray<OrganisationId> Unaware { get; init; } = [];
+
+    /// <summary>What each of <see cref="Unaware"/> has not seen.</summary>
+    public OrganiserNotices Notices { get; init; } = OrganiserNotices.None;
+
+    public bool HasRepeatsToConvert { get; init; }
 
     [JsonIgnore]
     public ActivityState State =>

@@ -63,6 +63,70 @@ internal sealed partial record JointResponse
     /// <summary>The number of reminders so far.</summary>
     public int Reminders { get; init; }
 
+    /// <summary>The amendments that were proposed again.</summary>
+    public ImmutableArray<int> Renewed { get; init; } = [];
+
+    /// <summary>
+    /// How many decisions their authors were notified of. Unlike <see cref="PartyChanges"/>, it is in no ETag.
+    /// </summary>
+    public int DecisionNotices { get; init; }
+
+    /// <summary>How many changes the parties have been notified of.</summary>
+    public int PartyChanges { get; init; }
+
+    public ImmutableArray<UnseenChange> Unseen { get; init; } = [];
+
+    public ImmutableArray<OrganisationId> ChosenSpeakers { get; init; } = [];
+
+    /// <summary>True if the first section began as a draft that only the lead writes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsLeadsDraft { get; init; }
+
+    /// <summary>The hashes of erased texts.</summary>
+    public ImmutableHashSet<string> Redacted { get; init; } = [];
+
+    /// <summary>
+    /// True if no party is asked to read the draft, or to sign it while it has an unconfirmed finding.
+    /// </summary>
+    public bool WaitsForReview { get; init; }
+
+    /// <summary>The numbers of the sections that the text consists of, in order; null for all, by number.</summary>
+    public ImmutableArray<int>? Order { get; init; }
+
+    /// <summary>
+    /// The replaced texts that their authors do not know of yet, the first one of each section and organisation.
+    /// </summary>
+    public ImmutableArray<TextReplaced> Replaced { get; init; } = [];
+
+    /// <summary>The stored choice. Decisions ask <see cref="Rules"/> what it means.</summary>
+    public bool LeadFinishes { get; init; }
+
+    /// <summary>How often each party has answered, by its id. The next question to it is then a new task.</summary>
+    public ImmutableSortedDictionary<string, int> AnswerCounts { get; init; } =
+        ImmutableSortedDictionary<string, int>.Empty;
+
+    /// <summary>The parties whose task ended with the deadline, and that have not answered since.</summary>
+    public ImmutableArray<OrganisationId> MissedDeadline { get; init; } = [];
+
+    /// <summary>The state in which the plan last stopped the work; null if the lead has ended it since.</summary>
+    public ResponseState? StoppedIn { get; init; }
+
+    /// <summary>The findings confirmed by a person, including those in texts that have been replaced.</summary>
+    public ImmutableHashSet<FindingId> Confirmed { get; init; } = [];
+
+    /// <summary>The submission; null until the response is submitted.</summary>
+    public Submission? Submission { get; init; }
+
+    /// <summary>
+    /// The finished file while it waits to be sent. Only the parties see it, and the letter cannot change.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Submission? FixedFile { get; init; }
+
+    /// <summary>True while the parties' notice waits, because the submitted file has yet to be sent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSentNoticePending { get; init; }
+
     [JsonIgnore]
     public bool IsBegun => State != ResponseState.None;
 

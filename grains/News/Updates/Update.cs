@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Feeds;
+using NetworkBackend.Networks;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Texts;
@@ -58,6 +59,55 @@ internal sealed partial record Update
     public DateTimeOffset? Withdrawn { get; init; }
     public string? ReasonHash { get; init; }
     public ImmutableArray<TextsRedacted> Redactions { get; init; } = [];
+
+    /// <summary>The number of the text that changed last, apart from automatic changes.</summary>
+    public int LastChange { get; init; }
+
+    /// <summary>
+    /// The number of the text that brought new content last. Who accepted an earlier one has not accepted this.
+    /// </summary>
+    public int LastNewContent { get; init; }
+
+    /// <summary>The centres whose answers the owner has not read.</summary>
+    public ImmutableArray<OrganisationId> Answered { get; init; } = [];
+
+    /// <summary>The number of each centre's latest answer among all answers, by the centre's id.</summary>
+    public ImmutableSortedDictionary<string, int> AnswerNumbers { get; init; } =
+        ImmutableSortedDictionary<string, int>.Empty;
+
+    /// <summary>The centres that said no, or took their name away, before the text last changed.</summary>
+    public ImmutableArray<OrganisationId> DeclinedEarlierText { get; init; } = [];
+
+    /// <summary>What centres wrote with their last answer.</summary>
+    public ImmutableArray<AnswerComment> Comments { get; init; } = [];
+
+    /// <summary>The co-publishers that have not yet read that the update was withdrawn.</summary>
+    public ImmutableArray<OrganisationId> WithdrawalUnreadBy { get; init; } = [];
+
+    /// <summary>The hashes of erased texts that no reader ever saw.</summary>
+    public ImmutableArray<string> ErasedDrafts { get; init; } = [];
+
+    /// <summary>When the texts of a deleted draft are erased. Stays after that.</summary>
+    public DateTimeOffset? EraseAt { get; init; }
+
+    /// <summary>Null unless it is mirrored.</summary>
+    public MirrorState? External { get; init; }
+
+    /// <summary>
+    /// The hashes of the URLs and the external ids that it had before it was corrected or taken over.
+    /// </summary>
+    public ImmutableArray<string> FormerOrigins { get; init; } = [];
+
+    /// <summary>When it was published with an original date, or reinstated.</summary>
+    public DateTimeOffset? Entered { get; init; }
+
+    /// <summary>True if the owner is a member organisation.</summary>
+    public bool IsOfMember { get; init; }
+
+    /// <summary>The networks that it can never name again.</summary>
+    public ImmutableArray<NetworkId> RemovedFrom { get; init; } = [];
+
+    public bool HasUnreadRemoval { get; init; }
 
     /// <summary>The current texts that are not redacted.</summary>
     [JsonIgnore]

@@ -6,10 +6,14 @@ public class FolderLayout
 {
     private static readonly string[] testProjects = ["tests/unit", "tests/integration", "tests/system"];
 
+    /// <summary>Here a concept can have a subfolder for each subject, which keeps the concept's namespace.</summary>
+    private static readonly string[] projectsWithSubjects = ["grains", "grains.interfaces"];
+
     [Theory]
     [InlineData("grains")]
     [InlineData("grains.interfaces")]
     [InlineData("api", "Desk", "Http", "Site", "Start")]
+    [InlineData("web/Desk")]
     public void every_top_level_folder_is_an_area_or_a_hosting_folder(string project, params string[] hosting)
     {
         var folders = Repository.SourceFiles(project).Where(it => it.Contains('/')).Select(it => it.Split('/')[0]);
@@ -38,6 +42,7 @@ public class FolderLayout
     [InlineData("grains", "NetworkBackend")]
     [InlineData("grains.interfaces", "NetworkBackend")]
     [InlineData("api", "NetworkBackend.Api")]
+    [InlineData("web/Desk", "NetworkBackend.Web.Desk")]
     [InlineData("tests/shared", "NetworkBackend.Tests")]
     [InlineData("tests/unit", "NetworkBackend.Tests")]
     [InlineData("tests/integration", "NetworkBackend.Tests")]
@@ -49,12 +54,25 @@ public class FolderLayout
             where file.Namespace != NamespaceOf(root, file.Folders.Skip(inArea ? 1 : 0))
             let isSharedService = project == "grains" && file.Folders is ["Shared", ..]
             where !isSharedService || file.Namespace != NamespaceOf(root, file.Folders)
+            let isSubjectOfConcept = inArea && file.Folders.Length == 3 && projectsWithSubjects.Contains(project)
+            where !isSubjectOfConcept || file.Namespace != NamespaceOf(root, [file.Folders[1]])
             select file.Path
         );
 
     [Theory]
+    [InlineData("grains/Activities/Activities")]
+    [InlineData("grains/Consultations/Consultations")]
+    [InlineData("grains/News/Updates")]
+    public void a_large_concept_has_no_folder_with_more_than_24_files(string concept)
+    {
+        var folders = Repository.SourceFiles(concept).CountBy(it => Path.GetDirectoryName(it)!);
+
+        Assert.DoesNotContain(folders, it => it.Value > 24);
+    }
+
+    [Theory]
     [InlineData("silo", "NetworkBackend.Silo")]
-    [InlineData("web", "NetworkBackend.Web")]
+    [InlineData("web/Site", "NetworkBackend.Web")]
     [InlineData("lib/html", "NetworkBackend.Html")]
     [InlineData("lib/offering-lists", "NetworkBackend.Lists")]
     [InlineData("lib/places", "NetworkBackend.Places")]

@@ -1,4 +1,4 @@
-using NetworkBackend.Web.Desk.SignUps;
+using NetworkBackend.Web.SignUps;
 
 namespace NetworkBackend.Tests.Desk;
 

@@ -1,6 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
-using NetworkBackend.Web.Desk.SignUps;
+using NetworkBackend.Web.SignUps;
 
 namespace NetworkBackend.Tests.Desk;
 

@@ -1,0 +1,68 @@
+using System.Text.Json.Serialization;
+using NetworkBackend.DeclaredTexts;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Limits of texts, and corrections that change nothing else.</summary>
+internal sealed partial record Activity
+{
+    private ActivityShape CurrentShape =>
+        (Halt, Format) switch
+        {
+            (ActivityHaltState.Cancelled, _) => ActivityShape.Cancelled,
+            (ActivityHaltState.Postponed, _) => ActivityShape.Postponed,
+            (_, ActivityFormat.Digital) => ActivityShape.Digital,
+            (_, ActivityFormat.Hybrid) => ActivityShape.Hybrid,
+            _ => ActivityShape.Physical,
+        };
+
+    /// <summary>Allows the erasure of earlier texts. Its event follows once the grain has found them.</summary>
+    public Decision<ActivityEvent> AuthoriseRedaction(Caller by, string reason)
+    {
+        var refusal = CheckIsOrganiser(by) ?? CommandTextFields.RedactionReason.Check(reason);
+        return refusal is null ? Decision.AlreadySo : refusal;
+    }
+
+    /// <summary>True if a change says how things are, with a reason that may be new.</summary>
+    private bool ChangesOnlyReason(ShapeChange change) =>
+        ReasonHash is not null
+        && change.To == CurrentShape
+        && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
+        && !string.IsNullOrWhiteSpace(change.Reason);
+
+    private Decision<ActivityEvent> CorrectReshapeReason(string hash, DateTimeOffset now) =>
+        ReasonHash is null || ReasonHash == hash ? Decision.AlreadySo : new ActivityReasonCorrected(hash, now);
+
+    /// <summary>What has taken place stays as it was, apart from its words and its picture.</summary>
+    private Decision<ActivityEvent> AllowOnlyTextsOnceHeld(Decision<ActivityEvent> decision)
+    {
+        var isCorrection = decision.Events.All(change =>
+            change is ActivityChanged changed
+            && changed.Rules == Rules
+            && WithoutTexts(changed.Facts).Equals(WithoutTexts(Facts!))
+        );
+        return Phase < ActivityPhase.Held || isCorrection ? decision : ActivityRefusals.IsOver;
+    }
+
+    private static ActivityFacts WithoutTexts(ActivityFacts facts) =>
+        facts with
+        {
+            Profile = ActivityProfileFields.All.Map(facts.Profile, _ => null) with { Picture = null },
+            Programme =
+            [
+                .. facts
+                    .Programme.Select(it => ShownSessionFields.All.Erase(it) with { Speakers = [] })
+                    .OrderBy(it => (it.Starts, it.Ends)),
+            ],
+            Meeting = null,
+            Welcome = null,
+        };
+
+    private Refusal? CheckTextLimits(ActivityFacts facts) =>
+        ActivityProfileFields.All.Check(facts.Profile, Facts?.Profile)
+        ?? ShownSessionFields.All.CheckEach(facts.Programme, Facts?.Programme ?? [])
+        ?? NewActivityFields.Meeting.Check(facts.Meeting, Facts?.Meeting)
+        ?? NewActivityFields.Welcome.Check(facts.Welcome, Facts?.Welcome);
+
+    private int DeskEditsAfter(IEdit edit) => edit.AtDesk is true ? DeskEdits + 1 : DeskEdits;
+}

@@ -1,0 +1,286 @@
+using System.Text.Json.Serialization;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The review for personal data, the submission and its outcome.</summary>
+internal sealed partial record JointResponse
+{
+    /// <summary>The file that was sent, or is about to be.</summary>
+    [JsonIgnore]
+    public Submission? FinalFile => Submission ?? FixedFile;
+
+    /// <summary>The findings that a person must review, first by section and then by verdict.</summary>
+    [JsonIgnore]
+    public IEnumerable<PlacedFinding> PersonalDataFindings =>
+        [
+            .. CurrentSections.SelectMany(section =>
+                section.Findings.Select(it => new PlacedFinding(it, section.Number, null))
+            ),
+            .. Verdicts.SelectMany(verdict =>
+                verdict.Findings.Select(it => new PlacedFinding(it, null, verdict.Centre))
+            ),
+        ];
+
+    /// <summary>
+    /// The verdicts named in the final text: the current signatures, and unless <see cref="NamesSignersOnly"/>, each
+    /// answer other than a signature. Such an answer to an earlier draft is named as an answer to that draft.
+    /// </summary>
+    [JsonIgnore]
+    public IEnumerable<CentreVerdict> Named =>
+        Centres
+            .Select(centre => Verdicts.FirstOrDefault(it => it.Centre == centre))
+            .OfType<CentreVerdict>()
+            .Where(it => it.IsSignature ? LapsedSectionsOf(it).IsEmpty : !NamesSignersOnly);
+
+    [JsonIgnore]
+    public bool NamesSignersOnly =>
+        Rules.NamesNonSigners switch
+        {
+            NonSignerNaming.Never => true,
+            NonSignerNaming.WithQuorum => IsForSignersOnly,
+            _ => false,
+        };
+
+    /// <summary>True if the letter has the lead's name and address at its head.</summary>
+    [JsonIgnore]
+    public bool IsLeadPrintedAsSender =>
+        (!NamesSignersOnly && !Rules.SenderMustSign) || ValidSignatures.Any(it => it.Centre == Lead);
+
+    [JsonIgnore]
+    public bool CanBeFinished => FixedFile is null && NotReadyRefusal is null;
+
+    /// <summary>Changes with all that the lead reads before it finishes the text.</summary>
+    [JsonIgnore]
+    public string PreviewDigest =>
+        Digest.Of(
+            JournalJson.Write(
+                new
+                {
+                    Centres,
+                    Verdicts,
+                    OpenAmendments,
+                    Text = CurrentSections.Select(it => it.Hash),
+                }
+            )
+        );
+
+    /// <summary>The verdicts of <see cref="Named"/>, in the order of a letter's names.</summary>
+    public IEnumerable<CentreVerdict> NamedVerdictsInLetterOrder(ImmutableArray<NamedCentre> names) =>
+        names.Join(Named, name => name.Id, verdict => verdict.Centre, (_, verdict) => verdict);
+
+    /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
+    public IEnumerable<PlacedFinding> FindingsShownTo(Caller by)
+    {
+        var all = Verdicts.All(it => it.Findings.IsEmpty) || ShowsVerdictsToAllParties;
+        return PersonalDataFindings.Where(it => all || it.VerdictCentre is null || by.Organisation == it.VerdictCentre);
+    }
+
+    /// <summary>Records a person's confirmation that a finding may be published.</summary>
+    public Decision<ConsultationEvent> ConfirmFinding(ResponseWorkContext work, FindingId id) =>
+        CheckIsPartyEditor(work.By) ?? work.ClosedRefusal ?? RecordConfirmation(work.By, id);
+
+    public Refusal? CheckCanConfirm(ResponseWorkContext work, PlacedFinding? finding) =>
+        CheckIsPartyEditor(work.By) ?? work.ClosedRefusal ?? CheckCanReviewFinding(work.By, finding);
+
+    /// <summary>Confirms a finding within a command that has checked that the consultation accepts work.</summary>
+    private Decision<ConsultationEvent> RecordConfirmation(Caller by, FindingId id)
+    {
+        var finding = FindingsShownTo(by).FirstOrDefault(it => it.Finding.Id == id);
+        return (CheckIsPartyEditor(by) ?? CheckCanReviewFinding(by, finding)) switch
+        {
+            { } refusal => refusal,
+            _ when Confirmed.Contains(id) => Decision.AlreadySo,
+            _ => AppendReadinessChange([new FindingConfirmed(id)]),
+        };
+    }
+
+    private Refusal? CheckCanReviewFinding(Caller by, PlacedFinding? finding)
+    {
+        if (finding is null)
+        {
+            return ConsultationRefusals.NoFinding;
+        }
+
+        var comesTooLate = !IsUnderWay && !Confirmed.Contains(finding.Finding.Id);
+        return CheckReviewer(by, finding) ?? (comesTooLate ? ConsultationRefusals.NotUnderWay : null);
+    }
+
+    /// <summary>Why the response cannot be submitted now; null if it can.</summary>
+    public Refusal? CheckCanSubmit(ResponseWorkContext work) =>
+        CheckIsLead(work.By) ?? SubmittedOrFixedRefusal ?? work.ClosedRefusal ?? NotReadyRefusal;
+
+    public Refusal? CheckCanSubmit(ResponseWorkContext work, NewSubmission request) =>
+        CheckCanSubmit(work) ?? CheckInput(request);
+
+    /// <summary>The work goes on where it was, with all its answers.</summary>
+    public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
+        CheckIsLead(by) switch
+        {
+            { } refusal => refusal,
+            _ when State == ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
+            _ when FixedFile is null => Decision.AlreadySo,
+            _ => new ResponseFileDiscarded(now),
+        };
+
+    /// <param name="basedOn">The revision that the change is based on; null for any.</param>
+    /// <param name="revision">The consultation's current revision.</param>
+    /// <param name="change">The requested change.</param>
+    /// <param name="storedChange">The same change, with hashes in place of its texts.</param>
+    public Decision<ConsultationEvent> ChangeSubmission(
+        Caller by,
+        long? basedOn,
+        int revision,
+        SubmissionChange change,
+        SubmissionChange storedChange
+    )
+    {
+        var refusal = CheckCanChangeSubmission(by) ?? CheckInput(change);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        if (basedOn is not null && basedOn != revision)
+        {
+            return ConsultationRefusals.StaleRevision(revision);
+        }
+
+        var changed = Submission!.Facts.With(storedChange);
+        return changed == Submission.Facts ? Decision.AlreadySo : new SubmissionChanged(changed);
+    }
+
+    public Decision<ConsultationEvent> RecordOutcome(
+        Caller by,
+        long? basedOn,
+        int revision,
+        ImmutableArray<StoredOutcomePoint> points
+    ) =>
+        CheckCanChangeSubmission(by) switch
+        {
+            { } refusal => refusal,
+            _ when points.Any(it => it.Outcome == OutcomeOfPoint.None) => ConsultationRefusals.NoOutcome,
+            _ when basedOn is not null && basedOn != revision => ConsultationRefusals.StaleRevision(revision),
+            _ when points.SequenceEqual(Submission!.Outcome) => Decision.AlreadySo,
+            _ => new OutcomeRecorded(points),
+        };
+
+    /// <summary>A submission is public, so the refusal may reveal that it exists.</summary>
+    public Refusal? CheckCanChangeSubmission(Caller by) =>
+        Submission switch
+        {
+            null => CheckIsLead(by) ?? ConsultationRefusals.NotSubmitted,
+            _ when by.MayEditFor(Lead) => null,
+            _ when by.Organisation == Lead => CommonRefusals.NotAnEditor,
+            _ => ConsultationRefusals.NotTheLead,
+        };
+
+    /// <summary>The next step that is missing before the response can be submitted; null if none is.</summary>
+    private Refusal? NotReadyRefusal =>
+        State switch
+        {
+            ResponseState.Ready => null,
+            not ResponseState.Signing => ConsultationRefusals.NotReady,
+            _ when HasCompletedSigning => ConsultationRefusals.FindingsOpen,
+            _ when !IsSigningWhileEditable || QuorumOutcome == SignOffOutcome.NotSubmitted =>
+                ConsultationRefusals.NotReady,
+            _ when UnconfirmedFindingsToPublish.Any() => ConsultationRefusals.FindingsOpen,
+            _ => null,
+        };
+
+    /// <summary>The unconfirmed findings in texts that will be published. Others do not delay the submission.</summary>
+    private IEnumerable<PlacedFinding> UnconfirmedFindingsToPublish
+    {
+        get
+        {
+            var namedIds = Verdicts.Any(it => !it.Findings.IsEmpty) ? Named.Select(it => it.Centre).ToHashSet() : [];
+            return PersonalDataFindings.Where(it =>
+                (it.VerdictCentre is null || namedIds.Contains(it.VerdictCentre.Value))
+                && !Confirmed.Contains(it.Finding.Id)
+            );
+        }
+    }
+
+    /// <summary>The organisations that must review findings, if the response waits only for that.</summary>
+    [JsonIgnore]
+    public ImmutableArray<OrganisationId> PendingReviewers =>
+        State == ResponseState.Signing && HasCompletedSigning
+            ? [.. UnconfirmedFindingsToPublish.SelectMany(ReviewersOf).Distinct()]
+            : [];
+
+    private IEnumerable<OrganisationId> ReviewersOf(PlacedFinding finding) =>
+        finding.VerdictCentre is { } centre
+            ? [centre]
+            : Sections[finding.SectionNumber!.Value - 1].Contributors.Prepend(Lead);
+
+    /// <summary>
+    /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead
+    /// may do so too, so that an inactive centre cannot block the submission. A lead that finishes the text has no such
+    /// end to wait for.
+    /// </summary>
+    private Refusal? CheckReviewer(Caller by, PlacedFinding finding)
+    {
+        if (!MayConfirmFindings(by))
+        {
+            return ConsultationRefusals.FindingNeedsAPerson;
+        }
+
+        if (finding.VerdictCentre is not { } author)
+        {
+            return CheckIsContributor(by, Sections[finding.SectionNumber!.Value - 1]);
+        }
+
+        var leadMayStepIn = Rules.CanFinishWhileSigning || SignOff != SignOffOutcome.None;
+        var isReviewer = by.Organisation == author || (leadMayStepIn && by.MayEditFor(Lead));
+        return isReviewer ? null : ConsultationRefusals.FindingOfOthers;
+    }
+
+    private JointResponse With(SubmissionChanged changed)
+    {
+        var after = this with { Submission = Submission! with { Facts = changed.Facts } };
+        return IsSentNoticePending ? after.WithPartiesNotifiedIfSent() : after;
+    }
+
+    private JointResponse WithPartiesNotifiedIfSent()
+    {
+        if (Submission!.Facts.IsUnsent)
+        {
+            return this with { IsSentNoticePending = true };
+        }
+
+        return WithPartiesNotifiedOfEnd(PartyChangeKind.Sent, Lead) with
+        {
+            IsSentNoticePending = false,
+        };
+    }
+
+    private Refusal? CheckInput(NewSubmission request)
+    {
+        SubmissionChange details = new(request.Channel, request.Receipt, request.Reference, request.PublishedUrl);
+        return CheckInput(details) switch
+        {
+            { } invalid => invalid,
+            _ when (request.IsUnsent || request.OnlyFixesFile) && Kind == JointTextKind.OpEd =>
+                ConsultationRefusals.NotPrinted,
+            _ when request.Contact is { } contact => ResponseContactFields.All.Check(contact),
+            _ => null,
+        };
+    }
+
+    private static Refusal? CheckInput(SubmissionChange details)
+    {
+        string?[] lines = [details.Channel, details.Receipt, details.Reference];
+        if (!lines.OfType<string>().All(OneLine.IsValid))
+        {
+            return ConsultationRefusals.NotOneLine;
+        }
+
+        if (details.PublishedUrl is { Length: > 0 } url && !HttpUrl.IsValid(url))
+        {
+            return ConsultationRefusals.PublishedNotAnAddress;
+        }
+
+        return SubmissionChangeFields.All.Check(details) ?? OutcomePointFields.All.CheckEach(details.Outcome ?? [], []);
+    }
+}

@@ -1,0 +1,169 @@
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Files;
+using NetworkBackend.Pictures;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The erasure of what an update no longer says or shows.</summary>
+internal sealed partial record Update
+{
+    /// <summary>Erases the texts of a revision.</summary>
+    public Decision<UpdateEvent> Redact(
+        UpdateViewer viewer,
+        RedactionRequest redaction,
+        RedactionContext context,
+        string reasonHash,
+        DateTimeOffset now
+    )
+    {
+        var refusal = CheckEditorOfOwner(viewer) ?? CheckRedaction(redaction, context);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var texts = context.TextsToErase.RemoveAll(it => IsRedacted(it.Hash));
+        var stillCurrent = Hashes.Texts.Where(it => texts.Any(text => text.Hash == it.Hash)).ToArray();
+        if (redaction.Revision != Revision && stillCurrent.Length > 0)
+        {
+            return UpdateRefusals.TextStillInUse(string.Join(", ", stillCurrent.Select(it => it.Language)));
+        }
+
+        // A concurrent edit can add a text that must be redacted, too.
+        if (Writings != context.SearchedWritingCount)
+        {
+            return UpdateRefusals.WrittenMeanwhile;
+        }
+
+        if (texts.IsEmpty)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return new TextsRedacted(
+            redaction.Revision,
+            Languages: [.. texts.Select(it => it.Language).Distinct()],
+            Hashes:
+            [
+                .. texts.Select(it => it.Hash).Distinct(),
+                .. context.OriginsToErase,
+                .. context.AttachmentHashesToErase,
+            ],
+            reasonHash,
+            now,
+            Pictures: context.PicturesToErase.IsEmpty ? null : context.PicturesToErase,
+            Files: context.FilesToErase.IsEmpty ? null : context.FilesToErase
+        );
+    }
+
+    private Refusal? CheckRedaction(RedactionRequest redaction, RedactionContext context)
+    {
+        if (string.IsNullOrWhiteSpace(redaction.Reason))
+        {
+            return UpdateRefusals.NoReason;
+        }
+
+        if (redaction.Revision < 1 || redaction.Revision > Revision)
+        {
+            return UpdateRefusals.NoRevision;
+        }
+
+        return context.TextsToErase.IsEmpty
+            ? UpdateRefusals.NoSuchText
+            : CommandTextFields.RedactionReason.Check(redaction.Reason);
+    }
+
+    /// <summary>Refuses a caller who may not erase, and a revision that does not exist.</summary>
+    public Decision<UpdateEvent> CheckCanEraseRevision(UpdateViewer viewer, int? revision)
+    {
+        if (CheckEditorOfOwner(viewer) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (Published is not null && !viewer.By.MayPublishUpdates())
+        {
+            return UpdateRefusals.PublishOutOfScope;
+        }
+
+        return revision < 1 || revision > Revision ? UpdateRefusals.NoRevision : Decision.AlreadySo;
+    }
+
+    /// <summary>The event that follows the deletion of a picture; null if no gallery has anything of it left.</summary>
+    /// <param name="writings">Every content that the update has had.</param>
+    /// <param name="reasonHash">The hash of the reason's text.</param>
+    public TextsRedacted? RedactionEventForDeletedPicture(
+        PictureId picture,
+        IEnumerable<ContentHashes> writings,
+        string reasonHash,
+        DateTimeOffset now
+    )
+    {
+        var uses = writings.SelectMany(it => it.Pictures()).Where(it => it.Id == picture);
+        ImmutableArray<string> captions =
+        [
+            .. uses.Select(it => it.Hash).OfType<string>().Distinct().Where(it => !IsRedacted(it)),
+        ];
+        var isInGallery = (Hashes.Gallery ?? []).Any(it => it.Id == picture);
+        return isInGallery || !captions.IsEmpty
+            ? new(Revision, Languages: [], captions, reasonHash, now, [picture])
+            : null;
+    }
+
+    /// <summary>One event for each revision that has something which the current content lacks, newest first.</summary>
+    /// <param name="writings">The contents to erase, each with its revision.</param>
+    /// <param name="storedPictures">Those of their pictures that can still be erased.</param>
+    /// <param name="reasonHash">The hash of the reason's text.</param>
+    public IEnumerable<TextsRedacted> RedactionsOfEarlierContent(
+        IEnumerable<(int Revision, ContentHashes Said)> writings,
+        IEnumerable<PictureId> storedPictures,
+        string reasonHash,
+        DateTimeOffset now
+    )
+    {
+        HashSet<string?> handled =
+        [
+            Hashes.Attached,
+            .. Hashes.Texts.Select(it => it.Hash),
+            .. ErasedDrafts,
+            .. Redactions.SelectMany(it => it.Hashes),
+        ];
+        handled.UnionWith(Hashes.CaptionHashes());
+        var oldPictures = storedPictures
+            .Except(Hashes.PictureIds())
+            .Except(Redactions.SelectMany(it => it.Pictures ?? []))
+            .ToHashSet();
+        foreach (var revision in writings.GroupBy(it => it.Revision, it => it.Said).OrderByDescending(it => it.Key))
+        {
+            var texts = revision.SelectMany(it => it.Texts).Where(it => !handled.Contains(it.Hash)).ToArray();
+            var attached = revision.Where(it => it.Attached is not null && !handled.Contains(it.Attached)).ToArray();
+            var captions = revision.SelectMany(it => it.CaptionHashes()).Where(it => !handled.Contains(it));
+            ImmutableArray<string> hashes =
+            [
+                .. texts.Select(it => it.Hash).Union(attached.Select(it => it.Attached!)).Union(captions),
+            ];
+            if (texts.Length > 0)
+            {
+                hashes = hashes.AddRange(FormerOrigins.Where(it => !handled.Contains(it)));
+            }
+
+            ImmutableArray<FileId> files = [.. attached.SelectMany(it => it.AllFiles).Except(Hashes.AllFiles)];
+            ImmutableArray<PictureId> pictures = [.. revision.SelectMany(it => it.PictureIds()).Intersect(oldPictures)];
+            handled.UnionWith(hashes);
+            oldPictures.ExceptWith(pictures);
+            if (!hashes.IsEmpty || !pictures.IsEmpty)
+            {
+                yield return new(
+                    revision.Key,
+                    [.. texts.Select(it => it.Language).Distinct()],
+                    hashes,
+                    reasonHash,
+                    now,
+                    Pictures: pictures.IsEmpty ? null : pictures,
+                    Files: files.IsEmpty ? null : files,
+                    OfDrafts: revision.Key == Revision ? true : null
+                );
+            }
+        }
+    }
+}

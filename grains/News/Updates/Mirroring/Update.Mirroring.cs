@@ -1,0 +1,205 @@
+using System.Text.Json.Serialization;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>An update that a program keeps like a post of another website. Staff have the last word.</summary>
+/// <remarks>
+/// <para>A mirror may send a post that the server has already imported, for example from a feed. The server recognises
+/// the post by its URL, and makes the new id an alias of the existing update. If it created a second update, feed
+/// readers would show the post twice, even if staff merged the two updates later. The alias is also written to the file
+/// <c>erased.log</c>, which survives a restore, so that the mirror cannot republish a removed post after a
+/// restore.</para>
+/// <para>Changes by staff take precedence over the mirror's. When the server ignores a mirror's request for that
+/// reason, it still responds with <c>200</c>, so that one edited post does not stop the mirror's nightly
+/// synchronisation.</para>
+/// <para>Rejected alternative: Merging the mirror's changes with those of staff. The merge could bring back a name that
+/// staff had removed.</para>
+/// </remarks>
+internal sealed partial record Update
+{
+    /// <summary>True if no program can mirror a post into it.</summary>
+    [JsonIgnore]
+    public bool IsLockedAgainstMirroring =>
+        External is not { IsTakenOver: false } || UnredactedTexts.Length < Hashes.Texts.Length;
+
+    /// <summary>True while its program can reinstate it.</summary>
+    [JsonIgnore]
+    public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLockedAgainstMirroring;
+
+    [JsonIgnore]
+    public bool IsPermanentlyWithdrawn => State == UpdateState.Withdrawn && IsLockedAgainstMirroring;
+
+    /// <summary>
+    /// True for the copy of a post that was first published elsewhere: by a source, an import or a mirror. A website
+    /// shows no history, so whoever removes a name there expects it to be gone.
+    /// </summary>
+    [JsonIgnore]
+    public bool HidesEarlierRevisionsFromPublic => FirstPublished is not null || External is not null;
+
+    /// <summary>The oldest revision that a caller who sees the update may read.</summary>
+    public int OldestRevisionReadableBy(Caller by)
+    {
+        if (HasInsiderAccess(by))
+        {
+            return 1;
+        }
+
+        return HidesEarlierRevisionsFromPublic ? Revision : FirstPublicRevision;
+    }
+
+    /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
+    public static Refusal? CheckCanMirror(Caller by, OrganisationId owner)
+    {
+        if (by.MayEditFor(owner))
+        {
+            return null;
+        }
+
+        return by.Organisation == owner ? CommonRefusals.NotAnEditor : UpdateRefusals.NotFound;
+    }
+
+    /// <summary>Why an export may not change the update; null if it may. Also refuses a repeated command.</summary>
+    public static Refusal? CheckExportMayOverwrite(PostHistory history) =>
+        history.CanBeOverwrittenByExport ? null : UpdateRefusals.WrittenMeanwhile;
+
+    /// <summary>Gives an existing update the id of the mirrored post that it was recognised as.</summary>
+    public Decision<UpdateEvent> AssignExternalId(PostHistory history, string externalIdHash, UpdateId alias) =>
+        history.IsOutdatedBy(this)
+            ? UpdateRefusals.WrittenMeanwhile
+            : new ExternalIdAssigned(externalIdHash) { Alias = alias, Locked = !history.CanBeOverwrittenByMirror };
+
+    public static Decision<UpdateEvent> RecordExternalIdIfGiven(string? externalIdHash) =>
+        externalIdHash is null ? Decision.AlreadySo : new ExternalIdAssigned(externalIdHash);
+
+    public Refusal? CheckCanMirror(Caller by) => External is null ? UpdateRefusals.NotFound : CheckCanMirror(by, Owner);
+
+    /// <summary>The hashes of all URLs and ids that sources and mirrors have given it.</summary>
+    public ImmutableArray<string> OriginHashes() => FormerOriginHashesPlus(Imported?.LinkHash, External?.IdHash);
+
+    /// <summary>A URL or an external id can contain the title, so they are erased with the last text.</summary>
+    public ImmutableArray<string> OriginHashesErasedWith(ImmutableArray<TextHash> texts) =>
+        UnredactedTexts.All(texts.Contains) ? OriginHashes() : [];
+
+    public bool ShouldIgnoreMirroredPost(ExternalPost post) =>
+        IsLockedAgainstMirroring || post.Draft.Content.Texts.ToTextHashes().Any(it => IsRedacted(it.Hash));
+
+    /// <summary>
+    /// The change that makes the update like a post. It leaves out what would be refused night after night.
+    /// </summary>
+    public UpdateChange ChangeNeededToMatchPost(ExternalPost post)
+    {
+        var draft = post.Draft;
+        var content = draft.Content;
+        var date = Published is null ? content.OriginalDate : Hashes.OriginalDate;
+        return new(content.Texts, content.Topics, content.Tags, content.Networks.RemoveRange(RemovedFrom), Invite: null)
+        {
+            Invite = draft.Invite.RemoveRange(External!.Invited),
+            InviteMembers = draft.InviteMembers.RemoveRange(External.Invited),
+            Audience = content.Audience,
+            Pictures = content.Pictures,
+            Conflicting = post.Conflicting,
+            Byline = content.Byline ?? "",
+            Files = draft.Files,
+            Media = content.Media,
+            Material = content.Material,
+            IsNoMaterial = content.Material is null,
+            OriginalUrl = content.OriginalUrl ?? "",
+            OriginalDate = date,
+            HasNoOriginalDate = date is null,
+            Kind = post.Kind,
+            ErasesEarlier = post.ErasesEarlier,
+            Then = draft.Publish ? Publication.Now : null,
+        };
+    }
+
+    /// <summary>Undoes the website's own withdrawal, and makes an ordinary revision that does not lock.</summary>
+    public Decision<UpdateEvent> ReviseFromPost(
+        UpdateViewer viewer,
+        WriterChanged? takeover,
+        Func<Update, Decision<UpdateEvent>> revise,
+        DateTimeOffset now
+    )
+    {
+        var needsPublishing = State == UpdateState.Withdrawn || (takeover is not null && IsPublishedOrScheduled);
+        if (needsPublishing && !viewer.By.MayPublishUpdates())
+        {
+            return UpdateRefusals.PublishOutOfScope;
+        }
+
+        ImmutableArray<UpdateEvent> events = takeover is null ? [] : [takeover];
+        if (State == UpdateState.Withdrawn)
+        {
+            events = events.Add(new UpdateReinstated(now));
+        }
+
+        var decision = revise(With(events));
+        if (decision.Refusal is not null)
+        {
+            return decision;
+        }
+
+        events = events.AddRange(decision.Events);
+        if (events is [WriterChanged])
+        {
+            // Its origin is public, and copies learn of changes by revisions.
+            events = events.Add(CreateContentEvent(Hashes, now));
+        }
+
+        return decision with
+        {
+            Events = ImmutableArray.CreateRange(events, MarkEditAsFromSource),
+        };
+    }
+
+    /// <summary>
+    /// Also withdraws what staff have edited: a post is often deleted because somebody in it has asked for that.
+    /// </summary>
+    public Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) =>
+        State switch
+        {
+            _ when CheckCanMirror(by) is { } refusal => refusal,
+            UpdateState.Withdrawn or UpdateState.Deleted => Decision.AlreadySo,
+            _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
+        };
+
+    public Decision<UpdateEvent> MergeCopy(UpdateViewer viewer, UpdateId into, DateTimeOffset now) =>
+        State switch
+        {
+            _ when CheckEditorOfOwner(viewer) is { } refusal => refusal,
+            UpdateState.Withdrawn or UpdateState.Merged => Decision.AlreadySo,
+            _ => new UpdateMerged(into, now),
+        };
+
+    private static UpdateEvent MarkEditAsFromSource(UpdateEvent change) =>
+        change switch
+        {
+            UpdateEdited edited => edited with { AtSource = true },
+            UpdateRevised revised => revised with { AtSource = true },
+            _ => change,
+        };
+
+    private ImmutableArray<string> FormerOriginHashesPlus(params string?[] hashes) =>
+        FormerOrigins.AddRange(hashes.OfType<string>());
+
+    private Update With(ExternalIdAssigned assigned)
+    {
+        MirrorState external = new(assigned.IdHash, [.. Others.Select(it => it.Id)], assigned.Locked is true)
+        {
+            Alias = assigned.Alias,
+        };
+        return this with { External = external, FormerOrigins = FormerOriginHashesPlus(External?.IdHash) };
+    }
+
+    private Update WithReinstatement(DateTimeOffset at)
+    {
+        var unpublished = Others.IsEmpty ? UpdateState.Draft : UpdateState.Inviting;
+        return this with
+        {
+            State = Published is null ? unpublished : UpdateState.Published,
+            Withdrawn = null,
+            ReasonHash = null,
+            Entered = at,
+        };
+    }
+}

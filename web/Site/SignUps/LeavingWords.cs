@@ -1,0 +1,43 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.SignUps;
+
+/// <summary>The texts for people who leave their private page on a borrowed machine.</summary>
+internal static class LeavingWords
+{
+    extension(DeskWords words)
+    {
+        public string IsMachineBorrowed => words[
+            "Låner du denne maskinen?", "Låner du denne maskina?", "Using someone else’s device?"];
+        public string LeavingEndsLink => words[
+            "Steng lenken før du går. Da slutter den å virke på alle enheter. Du blir ikke meldt av.",
+            "Steng lenka før du går. Då sluttar ho å verke på alle einingar. Du blir ikkje meld av.",
+            "Deactivate this link before you leave. It will stop working on every device, but your sign-up will not be cancelled."];
+        public string NewLinkGoesTo(string address) => words[
+            $"Vi sender en ny lenke til {address}.",
+            $"Vi sender ei ny lenke til {address}.",
+            $"We will send a new link to {address}."];
+        public string NewLinkGoesByMail => words[
+            "Vi sender en ny lenke til e-postadressen i påmeldingen.",
+            "Vi sender ei ny lenke til e-postadressa i påmeldinga.",
+            "We will send a new link to the e-mail address you signed up with."];
+        public string NoLinkByMail => words[
+            "Du får ingen ny lenke på e-post.", "Du får inga ny lenke på e-post.", "You will not receive a new link by e-mail."];
+        public string CallForNewLink(string organiser) => words[
+            $"Ring {organiser} hvis du trenger en ny.",
+            $"Ring {organiser} om du treng ei ny.",
+            $"Call {organiser} if you need a new one."];
+        public string LeaveSafely => words["Steng lenken og gå ut", "Steng lenka og gå ut", "Deactivate link and leave"];
+        public string LinkIsEnded => words["Lenken er stengt", "Lenka er stengd", "Your link has been deactivated"];
+        public string SignUpIsUnchanged => words[
+            "Påmeldingen din er som før. Lukk vinduet før du går.",
+            "Påmeldinga di er som før. Lukk vindauget før du går.",
+            "Your sign-up has not changed. Close this window before you leave."];
+        public string RingWithoutNewLink => words[
+            "Mangler du en ny lenke? Ring, så får du den.",
+            "Manglar du ei ny lenke? Ring, så får du ho.",
+            "If you do not receive a new link, give us a call."];
+        public string LinkMayStillWork => words[
+            "Vi fikk ikke stengt lenken", "Vi fekk ikkje stengt lenka", "We could not deactivate your link"];
+    }
+}
