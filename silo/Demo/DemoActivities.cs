@@ -72,7 +72,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         );
         var acceptances = organisers[1..]
             .Select(centre =>
-                grain.Accept(DemoSteps.CommandFor("arrange", $"{activity.Id}/{centre}"), centre, cancellation)
+                grain.AcceptInvitation(DemoSteps.CommandFor("arrange", $"{activity.Id}/{centre}"), centre, cancellation)
             );
         Array.ForEach(await Task.WhenAll(acceptances), DemoSteps.ThrowIfRefused);
     }
@@ -84,7 +84,13 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
     )
     {
         var grain = grains.Activity(IdOf(activity));
-        DemoSteps.ThrowIfRefused(await grain.Confirm(DemoSteps.CommandFor("confirm", activity.Id), null, cancellation));
+        DemoSteps.ThrowIfRefused(
+            await grain.ConfirmAndPublish(
+                DemoSteps.CommandFor("confirm", activity.Id),
+                new ActivityConfirmation(BasedOn: null),
+                cancellation
+            )
+        );
         if (activity.WhyChanged is { } why)
         {
             ShapeChange change = new(
@@ -116,7 +122,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         if (activity.State == ActivityState.Open)
         {
             DemoSteps.ThrowIfRefused(
-                await grain.Open(DemoSteps.CommandFor("open-activity", activity.Id), null, cancellation)
+                await grain.OpenRegistration(DemoSteps.CommandFor("open-activity", activity.Id), null, cancellation)
             );
             await SignUpParticipants(grain, activity, cancellation);
             await DemoSteps.DeliverOutbox(grain, clock, cancellation);
@@ -130,7 +136,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         if (activity.State == ActivityState.Reported)
         {
             DemoSteps.ThrowIfRefused(
-                await grain.Report(DemoSteps.CommandFor("report", activity.Id), null, cancellation)
+                await grain.MarkAsReported(DemoSteps.CommandFor("report", activity.Id), null, cancellation)
             );
         }
     }
@@ -144,13 +150,17 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         var command = DemoSteps.CommandFor("hold", activity.Id);
         if (activity.Participants is not { } people)
         {
-            DemoSteps.ThrowIfRefused(await grain.Hold(command, null, cancellation));
+            DemoSteps.ThrowIfRefused(
+                await grain.MarkAsHeld(command, new ActivityCompletion(BasedOn: null), cancellation)
+            );
             return;
         }
 
         HeadCount counted =
             activity.Format == ActivityFormat.Digital ? new(Physical: null, people) : new(people, Digital: null);
-        DemoSteps.ThrowIfRefused(await grain.HoldCounted(command, null, counted, cancellation));
+        DemoSteps.ThrowIfRefused(
+            await grain.MarkAsHeld(command, new ActivityCompletion(BasedOn: null, counted), cancellation)
+        );
     }
 
     private async Task WriteProceedings(DemoFile demo, DemoFile.Activity activity, CancellationToken cancellation)
@@ -204,7 +214,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 Person: null,
                 label
             );
-            var outcome = await grain.Enter(
+            var outcome = await grain.RegisterByName(
                 DemoSteps.CommandFor("enter", $"{activity.Id}/{number}") with
                 {
                     IsFromDesk = true,
@@ -219,7 +229,11 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         foreach (var (index, id) in entered.Take(activity.Cancellations).Index())
         {
             DemoSteps.ThrowIfRefused(
-                await grain.Cancel(DemoSteps.CommandFor("cancel", $"{activity.Id}/{index}"), id, cancellation)
+                await grain.CancelRegistration(
+                    DemoSteps.CommandFor("cancel", $"{activity.Id}/{index}"),
+                    new RegistrationCancellation(id),
+                    cancellation
+                )
             );
         }
     }

@@ -71,7 +71,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             [.. consultation.Questions ?? []]
         );
         DemoSteps.ThrowIfRefused(
-            await grain.Discover(
+            await grain.Register(
                 DemoSteps.CommandFor("discover", consultation.Id),
                 new NewConsultation(lead, profile, DeadlineOf(consultation), PlanRule.Usual),
                 cancellation
@@ -125,7 +125,9 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             ProposedAmendment amendment = new(BasedOn: 1, start, start + suggestion.Replace.Length, suggestion.With);
             Caller author = new(Person: null, new(suggestion.Centre), Role.Editor, Scopes: [], Key: null);
             var command = DemoSteps.CommandFor("suggest", $"{consultation.Id}/{i}") with { By = author };
-            DemoSteps.ThrowIfRefused(await GrainOf(consultation).Propose(command, section: 1, amendment, cancellation));
+            DemoSteps.ThrowIfRefused(
+                await GrainOf(consultation).ProposeAmendment(command, section: 1, amendment, cancellation)
+            );
         }
     }
 
@@ -136,8 +138,14 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     )
     {
         var grain = GrainOf(consultation);
-        DemoSteps.ThrowIfRefused(await grain.Freeze(DemoSteps.CommandFor("freeze", consultation.Id), cancellation));
-        var signing = await grain.BeginSigning(DemoSteps.CommandFor("signing", consultation.Id), cancellation);
+        DemoSteps.ThrowIfRefused(
+            await grain.FreezeDraft(DemoSteps.CommandFor("freeze", consultation.Id), cancellation)
+        );
+        var signing = await grain.RequestSignatures(
+            DemoSteps.CommandFor("signing", consultation.Id),
+            new ReplyDate(Day: null),
+            cancellation
+        );
         DemoSteps.ThrowIfRefused(signing);
         GivenVerdict signature = new(
             Verdict.Sign,
@@ -157,7 +165,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
                     Text = reservation.Text,
                 };
             DemoSteps.ThrowIfRefused(
-                await grain.Judge(
+                await grain.GiveVerdict(
                     DemoSteps.CommandFor("sign", $"{consultation.Id}/{centre}"),
                     centre,
                     verdict,

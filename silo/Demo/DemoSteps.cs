@@ -34,7 +34,7 @@ internal static class DemoSteps
     /// </summary>
     public static async Task DeliverOutbox(ITells grain, TimeProvider clock, CancellationToken cancellation)
     {
-        for (var i = 0; i < Attempts && !await grain.Tell(cancellation); i++)
+        for (var i = 0; i < Attempts && !await grain.DispatchOutbox(cancellation); i++)
         {
             await Task.Delay(between, clock, cancellation); // nothing signals when an unreachable grain is back; ends after ten attempts
         }

@@ -74,11 +74,13 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
             Files = await files.StoreFiles(owner, update.Files ?? [], Path.Combine(folder, "files"), cancellation),
         };
         var grain = grains.Update(id);
-        DemoSteps.ThrowIfRefused(await grain.Draft(DemoSteps.CommandFor("draft", id.Value), draft, cancellation));
+        DemoSteps.ThrowIfRefused(await grain.CreateDraft(DemoSteps.CommandFor("draft", id.Value), draft, cancellation));
         foreach (var centre in accepting)
         {
             var command = DemoSteps.CommandFor("answer", $"{id}/{centre}");
-            DemoSteps.ThrowIfRefused(await grain.Answer(command, new(centre, ConsentAnswer.Accept), cancellation));
+            DemoSteps.ThrowIfRefused(
+                await grain.AnswerInvitation(command, new(centre, ConsentAnswer.Accept), cancellation)
+            );
         }
     }
 

@@ -99,7 +99,7 @@ internal sealed partial class RepeatedErasures(
             Erasure.Person => grains.Person(new(erasure.ErasedId)).Erase(CommandFor(erasure), cancellation),
             Erasure.Registration => grains
                 .Activity(new(erasure.ActivityOrStream))
-                .EraseEntry(CommandFor(erasure), new RegistrationId(erasure.ErasedId), cancellation),
+                .EraseParticipantDetails(CommandFor(erasure), new RegistrationId(erasure.ErasedId), cancellation),
             Erasure.Picture => grains.Picture(new(erasure.ErasedId)).Remove(CommandFor(erasure), cancellation),
             Erasure.File => grains.File(new(erasure.ErasedId)).Remove(CommandFor(erasure), cancellation),
             _ => Task.CompletedTask,

@@ -79,7 +79,7 @@ internal sealed partial class RepeatedRemovals(
         if (!(await store.ReadOutbox(removal.Stream, cancellation)).IsEmpty)
         {
             // An announcement has to follow before the first request, too.
-            await grains.Teller(removal.Stream).Tell(cancellation);
+            await grains.Teller(removal.Stream).DispatchOutbox(cancellation);
         }
 
         var done = Statement.Of(

@@ -121,7 +121,7 @@ internal sealed class PostImporter(
         };
         if (
             !skipped.SucceededOrRecordRefusal(
-                await grains.Update(id).Draft(site.CommandFor("draft", text.Item), draft, cancellation),
+                await grains.Update(id).CreateDraft(site.CommandFor("draft", text.Item), draft, cancellation),
                 text
             )
             || !skipped.SucceededOrRecordRefusal(
@@ -175,7 +175,7 @@ internal sealed class PostImporter(
             Then = Publication.Now,
         };
         return skipped.SucceededOrRecordRefusal(
-            await grains.Update(update.Id).FollowExport(command, change, cancellation),
+            await grains.Update(update.Id).ReviseFromWordPressExport(command, change, cancellation),
             text
         );
     }

@@ -214,11 +214,11 @@ internal static class Long
         );
 
     private static Task Wake(IGrainFactory grains, FeedId feed) =>
-        Time("activation", feed, () => grains.Feed(feed).Window(none));
+        Time("activation", feed, () => grains.Feed(feed).GetNewestEntries(none));
 
     private static async Task Use(IGrainFactory grains, FeedId feed, long length)
     {
-        await Time("page one", feed, () => grains.Feed(feed).Window(none));
+        await Time("page one", feed, () => grains.Feed(feed).GetNewestEntries(none));
         await Time("middle", feed, () => grains.FeedQueries.Page(feed, length / 2, Page + 1, none));
         await Time("last", feed, () => grains.FeedQueries.Page(feed, Page + 1, Page + 1, none));
     }

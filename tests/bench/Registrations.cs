@@ -233,8 +233,14 @@ internal static class Registrations
                 none
             )
         );
-        Done(await activity.Confirm(new(editor, $"confirm {id}", ""), null, none));
-        Done(await activity.Open(new(editor, $"open {id}", ""), null, none));
+        Done(
+            await activity.ConfirmAndPublish(
+                new(editor, $"confirm {id}", ""),
+                new ActivityConfirmation(BasedOn: null),
+                none
+            )
+        );
+        Done(await activity.OpenRegistration(new(editor, $"open {id}", ""), null, none));
         return activity;
     }
 

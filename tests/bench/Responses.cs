@@ -84,13 +84,15 @@ internal static class Responses
     {
         using var silo = await RunningSilo.Start(folder, database);
         var grain = silo.Grains.Consultation(large.Id);
-        Done(await grain.Freeze(Does(), none));
-        await Alone("start of signing", kind, () => Done(grain.BeginSigning(Does(), none)));
+        Done(await grain.FreezeDraft(Does(), none));
+        await Alone("start of signing", kind, () =>
+            Done(grain.RequestSignatures(Does(), new ReplyDate(Day: null), none))
+        );
         var read = (await grain.Response(by, none))
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))
             .ToImmutableArray();
         await Alone($"a signature on all {sections} sections", kind, () =>
-            Done(grain.Judge(Does(), lead, new(Verdict.Sign, [], null, read), none))
+            Done(grain.GiveVerdict(Does(), lead, new(Verdict.Sign, [], null, read), none))
         );
         foreach (var format in Enum.GetValues<ResponseFormat>())
         {
@@ -117,7 +119,7 @@ internal static class Responses
         );
         var grain = grains.Consultation(book.Id);
         Done(
-            await grain.Discover(
+            await grain.Register(
                 Does(),
                 new(
                     lead,
@@ -146,7 +148,7 @@ internal static class Responses
 
         for (var i = 0; i < book.Comments; i++)
         {
-            Done(await grain.Comment(Does(), 1, null, $"Merknad {i}", none));
+            Done(await grain.AddComment(Does(), new NewComment(1, null, $"Merknad {i}"), none));
         }
 
         Say($"{book.Sections} sections and {book.Comments} comments written in {watch.Elapsed.TotalSeconds:0} s");
@@ -160,13 +162,21 @@ internal static class Responses
             Done(grain.WriteSection(Does(), 1, version, new("Del 1", $"Kort {version}.", null), none))
         );
         await Time("reading it", book, () => Done(grain.Section(by, 1, none)));
-        await Time("a comment", book, () => Done(grain.Comment(Does(), 1, null, "Merknad", none)));
+        await Time("a comment", book, () => Done(grain.AddComment(Does(), new NewComment(1, null, "Merknad"), none)));
         await Time("the last page of comments", book, () => Done(grain.Comments(by, 1, book.Comments - 10, 20, none)));
         var id = 0;
         await Time("an amendment, proposed", book, async () =>
-            id = Done(await grain.Propose(Does(), 1, new(version + 1, 0, 4, "Lang"), none)).Amendment.Id
+            id = Done(await grain.ProposeAmendment(Does(), 1, new(version + 1, 0, 4, "Lang"), none)).Amendment.Id
         );
-        await Time("an amendment, accepted", book, () => Done(grain.AcceptAmendment(Does(), id, none)));
+        await Time("an amendment, accepted", book, () =>
+            Done(
+                grain.AcceptAndMergeAmendment(
+                    Does(),
+                    new AmendmentAcceptance(id, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+        );
     }
 
     /// <summary>Prose with a different number in each sentence.</summary>

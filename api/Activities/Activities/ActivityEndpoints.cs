@@ -59,7 +59,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var plan = await grains.Activity(id).Again(write.Command.By, write.Body.ToActivityAgain(), cancellation);
+        var plan = await grains.Activity(id).PlanCopy(write.Command.By, write.Body.ToActivityAgain(), cancellation);
         return plan.Succeeded
             ? await CreateActivity(write, plan.Value, grains, cancellation)
             : plan.Refusal.ToProblem();
@@ -127,7 +127,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, basedOn) =>
-            grains.Activity(id).Change(command, basedOn, write.Body.ToChange(), cancellation)
+            grains.Activity(id).Edit(command, basedOn, write.Body.ToChange(), cancellation)
         );
 
     private static Task<ApiResult<ActivityResponse>> AcceptInvitation(
@@ -138,7 +138,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, _) =>
-            grains.Activity(id).Accept(command, centre, cancellation)
+            grains.Activity(id).AcceptInvitation(command, centre, cancellation)
         );
 
     private static Task<ApiResult<ActivityResponse>> DeclineOrLeave(
@@ -149,7 +149,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, _) =>
-            grains.Activity(id).Leave(command, centre, cancellation)
+            grains.Activity(id).DeclineOrLeave(command, centre, cancellation)
         );
 
     private static Task<ApiResult<ActivityResponse>> Confirm(
@@ -157,12 +157,11 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<Confirmation> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) =>
-        RunCommandCheckingRevision(write, grains, (command, basedOn) =>
-            write.Body.Announce
-                ? grains.Activity(id).Confirm(command, basedOn, cancellation)
-                : grains.Activity(id).ConfirmQuietly(command, basedOn, cancellation)
-        );
+    ) => RunCommandCheckingRevision(write, grains, (command, basedOn) =>
+        {
+            ActivityConfirmation confirmation = new(basedOn, IsQuiet: !write.Body.Announce);
+            return grains.Activity(id).ConfirmAndPublish(command, confirmation, cancellation);
+        });
 
     private static Task<ApiResult<ActivityResponse>> OpenForRegistration(
         ActivityId id,
@@ -171,7 +170,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, basedOn) =>
-            grains.Activity(id).Open(command, basedOn, cancellation)
+            grains.Activity(id).OpenRegistration(command, basedOn, cancellation)
         );
 
     private static Task<ApiResult<ActivityResponse>> MarkAsHeld(
@@ -179,16 +178,11 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<HoldRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => RunCommandCheckingRevision(write, grains, (command, basedOn) => write.Body switch
-            {
-                { AskParticipants: true } => grains
-                    .Activity(id)
-                    .HoldAndAsk(command, basedOn, write.Body.Attended?.ToCount(), cancellation),
-                { Attended: { } counted } => grains
-                    .Activity(id)
-                    .HoldCounted(command, basedOn, counted.ToCount(), cancellation),
-                _ => grains.Activity(id).Hold(command, basedOn, cancellation),
-            });
+    ) => RunCommandCheckingRevision(write, grains, (command, basedOn) =>
+        {
+            ActivityCompletion completion = new(basedOn, write.Body.Attended?.ToCount(), write.Body.AskParticipants);
+            return grains.Activity(id).MarkAsHeld(command, completion, cancellation);
+        });
 
     private static Task<ApiResult<ActivityResponse>> MarkAsReported(
         ActivityId id,
@@ -197,7 +191,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         CancellationToken cancellation
     ) =>
         RunCommandCheckingRevision(write, grains, (command, basedOn) =>
-            grains.Activity(id).Report(command, basedOn, cancellation)
+            grains.Activity(id).MarkAsReported(command, basedOn, cancellation)
         );
 
     private static async Task<ApiResult<ShapeResponse>> ChangeFormatOrSchedule(

@@ -26,7 +26,9 @@ internal static class CertificateEndpoints
             CancellationToken cancellation
         )
         {
-            var outcome = await grains.Activity(id).Certificate(caller, registration, Format, cancellation);
+            var outcome = await grains
+                .Activity(id)
+                .IssueCertificate(caller, new CertificateQuery(registration, Format), cancellation);
             return outcome.ToFileResult("certificate") with { IsSensitive = true };
         }
     }

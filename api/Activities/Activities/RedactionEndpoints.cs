@@ -29,7 +29,7 @@ internal static class RedactionEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).Redact(write.Command, write.Body.Reason, cancellation);
+        var outcome = await grains.Activity(id).RedactEarlierTexts(write.Command, write.Body.Reason, cancellation);
         return await ActivityEndpoints.LoadResultWithDayWarnings(outcome, grains, cancellation);
     }
 }

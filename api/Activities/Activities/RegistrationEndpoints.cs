@@ -77,7 +77,7 @@ internal static class RegistrationEndpoints
     ) =>
         registration.Details is null
             ? grains.Activity(id).Register(command, registration, cancellation)
-            : grains.Activity(id).Enter(command, registration, cancellation);
+            : grains.Activity(id).RegisterByName(command, registration, cancellation);
 
     /// <summary>
     /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own,
@@ -91,7 +91,9 @@ internal static class RegistrationEndpoints
     )
     {
         // One refusal for the whole request, instead of one for each row.
-        var begun = await grains.Activity(id).BeginList(write.Command with { Expected = null }, cancellation);
+        var begun = await grains
+            .Activity(id)
+            .BeginParticipantList(write.Command with { Expected = null }, cancellation);
         if (!begun.Succeeded)
         {
             return begun.Refusal.ToProblem();
@@ -156,7 +158,11 @@ internal static class RegistrationEndpoints
 
         var outcome = await grains
             .Activity(id)
-            .CorrectParty(write.Command, registration, details, write.Body.Party, cancellation);
+            .CorrectRegistration(
+                write.Command,
+                new RegistrationCorrection(registration, details, write.Body.Party),
+                cancellation
+            );
         return outcome.ToResult(it => RegistrationResponse.From(it, id));
     }
 
@@ -179,7 +185,7 @@ internal static class RegistrationEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Activity(id).EraseEntry(write.Command, registration, cancellation)).ToResult(_ =>
+        (await grains.Activity(id).EraseParticipantDetails(write.Command, registration, cancellation)).ToResult(_ =>
             NoContent.Instance
         );
 
@@ -190,7 +196,7 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).Origins(caller, cancellation);
+        var outcome = await grains.Activity(id).CountParticipantsByOrganisation(caller, cancellation);
         return outcome.ToResult(allCounts => new OriginsResponse([.. allCounts.Select(OriginResponse.From)]));
     }
 
@@ -249,7 +255,9 @@ internal static class RegistrationEndpoints
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Activity(id).Notices(caller, registration, after, page.Fetch, cancellation);
+        var outcome = await grains
+            .Activity(id)
+            .ListRegistrationNotices(caller, registration, after, page.Fetch, cancellation);
         if (!outcome.Succeeded)
         {
             return outcome.Refusal.ToProblem();
@@ -270,7 +278,9 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).Cancel(write.Command, registration, cancellation);
+        var outcome = await grains
+            .Activity(id)
+            .CancelRegistration(write.Command, new RegistrationCancellation(registration), cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
 
@@ -282,7 +292,7 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).AcceptOffer(write.Command, registration, cancellation);
+        var outcome = await grains.Activity(id).AcceptSeatOffer(write.Command, registration, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
 
@@ -294,7 +304,9 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Activity(id).Choose(write.Command, registration, write.Body.Mode, cancellation);
+        var outcome = await grains
+            .Activity(id)
+            .ChooseAttendanceMode(write.Command, registration, write.Body.Mode, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
 
@@ -307,9 +319,9 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = on.Day is { } day
-            ? await grains.Activity(id).AttendOn(on.AddDayToCommandId(write.Command), registration, day, cancellation)
-            : await grains.Activity(id).Attend(write.Command, registration, cancellation);
+        var command = on.AddDayToCommandId(write.Command);
+        AttendanceMark mark = new(registration, on.Day);
+        var outcome = await grains.Activity(id).RecordAttendance(command, mark, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
 
@@ -322,11 +334,9 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = on.Day is { } day
-            ? await grains
-                .Activity(id)
-                .TakeBackAttendanceOn(on.AddDayToCommandId(write.Command), registration, day, cancellation)
-            : await grains.Activity(id).TakeBackAttendance(write.Command, registration, cancellation);
+        var command = on.AddDayToCommandId(write.Command);
+        AttendanceMark mark = new(registration, on.Day);
+        var outcome = await grains.Activity(id).RevertAttendance(command, mark, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
 

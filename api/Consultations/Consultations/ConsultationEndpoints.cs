@@ -53,7 +53,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var id = write.DeriveId<ConsultationId>("con");
-        var outcome = await grains.Consultation(id).Discover(write.Command, write.Body.ToConsultation(), cancellation);
+        var outcome = await grains.Consultation(id).Register(write.Command, write.Body.ToConsultation(), cancellation);
         return outcome.ToResult(ConsultationResponse.From) with
         {
             Status = StatusCodes.Status201Created,
@@ -134,7 +134,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Decline(write.Command, centre, cancellation);
+        var outcome = await grains.Consultation(id).DeclineToRespond(write.Command, centre, cancellation);
         return outcome.ToResult(ConsultationResponse.From);
     }
 
@@ -146,7 +146,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Reconsider(write.Command, centre, cancellation);
+        var outcome = await grains.Consultation(id).WithdrawDecline(write.Command, centre, cancellation);
         return outcome.ToResult(ConsultationResponse.From);
     }
 
@@ -274,7 +274,9 @@ internal sealed class ConsultationEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Consultation(id).SectionAt(caller, number, version, cancellation)).ToResult(SectionResponse.From);
+        (await grains.Consultation(id).SectionAtVersion(caller, number, version, cancellation)).ToResult(
+            SectionResponse.From
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> FreezeResponseText(
         ConsultationId id,
@@ -286,12 +288,12 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var consultation = grains.Consultation(id);
         var outcome = review.IsOn
-            ? await consultation.Advance(
+            ? await consultation.ConfirmFindingsAndAdvance(
                 write.Command,
                 new ReviewedStep(LockingStep.Freeze, Confirmed: []),
                 cancellation
             )
-            : await consultation.Freeze(write.Command, cancellation);
+            : await consultation.FreezeDraft(write.Command, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
@@ -308,8 +310,8 @@ internal sealed class ConsultationEndpoints : IEndpoints
         var day = replyBy.Day;
         ReviewedStep step = new(LockingStep.BeginSigning, Confirmed: []) { ReplyBy = day };
         var outcome = review.IsOn
-            ? await consultation.Advance(write.Command, step, cancellation)
-            : await consultation.BeginSigningWithReplyDate(write.Command, new ReplyDate(day), cancellation);
+            ? await consultation.ConfirmFindingsAndAdvance(write.Command, step, cancellation)
+            : await consultation.RequestSignatures(write.Command, new ReplyDate(day), cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
@@ -331,7 +333,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation);
+        var outcome = await grains.Consultation(id).ReturnToDrafting(write.Command, write.Body.Reason, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
@@ -342,7 +344,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation);
+        var outcome = await grains.Consultation(id).AbandonResponse(write.Command, write.Body.Reason, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
@@ -354,7 +356,9 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .GiveVerdict(write.Command, centre, write.Body.ToVerdict(), cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 

@@ -111,7 +111,9 @@ internal static class DiscussionEndpoints
     ) =>
         ToCreatedResult(
             id,
-            await grains.Consultation(id).Propose(write.Command, number, write.Body.ToAmendment(), cancellation)
+            await grains
+                .Consultation(id)
+                .ProposeAmendment(write.Command, number, write.Body.ToAmendment(), cancellation)
         );
 
     private static async Task<ApiResult<AmendmentShownResponse>> RenewAmendment(
@@ -182,7 +184,13 @@ internal static class DiscussionEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).AcceptAmendment(write.Command, number, cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .AcceptAndMergeAmendment(
+                write.Command,
+                new AmendmentAcceptance(number, BasedOn: null, Text: null, Confirmed: []),
+                cancellation
+            );
         return outcome.ToResult(AmendmentShownResponse.From);
     }
 
@@ -195,7 +203,7 @@ internal static class DiscussionEndpoints
     )
     {
         AmendmentAcceptance acceptance = new(number, write.Body.BasedOn, write.Body.Text, Confirmed: []);
-        var outcome = await grains.Consultation(id).SettleAmendment(write.Command, acceptance, cancellation);
+        var outcome = await grains.Consultation(id).AcceptAndMergeAmendment(write.Command, acceptance, cancellation);
         return outcome.ToResult(AmendmentShownResponse.From);
     }
 
@@ -223,7 +231,7 @@ internal static class DiscussionEndpoints
     {
         var outcome = await grains
             .Consultation(id)
-            .Comment(write.Command, number, write.Body.Thread, write.Body.Text, cancellation);
+            .AddComment(write.Command, new NewComment(number, write.Body.Thread, write.Body.Text), cancellation);
         return outcome.ToResult(CommentResponse.From) with { Status = StatusCodes.Status201Created };
     }
 

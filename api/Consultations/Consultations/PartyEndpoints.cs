@@ -53,7 +53,7 @@ internal sealed class PartyEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        await grains.Consultation(id).Leave(write.Command, centre, cancellation) is { } refusal
+        await grains.Consultation(id).RemoveParty(write.Command, centre, cancellation) is { } refusal
             ? refusal.ToProblem()
             : NoContent.Instance;
 
@@ -64,7 +64,7 @@ internal sealed class PartyEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation);
+        var outcome = await grains.Consultation(id).HandOverLead(write.Command, write.Body.Lead, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 

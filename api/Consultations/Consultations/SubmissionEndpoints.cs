@@ -48,7 +48,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
 
         var outcome = await grains
             .Consultation(id)
-            .Findings(caller, filter.Confirmed, after, filter.Page.Fetch, cancellation);
+            .ListPersonalDataFindings(caller, filter.Confirmed, after, filter.Page.Fetch, cancellation);
         if (!outcome.Succeeded)
         {
             return outcome.Refusal.ToProblem();

@@ -73,7 +73,7 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
         private long _version = -1;
 
         public override async Task<long> GetLastStoredSequence(CancellationToken cancellation) =>
-            (await grains.Feed(feed).Window(cancellation)).Version;
+            (await grains.Feed(feed).GetNewestEntries(cancellation)).Version;
 
         public override async Task<ImmutableArray<Frame>> ReadStoredEvents(long after, CancellationToken cancellation)
         {
@@ -83,7 +83,7 @@ internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISi
 
         protected override async Task WaitForPossibleNewEvents(CancellationToken cancellation)
         {
-            var window = await grains.Feed(feed).Watch(_version, cancellation).WaitAsync(cancellation);
+            var window = await grains.Feed(feed).WaitForChange(_version, cancellation).WaitAsync(cancellation);
             _version = window?.Version ?? _version;
         }
 

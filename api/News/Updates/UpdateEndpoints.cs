@@ -68,7 +68,7 @@ internal sealed class UpdateEndpoints : IEndpoints
 
         var id = write.DeriveId<UpdateId>("upd");
         return ToUpdateResult(
-            await grains.Update(id).Draft(write.Command, write.Body.ToDraft(), cancellation),
+            await grains.Update(id).CreateDraft(write.Command, write.Body.ToDraft(), cancellation),
             StatusCodes.Status201Created
         ) with
         {
@@ -258,7 +258,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<MergeRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).Merge(write.Command, write.Body.Into, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).MergeIntoOwnUpdate(write.Command, write.Body.Into, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Redact(
         UpdateId id,
@@ -277,7 +277,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         ToUpdateResult(
             await grains
                 .Update(id)
-                .Answer(write.Command, new(centre, write.Body.Answer, write.Body.Comment), cancellation)
+                .AnswerInvitation(write.Command, new(centre, write.Body.Answer, write.Body.Comment), cancellation)
         );
 
     private static async Task<ApiResult<UpdateResponse>> TakeBackInvitation(
@@ -286,7 +286,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).TakeBack(write.Command, centre, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).TakeBackInvitation(write.Command, centre, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> RedactInvitationComments(
         UpdateId id,
@@ -302,7 +302,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).Read(write.Command, centre, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).MarkNoticesAsRead(write.Command, centre, cancellation));
 
     private static ApiResult<UpdateResponse> ToUpdateResult(
         Outcome<UpdateView> outcome,

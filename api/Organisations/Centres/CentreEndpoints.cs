@@ -123,7 +123,10 @@ internal sealed class CentreEndpoints : IEndpoints
         Write<RedactCentreRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Centre(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(CentreResponse.From);
+    ) =>
+        (await grains.Centre(id).RedactEarlierProfiles(write.Command, write.Body.Reason, cancellation)).ToResult(
+            CentreResponse.From
+        );
 
     private static async Task<ApiResult<CentreResponse>> CloseDown(
         OrganisationId id,

@@ -165,7 +165,7 @@ public sealed partial record ActivityView(
     [Id(45)]
     public ImmutableArray<Waiting.TaskEvent> UnseenEvents { get; init; } = [];
 
-    /// <summary>In the first answer to <see cref="IActivityGrain.Save"/>: the participants who are told.</summary>
+    /// <summary>In the first answer to <see cref="IActivityEditing.EditAndReshape"/>: the participants who are told.</summary>
     [Id(21)]
     public ImmutableArray<AffectedParticipant> Told { get; init; } = [];
 

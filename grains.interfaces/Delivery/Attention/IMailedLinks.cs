@@ -21,17 +21,9 @@ public sealed partial record MailedLinkTarget(MailedLinkPurpose Purpose, string 
 [Alias("mailed-links"), GrainKey('q', "mailed-links")]
 public interface IMailedLinks : IGrainWithStringKey
 {
-    /// <summary>Succeeds, and sends no e-mail.</summary>
-    [Alias("send")]
-    Task<Outcome<MailedLinkTarget>> Send(Caller by, MailedLinkTarget target, CancellationToken cancellation);
-
     /// <summary>Refuses every code with <c>mail.link_ended</c>.</summary>
     [Alias("target")]
     Task<Outcome<MailedLinkTarget>> Target(Caller by, string code, CancellationToken cancellation);
-
-    /// <summary>Refuses every code with <c>mail.link_ended</c>.</summary>
-    [Alias("use")]
-    Task<Outcome<MailedLinkTarget>> Use(Command command, string code, CancellationToken cancellation);
 
     /// <summary>True for a leader's session, whatever its age.</summary>
     [Alias("permits-answer")]

@@ -15,7 +15,7 @@ public interface IFeedGrain : IActsWhenDue
     const int MostPins = 10;
 
     /// <summary>
-    /// How long a gateway may serve its cached copy after it sent the last successful <see cref="Follow"/> call.
+    /// How long a gateway may serve its cached copy after it sent the last successful <see cref="RenewLeaseAndWaitForChange"/> call.
     /// </summary>
     static readonly TimeSpan Lease = TimeSpan.FromSeconds(5);
 
@@ -25,8 +25,8 @@ public interface IFeedGrain : IActsWhenDue
     /// </summary>
     /// <param name="position">A position in the event log that the transaction of the change wrote.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    [Alias("hear")]
-    Task<long> Hear(long position, CancellationToken cancellation);
+    [Alias("on-update-changed")]
+    Task<long> OnUpdateChanged(long position, CancellationToken cancellation);
 
     /// <summary>
     /// Pins an entry until a future time. Another time replaces the previous one; the same changes nothing. The pin
@@ -41,26 +41,26 @@ public interface IFeedGrain : IActsWhenDue
     Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation);
 
     /// <summary>Returns the newest entries immediately.</summary>
-    [Alias("window"), AlwaysInterleave]
-    Task<FeedWindow> Window(CancellationToken cancellation);
+    [Alias("get-newest-entries"), AlwaysInterleave]
+    Task<FeedWindow> GetNewestEntries(CancellationToken cancellation);
 
     /// <summary>
     /// Long-polls for changes: returns the newest entries when the version differs from <paramref name="known"/>, or
     /// null after about 20 seconds without a change.
     /// </summary>
-    [Alias("watch"), AlwaysInterleave, ResponseTimeout("00:00:30")]
-    Task<FeedWindow?> Watch(long known, CancellationToken cancellation);
+    [Alias("wait-for-change"), AlwaysInterleave, ResponseTimeout("00:00:30")]
+    Task<FeedWindow?> WaitForChange(long known, CancellationToken cancellation);
 
     /// <summary>
     /// Long-polls for changes on behalf of a gateway that caches the feed, for at most half a <see cref="Lease"/>. The
     /// call confirms that the gateway serves no version older than <paramref name="known"/>, or none at all if that is
-    /// negative; <see cref="Hear"/> waits for this confirmation. The gateways of this release use
+    /// negative; <see cref="OnUpdateChanged"/> waits for this confirmation. The gateways of this release use
     /// <see cref="Changes.IPublicVersionGrain"/> instead.
     /// </summary>
-    [Alias("follow"), AlwaysInterleave]
-    Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation);
+    [Alias("renew-lease-and-wait-for-change"), AlwaysInterleave]
+    Task<FeedWindow?> RenewLeaseAndWaitForChange(string gateway, long known, CancellationToken cancellation);
 
     /// <summary>Reports that the gateway no longer serves its cached copy.</summary>
-    [Alias("leave"), AlwaysInterleave]
-    Task Leave(string gateway, CancellationToken cancellation);
+    [Alias("release-lease"), AlwaysInterleave]
+    Task ReleaseLease(string gateway, CancellationToken cancellation);
 }

@@ -8,13 +8,9 @@ namespace NetworkBackend.Pages;
 public interface IPageGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Writes the page. For editors of the centres that coordinate the national network, and of the centre that it
-    /// belongs to. Idempotent. Its files stay, and all earlier texts and files are erased.
+    /// Writes the page with its files, and erases earlier ones if asked to. For editors of the centres that coordinate
+    /// the national network, and of the centre that it belongs to. Idempotent.
     /// </summary>
-    [Alias("write")]
-    Task<Outcome<PageView>> Write(Command command, ImmutableArray<UpdateText> texts, CancellationToken cancellation);
-
-    /// <summary>The same with files, and with a choice of what happens to earlier ones.</summary>
     [Alias("revise")]
     Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation);
 

@@ -17,8 +17,8 @@ public interface ICentreGrain : ITells
     /// <paramref name="erasesEarlier"/>, the texts of all earlier profiles are erased in the same transaction.
     /// <paramref name="pictureAlt"/> is saved in it too, as the alternative text of the picture; null keeps that.
     /// </summary>
-    [Alias("edit")]
-    Task<Outcome<CentreView>> Edit(
+    [Alias("edit-profile-and-contact")]
+    Task<Outcome<CentreView>> EditProfileAndContact(
         Command command,
         CentreProfile profile,
         string? pictureAlt,
@@ -48,8 +48,8 @@ public interface ICentreGrain : ITells
     /// Erases the texts of all earlier profiles, with a reason for the audit log. The current profile stays, so correct
     /// it first. For the centre's editors. Idempotent.
     /// </summary>
-    [Alias("redact")]
-    Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation);
+    [Alias("redact-earlier-profiles")]
+    Task<Outcome<CentreView>> RedactEarlierProfiles(Command command, string reason, CancellationToken cancellation);
 
     /// <summary>Closes the centre, or names another successor. For operators. Idempotent.</summary>
     [Alias("close")]

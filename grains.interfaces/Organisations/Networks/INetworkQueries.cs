@@ -22,12 +22,9 @@ public interface INetworkQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns an organisation's membership in a network, or <c>membership.not_found</c>.</summary>
-    [Alias("membership")]
-    Task<Outcome<MembershipView>> Membership(NetworkId network, OrganisationId member, CancellationToken cancellation);
-
     /// <summary>
-    /// The same for a caller. Only its two sides see an application or invitation that came to nothing.
+    /// Returns an organisation's membership in a network, or <c>membership.not_found</c>. Only its two sides see an
+    /// application or invitation that came to nothing.
     /// </summary>
     [Alias("membership-seen-by")]
     Task<Outcome<MembershipView>> MembershipSeenBy(

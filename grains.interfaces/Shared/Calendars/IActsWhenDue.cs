@@ -8,6 +8,6 @@ public interface IActsWhenDue : IGrainWithStringKey
     /// Does what is due now, and prepares what is due before the next round. Idempotent; harmless when called too
     /// early.
     /// </summary>
-    [Alias("act")]
-    Task Act(CancellationToken cancellation);
+    [Alias("run-due-work")]
+    Task RunDueWork(CancellationToken cancellation);
 }

@@ -7,6 +7,6 @@ public interface ITells : IGrainWithStringKey
     /// <summary>
     /// Delivers the outbox messages that the database still has as undelivered; true if none are left. Safe to repeat.
     /// </summary>
-    [Alias("tell")]
-    Task<bool> Tell(CancellationToken cancellation);
+    [Alias("dispatch-outbox")]
+    Task<bool> DispatchOutbox(CancellationToken cancellation);
 }

@@ -1,11 +1,8 @@
 using NetworkBackend.Activities.Actions;
-using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.Centres;
 using NetworkBackend.Shared.Calendars;
-using NetworkBackend.Shared.Texts;
-using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Activities;
@@ -33,32 +30,6 @@ internal sealed partial class ActivityGrain(
 
     protected override DateTimeOffset? NextDeadline => Committed.NextAutomaticChangeAt;
 
-    public async Task<Outcome<ActivityView>> Propose(
-        Command command,
-        NewActivity activity,
-        CancellationToken cancellation
-    )
-    {
-        var profile = activity.Profile;
-        var references = await LookUpPictureAndOffering(command.By, profile.Picture, profile.Offering, cancellation);
-        if (Activity.CheckPictureAndOfferingExist(references) is { } refusal)
-        {
-            return refusal;
-        }
-
-        profile = profile with { Picture = PictureOrNull(profile.Picture), Questions = profile.QuestionsAfter(null) };
-        activity = activity with { Profile = profile };
-        var (context, checks) = await LoadProposalContext(command.By, activity, cancellation);
-        var outcome = await RecordOrganiserCommand(
-            command,
-            checks,
-            it => it.Propose(command.By, activity, context, Clock.Now()),
-            cancellation
-        );
-        await context.PictureAltTextChange.InvalidateCachesIfSaved(outcome.Succeeded);
-        return outcome;
-    }
-
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
@@ -83,7 +54,7 @@ internal sealed partial class ActivityGrain(
         return outcome.Value with { Actions = allowed.List(), CancellableDays = allowed.ListCancellableDays() };
     }
 
-    public async Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<ActivityAccount>> GetWithShapeHistory(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
         var activity = Committed;
@@ -105,165 +76,20 @@ internal sealed partial class ActivityGrain(
         return new ActivityAccount(view, [.. shapes]);
     }
 
-    public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        RecordAcceptanceOrDecline(command, centre, agrees: true, cancellation);
-
-    public Task<Outcome<ActivityView>> Acknowledge(
-        Command command,
-        OrganisationId centre,
-        long revision,
-        CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.AcknowledgeReshape(command.By, centre, revision), cancellation);
-
-    public Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.AddProposedDate(command.By, time), cancellation);
-
-    public Task<Outcome<ActivityView>> ChooseDate(
-        Command command,
-        DateTimeOffset starts,
-        CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.ChooseProposedDate(command.By, starts, Clock.Now()), cancellation);
-
-    public Task<Outcome<ActivityView>> AnswerDates(
-        Command command,
-        OrganisationId centre,
-        ImmutableArray<DateTimeOffset> suiting,
-        CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.RecordSuitableDates(command.By, centre, suiting), cancellation);
-
-    public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        RecordAcceptanceOrDecline(command, centre, agrees: false, cancellation);
-
-    public async Task<Refusal?> AnswerMention(
-        Command command,
-        OrganisationId organisation,
-        bool agrees,
-        CancellationToken cancellation
-    )
+    public async Task<Outcome<ActivityStanding>> GetStatusForCaller(Caller by, CancellationToken cancellation)
     {
-        var outcome = await RecordOrganiserCommand(
-            command,
-            it => it.AnswerAsPartnerOrHost(command.By, organisation, agrees, Clock.Now()),
-            cancellation
-        );
-        return outcome.Refusal;
-    }
-
-    public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
-
-    public Task<Outcome<ActivityView>> ConfirmQuietly(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(
-            command,
-            it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true),
-            cancellation
-        );
-
-    public Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.OpenRegistration(command.By, basedOn, Clock.Now()), cancellation);
-
-    public async Task<Outcome<ActivityView>> GoOn(
-        Command command,
-        DateOnly day,
-        bool goesOn,
-        CancellationToken cancellation
-    )
-    {
-        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        return await RecordOrganiserCommand(
-            command,
-            checks,
-            it => it.OverruleClosing(command.By, day, goesOn, checks.Venues, Clock.Now()),
-            cancellation
-        );
-    }
-
-    public Task<Outcome<ActivityView>> Hold(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.MarkAsHeld(command.By, basedOn, Clock.Now()), cancellation);
-
-    public Task<Outcome<ActivityView>> HoldCounted(
-        Command command,
-        long? basedOn,
-        HeadCount counted,
-        CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.MarkAsHeld(command.By, basedOn, Clock.Now(), counted), cancellation);
-
-    public Task<Outcome<ActivityView>> HoldAndAsk(
-        Command command,
-        long? basedOn,
-        HeadCount? counted,
-        CancellationToken cancellation
-    ) =>
-        RecordOrganiserCommand(
-            command,
-            it => it.MarkAsHeld(command.By, basedOn, Clock.Now(), counted, asksParticipants: true),
-            cancellation
-        );
-
-    public Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.MarkAsReported(command.By, basedOn, Clock.Now()), cancellation);
-
-    public Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.SaveReport(command.By, report, Clock.Now()), cancellation);
-
-    public async Task<Outcome<ShapeOutcome>> Reshape(
-        Command command,
-        long? basedOn,
-        ShapeChange change,
-        bool isDryRun,
-        CancellationToken cancellation
-    )
-    {
-        var (writtenText, refusal) = NormalisedText.Normalise(change.Reason);
-        if (writtenText is null)
+        await Journal.WaitForCommitsInFlight(cancellation);
+        DeactivateSoonIfUnknown();
+        if (Committed.CheckVisible(by) is { } refusal)
         {
-            return refusal!;
+            return refusal;
         }
 
-        var reason = StoredTextFactory.FromBody(writtenText.Text.Trim());
-        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        var isVenueMissing = await IsVenueMissing(change.Location, cancellation);
-        var before = Committed;
-        change = change with { Reason = reason.Body };
-        if (isDryRun)
-        {
-            var decision = checks.EnforceAndAddNotifications(before, Decide(before), Clock.Now());
-            if (decision.Refusal is not null)
-            {
-                return decision.Refusal;
-            }
-
-            var preview = ShapeOutcomeOf(before, before.With(decision.Events), reason.Body, command.By, isDryRun);
-            return preview with { Affected = await AffectedParticipants(decision.Events, cancellation) };
-        }
-
-        var extras = AppendExtras.None with { Texts = [reason] };
-        var outcome = await RecordWithCommandChecks(command, checks, Decide, extras, cancellation);
-        await DispatchOutboxWithBriefWait(outcome, cancellation);
-        return outcome.Select(after =>
-            ShapeOutcomeOf(
-                outcome.Replayed ? after.State : before,
-                after.State,
-                reason.Body,
-                command.By,
-                isDryRun: false
-            )
-        );
-
-        Decision<ActivityEvent> Decide(Activity activity)
-        {
-            before = activity;
-            return activity.Reshape(
-                command.By,
-                basedOn,
-                change,
-                reason.Hash,
-                Clock.Now(),
-                checks.Venues,
-                isVenueMissing
-            );
-        }
+        var ownRegistrations = await registrants.FindOwnRegistrations(Id, by, cancellation);
+        return Committed.StatusForCaller(by, ownRegistrations, Clock.Now());
     }
+
+    public Task<bool> DispatchOutbox(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
@@ -288,9 +114,9 @@ internal sealed partial class ActivityGrain(
     /// Also releases the seats of people who were erased since the last call: their erasure sets a deadline of the
     /// activity.
     /// </summary>
-    async Task IActsWhenDue.Act(CancellationToken cancellation)
+    async Task IActsWhenDue.RunDueWork(CancellationToken cancellation)
     {
-        await Act(cancellation);
+        await RunDueWork(cancellation);
         if (!await registrants.HasUnreleasedErasure(Journal.Stream, cancellation))
         {
             return;
@@ -314,54 +140,6 @@ internal sealed partial class ActivityGrain(
         await store.Write(
             RegistrantErasureStatements.ResetDeadline(Journal.Stream, NextDeadline),
             Clock.Now(),
-            cancellation
-        );
-    }
-
-    public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
-
-    public Task<bool> RefreshAnnouncement(CancellationToken cancellation) =>
-        outbox.RefreshAnnouncementText(Id, Journal, cancellation);
-
-    public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
-        outbox.LoadAnnouncements(Id, Committed, by, cancellation);
-
-    private ShapeOutcome ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
-    {
-        var concerned = before
-            .Seats.All.Values.Where(it => it.IsSeatedOrWaiting)
-            .Select(it => (Before: it, After: after.Seats.FindRegistration(it.Id)!))
-            .ToArray();
-        var changed = concerned.Where(it => HasChanged(it.Before, it.After)).ToArray();
-        return new(
-            ActivityViews.Of(Id, after, reason, by),
-            concerned.Length - changed.Length,
-            changed.Count(it => it.After.ChooseUntil is not null),
-            changed.Select(it => it.After.ChooseUntil).Max(),
-            [.. changed.Select(it => ConsequenceOf(it.Before, it.After))],
-            isDryRun
-        );
-
-        static bool HasChanged(Registration before, Registration after) =>
-            (before.State, before.Mode) != (after.State, after.Mode)
-            || (after.ChooseUntil is not null && after.ChooseUntil != before.ChooseUntil);
-
-        static ShapeConsequence ConsequenceOf(Registration before, Registration after) =>
-            new(after.Id, before.State, before.Mode, after.State, after.Mode, after.ChooseUntil is not null);
-    }
-
-    private async Task<Outcome<ActivityView>> RecordAcceptanceOrDecline(
-        Command command,
-        OrganisationId organisation,
-        bool agrees,
-        CancellationToken cancellation
-    )
-    {
-        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
-        return await RecordOrganiserCommand(
-            command,
-            checks,
-            it => it.AnswerInAllRoles(command.By, organisation, agrees, checks.Venues, Clock.Now()),
             cancellation
         );
     }
@@ -408,7 +186,7 @@ internal sealed partial class ActivityGrain(
         var activity = Committed;
         OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. namedIds];
         var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
-        return new(by, closed, await OpenNetworks(by, cancellation), await LoadVenueLookup(cancellation));
+        return new(by, closed, await ListAvailableNetworks(by, cancellation), await LoadVenueLookup(cancellation));
     }
 
     private async Task<Outcome<ActivityView>> DispatchOutboxAndBuildView(

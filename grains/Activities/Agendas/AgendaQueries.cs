@@ -205,7 +205,7 @@ internal sealed class AgendaQueries(
         List<AffectedActivity> allActivities = [];
         foreach (var id in await watched.FindAffectedActivities(change, cancellation))
         {
-            allActivities.Add(await GrainFactory.Activity(id).PreviewFollow(by, change, cancellation));
+            allActivities.Add(await GrainFactory.Activity(id).PreviewVenueOrOfferingChange(by, change, cancellation));
         }
 
         return [.. allActivities.Where(it => !it.Participants.IsEmpty).OrderBy(it => it.Activity?.Dated)];

@@ -250,7 +250,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
         foreach (var id in activities)
         {
-            await GrainFactory.Activity(id).Follow(For(id.Value), change, cancellation);
+            await GrainFactory.Activity(id).OnVenueOrOfferingChanged(For(id.Value), change, cancellation);
         }
 
         PropagatedSnapshot propagated = new(

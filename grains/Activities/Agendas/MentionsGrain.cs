@@ -92,7 +92,9 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
 
         // People read their own acts in the audit log, with the activity's id. That id is an unlisted activity's link.
         var recorded = mention.Activity is null ? command with { By = Caller.System } : command;
-        return await GrainFactory.Activity(new(item)).AnswerMention(recorded, organisation, agrees, cancellation);
+        return await GrainFactory
+            .Activity(new(item))
+            .AnswerAsPartnerOrHost(recorded, organisation, agrees, cancellation);
     }
 
     private Task<ImmutableArray<(string Item, Mention Mention)>> LoadMentions(

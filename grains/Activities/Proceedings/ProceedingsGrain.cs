@@ -279,7 +279,7 @@ internal sealed class ProceedingsGrain(
 
     private async Task<Outcome<ActivityStanding>> LoadActivityStatus(Caller by, CancellationToken cancellation)
     {
-        var standing = await GrainFactory.Activity(Id).Standing(by, cancellation);
+        var standing = await GrainFactory.Activity(Id).GetStatusForCaller(by, cancellation);
         DeactivateSoonIfUnknown();
 
         return standing;

@@ -104,7 +104,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         {
             var erased = await GrainFactory
                 .Activity(place.Activity)
-                .EraseEntry(CommandForStep(command, place.Id.Value), place.Id, cancellation);
+                .EraseParticipantDetails(CommandForStep(command, place.Id.Value), place.Id, cancellation);
             if (!erased.Succeeded)
             {
                 left.Add(place);

@@ -56,7 +56,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         CancellationToken cancellation
     )
     {
-        var standing = await GrainFactory.Activity(activity).Standing(by, cancellation);
+        var standing = await GrainFactory.Activity(activity).GetStatusForCaller(by, cancellation);
         var refusal = standing.Refusal ?? standing.Value!.NotArranging;
         if (refusal is not null)
         {

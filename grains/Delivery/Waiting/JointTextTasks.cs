@@ -29,7 +29,7 @@ internal sealed class JointTextTasks(
         foreach (var (id, profile) in await FindTexts(centre, cancellation))
         {
             // The owner of a consultation need not take part in the response.
-            var waiting = await grains.Consultation(id).WaitingFor(staff, centre, cancellation);
+            var waiting = await grains.Consultation(id).ListNextStepsForParty(staff, centre, cancellation);
             tasks.AddRange((waiting.Value?.Steps ?? []).Select(step => TaskOf(step, id, profile)));
         }
 

@@ -105,7 +105,7 @@ internal sealed class PictureGrain(
         return true;
     }
 
-    public async Task<bool> Tell(CancellationToken cancellation)
+    public async Task<bool> DispatchOutbox(CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         var isErased = Exists && !(await Get(cancellation)).Succeeded;
@@ -138,7 +138,7 @@ internal sealed class PictureGrain(
         var outcome = await Record(command, it => it.Remove(command.By, audience), extras, cancellation);
         if (outcome.Succeeded)
         {
-            await Tell(CancellationToken.None);
+            await DispatchOutbox(CancellationToken.None);
         }
 
         return outcome.Select(_ => Id);

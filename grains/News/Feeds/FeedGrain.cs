@@ -38,7 +38,7 @@ internal sealed class FeedGrain(
     private static readonly TimeSpan followFor = IFeedGrain.Lease / 2.5;
 
     /// <summary>
-    /// Programs that call <see cref="Follow"/> themselves. The gateways follow the public version instead.
+    /// Programs that call <see cref="RenewLeaseAndWaitForChange"/> themselves. The gateways follow the public version instead.
     /// </summary>
     private readonly GatewayLeases _leases = new(IFeedGrain.Lease, services.Clock);
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -52,7 +52,8 @@ internal sealed class FeedGrain(
         return Task.CompletedTask;
     }
 
-    public Task<long> Hear(long position, CancellationToken cancellation) => WakeWatchersAndAwaitGateways(cancellation);
+    public Task<long> OnUpdateChanged(long position, CancellationToken cancellation) =>
+        WakeWatchersAndAwaitGateways(cancellation);
 
     public async Task<Outcome<FeedPin>> Pin(
         Command command,
@@ -73,25 +74,25 @@ internal sealed class FeedGrain(
         return await AnnounceAndResetPinTimer(outcome, cancellation);
     }
 
-    public Task<FeedWindow> Window(CancellationToken cancellation) =>
+    public Task<FeedWindow> GetNewestEntries(CancellationToken cancellation) =>
         entries.ReadNewestAndPinnedEntries(Id, IFeedGrain.WindowSize, cancellation);
 
-    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) =>
+    public Task<FeedWindow?> WaitForChange(long known, CancellationToken cancellation) =>
         WaitForNextVersion(known, watchFor, cancellation);
 
-    public Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation)
+    public Task<FeedWindow?> RenewLeaseAndWaitForChange(string gateway, long known, CancellationToken cancellation)
     {
         _leases.Renew(gateway, known);
         return WaitForNextVersion(known, followFor, cancellation);
     }
 
-    public Task Leave(string gateway, CancellationToken cancellation)
+    public Task ReleaseLease(string gateway, CancellationToken cancellation)
     {
         _leases.Release(gateway);
         return Task.CompletedTask;
     }
 
-    public async Task Act(CancellationToken cancellation)
+    public async Task RunDueWork(CancellationToken cancellation)
     {
         var end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
         if (end <= services.Clock.GetUtcNow())
@@ -127,7 +128,7 @@ internal sealed class FeedGrain(
         var changed = _changed.Task;
         if (await ReadVersion(cancellation) != known)
         {
-            return await Window(cancellation);
+            return await GetNewestEntries(cancellation);
         }
 
         // Long polls end when the process stops, so that they do not delay it.
@@ -140,7 +141,7 @@ internal sealed class FeedGrain(
 
         // Also after a time-out: the process that recorded a change may have crashed.
         var version = await ReadVersion(cancellation);
-        return version == known ? null : await Window(cancellation);
+        return version == known ? null : await GetNewestEntries(cancellation);
     }
 
     private async Task<long> ReadVersion(CancellationToken cancellation)

@@ -24,7 +24,9 @@ internal sealed partial class IntakeGrain
         if (match.MatchedCopy is { TextWrittenBy: PostWriter.Staff } writtenCopy)
         {
             // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
-            await GrainFactory.Update(update).Suppress(Centre, post.ExternalId, writtenCopy.Id, cancellation);
+            await GrainFactory
+                .Update(update)
+                .SuppressMirroredPost(Centre, post.ExternalId, writtenCopy.Id, cancellation);
         }
         else if (
             match.MatchedCopy is { IsDraftInvitingOrPublished: true } twin

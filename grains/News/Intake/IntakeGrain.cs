@@ -95,7 +95,7 @@ internal sealed partial class IntakeGrain(
                 if (await FindOwnDuplicate(item, ownItems, cancellation) is { } twin)
                 {
                     var command = CommandWithNewId($"merge:{item.Update}", SystemEditor);
-                    await GrainFactory.Update(item.Update).Merge(command, twin.Update, cancellation);
+                    await GrainFactory.Update(item.Update).MergeIntoOwnUpdate(command, twin.Update, cancellation);
                 }
                 else
                 {

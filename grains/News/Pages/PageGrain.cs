@@ -19,12 +19,6 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
 
     protected override bool Exists => Page.Exists;
 
-    public Task<Outcome<PageView>> Write(
-        Command command,
-        ImmutableArray<UpdateText> texts,
-        CancellationToken cancellation
-    ) => WritePageContent(command, new PageChange(texts, ErasesEarlier: true), centre: null, cancellation);
-
     public Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation) =>
         WritePageContent(command, change, centre: null, cancellation);
 

@@ -26,7 +26,7 @@ internal sealed class CentreGrain(
     public Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation) =>
         WriteProfile(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
 
-    public async Task<Outcome<CentreView>> Edit(
+    public async Task<Outcome<CentreView>> EditProfileAndContact(
         Command command,
         CentreProfile profile,
         string? pictureAlt,
@@ -79,9 +79,13 @@ internal sealed class CentreGrain(
         return outcome.Select(ToView);
     }
 
-    public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
+    public Task<bool> DispatchOutbox(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
-    public async Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation)
+    public async Task<Outcome<CentreView>> RedactEarlierProfiles(
+        Command command,
+        string reason,
+        CancellationToken cancellation
+    )
     {
         // This checks the caller and the reason. RecordAndEraseEarlierProfiles then looks up the texts and decides
         // again with them.

@@ -28,7 +28,7 @@ internal sealed class NetworkGrain(
             revisionOf: it => it,
             cancellation
         );
-        await Tell(cancellation);
+        await DispatchOutbox(cancellation);
 
         // If the transaction finds the name taken, answer with the same text as the decision.
         return outcome.Refusal?.Code == NetworkRefusals.NameTaken.Code
@@ -50,7 +50,7 @@ internal sealed class NetworkGrain(
         }
     }
 
-    public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
+    public Task<bool> DispatchOutbox(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation) =>
         await LoadCurrent(cancellation) is { } current ? ToView(current) : NetworkRefusals.NotFound;

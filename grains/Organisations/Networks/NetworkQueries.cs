@@ -42,12 +42,6 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return ListMemberships(network, filter, where, limit, cancellation);
     }
 
-    public Task<Outcome<MembershipView>> Membership(
-        NetworkId network,
-        OrganisationId member,
-        CancellationToken cancellation
-    ) => MembershipSeenBy(Caller.System, network, member, cancellation);
-
     public async Task<Outcome<MembershipView>> MembershipSeenBy(
         Caller by,
         NetworkId network,

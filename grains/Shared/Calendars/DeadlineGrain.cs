@@ -78,7 +78,7 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
     {
         try
         {
-            await GrainFactory.ActsWhenDue(stream).Act(CancellationToken.None);
+            await GrainFactory.ActsWhenDue(stream).RunDueWork(CancellationToken.None);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -33,6 +33,6 @@ internal static class DeadlineTimer
         };
 
         // Not with the timer's own token: each write replaces the timer, and would cancel the work that it has begun.
-        return grain.RegisterGrainTimer(() => grain.Act(CancellationToken.None), once);
+        return grain.RegisterGrainTimer(() => grain.RunDueWork(CancellationToken.None), once);
     }
 }

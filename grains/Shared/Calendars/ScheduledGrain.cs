@@ -23,7 +23,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
     protected ClockWatch ClockWatch => field ??= ServiceProvider.GetRequiredService<ClockWatch>();
 
-    public async Task Act(CancellationToken cancellation)
+    public async Task RunDueWork(CancellationToken cancellation)
     {
         // The sweep has read a deadline that another activation may have recorded.
         await Journal.ReadNewEvents(cancellation);

@@ -44,7 +44,7 @@ internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider
     {
         try
         {
-            if (!await GrainFactory.Teller(stream).Tell(CancellationToken.None))
+            if (!await GrainFactory.Teller(stream).DispatchOutbox(CancellationToken.None))
             {
                 StillUndelivered(stream);
             }

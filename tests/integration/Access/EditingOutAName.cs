@@ -268,7 +268,9 @@ public sealed class EditingOutAName(RunningGateway gateway) : IClassFixture<Runn
     }
 
     private Task WaitForAnnouncement(string activity) =>
-        Waiting.Until(() => gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(activity)).Tell(default));
+        Waiting.Until(() =>
+            gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(activity)).DispatchOutbox(default)
+        );
 
     private async Task<string> Create(string collection, object item)
     {

@@ -66,7 +66,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         // As the sweeper does, unless it came first.
         foreach (var _ in await store.ReadOutbox(stream, default))
         {
-            Assert.True(await Grains.Teller(stream).Tell(default));
+            Assert.True(await Grains.Teller(stream).DispatchOutbox(default));
         }
 
         Assert.Equal(["picture.described"], (await store.Read(stream, version, 10, default)).Select(it => it.Type));

@@ -41,12 +41,12 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
         var now = gateway.Services.GetRequiredService<TimeProvider>().GetUtcNow();
         var deadline = IsLate ? now.AddSeconds(2) : now.AddDays(60);
         var profile = Example.Profile with { Kind = Kind, Reference = null };
-        await Done(_grain.Discover(By(lead), new(lead, profile, new(deadline, null), PlanRule.Usual), none));
+        await Done(_grain.Register(By(lead), new(lead, profile, new(deadline, null), PlanRule.Usual), none));
         await Reach(stage);
         if (IsLate)
         {
             ((AgeingSessions)gateway).Clock.Now = deadline.AddSeconds(1);
-            await _grain.AsReference<IActsWhenDue>().Act(none);
+            await _grain.AsReference<IActsWhenDue>().RunDueWork(none);
         }
 
         return id;
@@ -68,12 +68,12 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 break;
             case TextStage.Frozen:
                 await Reach(TextStage.Discussed);
-                await Done(_grain.Freeze(By(lead), none));
+                await Done(_grain.FreezeDraft(By(lead), none));
                 break;
             case TextStage.Asked:
                 await Begin("Vi støtter forslaget.");
-                await (LeadFinishes ? Discuss() : Done(_grain.Freeze(By(lead), none)));
-                await Done(_grain.BeginSigning(By(lead), none));
+                await (LeadFinishes ? Discuss() : Done(_grain.FreezeDraft(By(lead), none)));
+                await Done(_grain.RequestSignatures(By(lead), new ReplyDate(Day: null), none));
                 break;
             case TextStage.WithSignature:
                 await Reach(TextStage.Asked);
@@ -99,7 +99,7 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 break;
             case TextStage.Abandoned:
                 await Reach(TextStage.Discussed);
-                await Done(_grain.Abandon(By(lead), "For sent", none));
+                await Done(_grain.AbandonResponse(By(lead), "For sent", none));
                 break;
         }
     }
@@ -119,15 +119,15 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
 
     private async Task Discuss()
     {
-        await Done(_grain.Comment(By(party), section: 1, thread: null, "Bra.", none));
-        await Done(_grain.Propose(By(party), section: 1, new(BasedOn: 1, From: 0, To: 2, "Alle"), none));
+        await Done(_grain.AddComment(By(party), new NewComment(1, null, "Bra."), none));
+        await Done(_grain.ProposeAmendment(By(party), section: 1, new(BasedOn: 1, From: 0, To: 2, "Alle"), none));
     }
 
     private async Task Sign(OrganisationId signer)
     {
         var response = await Done(_grain.Response(Example.Leader(signer), none));
         var read = response.Sections.Select(it => new ReadSection(it.Number, it.Hash));
-        await Done(_grain.Judge(By(signer), signer, new(Verdict.Sign, Except: [], Text: null, [.. read]), none));
+        await Done(_grain.GiveVerdict(By(signer), signer, new(Verdict.Sign, Except: [], Text: null, [.. read]), none));
     }
 
     private static Command By(OrganisationId centre) => new(Example.Leader(centre), $"{Guid.NewGuid()}", "");

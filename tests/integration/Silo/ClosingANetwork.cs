@@ -163,7 +163,7 @@ public sealed class ClosingANetwork
         Task<Outcome<UpdateView>> Draft(string name) =>
             silo
                 .Grains.Update(new($"upd-00000000{name}"))
-                .Draft(
+                .CreateDraft(
                     By(coordinator),
                     new(
                         new("kbt"),

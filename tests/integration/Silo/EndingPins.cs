@@ -21,12 +21,12 @@ public sealed class EndingPins
         var update = await Publish(silo, "upd-pinned00001");
         var pinned = await Pin(silo, update, due);
         var other = await Pin(silo, await Publish(silo, "upd-pinned00002"), due.AddDays(1));
-        var before = await silo.Grains.Feed(feed).Window(none);
+        var before = await silo.Grains.Feed(feed).GetNewestEntries(none);
         Assert.True(before.Version >= other.Version && pinned.Version < other.Version);
         Assert.Equal(["upd-pinned00002", "upd-pinned00001"], before.Pinned.Select(it => it.Update.Value));
 
         clock.Now = due;
-        var after = await silo.Grains.Feed(feed).Watch(before.Version, none);
+        var after = await silo.Grains.Feed(feed).WaitForChange(before.Version, none);
 
         Assert.Equal(["upd-pinned00002"], after!.Pinned.Select(it => it.Update.Value));
         Assert.Contains(after.Entries, it => it.Update == update && it.PinnedUntil is null);
@@ -47,7 +47,7 @@ public sealed class EndingPins
         clock.Now = due;
         await using var second = await SiloHost.Start(database, with: clock.Set);
 
-        var window = await second.Grains.Feed(feed).Window(none);
+        var window = await second.Grains.Feed(feed).GetNewestEntries(none);
         Assert.Empty(window.Pinned);
         Assert.Contains(window.Entries, it => it.Update.Value == "upd-pinned00003");
     }
@@ -62,7 +62,7 @@ public sealed class EndingPins
 
         await silo.Grains.Update(update).Withdraw(By("w"), "Feil", none).Succeeds();
 
-        Assert.Empty((await silo.Grains.Feed(feed).Window(none)).Pinned);
+        Assert.Empty((await silo.Grains.Feed(feed).GetNewestEntries(none)).Pinned);
         Assert.Equal(
             "feed.no_entry",
             (await silo.Grains.Feed(feed).Pin(By("again"), update, new(TestClock.Now.AddDays(1), null), none))
@@ -89,13 +89,13 @@ public sealed class EndingPins
             Assert.Equal((until, true), (repeated.Value!.Until, repeated.Replayed));
         }
 
-        Assert.Empty((await silo.Grains.Feed(feed).Window(none)).Pinned);
+        Assert.Empty((await silo.Grains.Feed(feed).GetNewestEntries(none)).Pinned);
     }
 
     private static async Task<UpdateId> Publish(SiloHost silo, string id)
     {
         var update = silo.Grains.Update(new(id));
-        await update.Draft(By(id), new(kbt, new([new("nb", "Nytt", "Tekst.")], [], [], []), []), none).Succeeds();
+        await update.CreateDraft(By(id), new(kbt, new([new("nb", "Nytt", "Tekst.")], [], [], []), []), none).Succeeds();
         await update.Publish(By($"{id}-out"), none).Succeeds();
         return new(id);
     }

@@ -96,7 +96,7 @@ public sealed class ErasingBytes
         var editor = TestCaller.Editor(kbt);
         var body = string.Join('\n', Enumerable.Repeat($"Det var {Name}.", 2000)); // longer than a page
         await update
-            .Draft(
+            .CreateDraft(
                 new(editor, "draft", ""),
                 new(kbt, new([new("nb", Name, body)], [], [], []), []),
                 CancellationToken.None
@@ -120,7 +120,7 @@ public sealed class ErasingBytes
         await using (var silo = await SiloHost.Start(database))
         {
             UpdateContent content = new([new("nb", "Vafler", $"Det var {Name}.")], [], [], []);
-            await silo.Grains.Update(id).Draft(new(editor, "draft", ""), new(kbt, content, []), default);
+            await silo.Grains.Update(id).CreateDraft(new(editor, "draft", ""), new(kbt, content, []), default);
             await silo.Grains.Update(id).Publish(new(editor, "publish", ""), default);
         }
 

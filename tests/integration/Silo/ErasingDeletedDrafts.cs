@@ -25,16 +25,16 @@ public sealed class ErasingDeletedDrafts
         await Delete(silo, "upd-erased0001", "Forglemmegei");
         await Delete(silo, "upd-erased0002", "Hestehov");
         Assert.Equal(Noon.AddDays(30), (await deleted.GetDeleted(editor, none)).Value!.ErasedAt);
-        await restored.Restore(new(editor, "back", ""), none).Succeeds();
+        await restored.RestoreDraft(new(editor, "back", ""), none).Succeeds();
         Assert.Equal([(Noon.AddDays(30), "update/u:upd-erased0001")], await Due(silo));
 
         clock.Now = Noon.AddDays(29);
-        await deleted.Act(none);
+        await deleted.RunDueWork(none);
         Assert.NotEmpty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Forglemmegei"));
 
         clock.Now = Noon.AddDays(31);
-        await deleted.Act(none);
-        await restored.Act(none);
+        await deleted.RunDueWork(none);
+        await restored.RunDueWork(none);
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Forglemmegei"));
         Assert.NotEmpty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Hestehov"));
         Assert.Equal("update.not_found", (await deleted.GetDeleted(editor, none)).Refusal!.Code);
@@ -53,8 +53,11 @@ public sealed class ErasingDeletedDrafts
     {
         var update = silo.Grains.Update(new(id));
         await update
-            .Draft(new(editor, id, id), new(kbt, new([new("nb", title, "Tekst.")], [], [], []), []), none)
+            .CreateDraft(new(editor, id, id), new(kbt, new([new("nb", title, "Tekst.")], [], [], []), []), none)
             .Succeeds();
-        Assert.Equal(UpdateState.Deleted, (await update.Delete(new(editor, $"delete-{id}", ""), none)).Value?.State);
+        Assert.Equal(
+            UpdateState.Deleted,
+            (await update.DeleteDraft(new(editor, $"delete-{id}", ""), none)).Value?.State
+        );
     }
 }

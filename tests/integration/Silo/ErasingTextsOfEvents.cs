@@ -75,10 +75,10 @@ public sealed class ErasingTextsOfEvents
                 none
             )
         );
-        Done(await activity.Confirm(Asks("confirm"), null, none));
+        Done(await activity.ConfirmAndPublish(Asks("confirm"), new ActivityConfirmation(BasedOn: null), none));
         Assert.DoesNotContain(Name, await Payloads(silo, $"activity/a:{id}"), StringComparison.Ordinal);
         var corrected = Done(
-            await activity.Change(
+            await activity.Edit(
                 Asks("correct"),
                 null,
                 new(
@@ -98,13 +98,15 @@ public sealed class ErasingTextsOfEvents
         );
         Assert.Contains("content", await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
 
-        var redacted = Done(await activity.Redact(Asks("redact"), "Et navn", none));
+        var redacted = Done(await activity.RedactEarlierTexts(Asks("redact"), "Et navn", none));
 
         Assert.Equal((corrected.Profile, corrected.Revision), (redacted.Profile, redacted.Revision));
         Assert.Equal("Spør", redacted.Programme.Single().Title);
         await OnlyInUpdates(silo);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
-        Assert.True(Done(await activity.Redact(Asks("again"), "Et navn", none)).Revision == redacted.Revision);
+        Assert.True(
+            Done(await activity.RedactEarlierTexts(Asks("again"), "Et navn", none)).Revision == redacted.Revision
+        );
         var audit = Done(
             await silo.Grains.AuditQueries.List(
                 Caller.System,
@@ -149,11 +151,11 @@ public sealed class ErasingTextsOfEvents
 
             Assert.Equal(
                 "centre.not_leader",
-                (await centreGrain.Redact(new(Caller.Public, "other", ""), "Nei", none)).Refusal?.Code
+                (await centreGrain.RedactEarlierProfiles(new(Caller.Public, "other", ""), "Nei", none)).Refusal?.Code
             );
             Assert.Equal(
                 centre,
-                Done(await centreGrain.Redact(Asks("redact"), "Et navn", none)).Profile with
+                Done(await centreGrain.RedactEarlierProfiles(Asks("redact"), "Et navn", none)).Profile with
                 {
                     Departments = [],
                     Values = centre.Values,
@@ -200,7 +202,7 @@ public sealed class ErasingTextsOfEvents
         Done(await centreGrain.Put(Asks("correct"), centre, none));
         Assert.True(InFiles(database));
 
-        Done(await centreGrain.Redact(Asks("redact"), "Et navn", none));
+        Done(await centreGrain.RedactEarlierProfiles(Asks("redact"), "Et navn", none));
 
         await Waiting.Until(() => !InFiles(database));
     }
@@ -220,7 +222,7 @@ public sealed class ErasingTextsOfEvents
         var now = await silo.Grains.ChangeQueries.Last(none);
         Assert.Equal(Name, (await Exported(then)).Single().Profile.Name);
 
-        Done(await centreGrain.Redact(Asks("redact"), "Et navn", none));
+        Done(await centreGrain.RedactEarlierProfiles(Asks("redact"), "Et navn", none));
 
         Assert.Empty(await Exported(then));
         Assert.Equal("KBT", (await Exported(now)).Single().Profile.Name);

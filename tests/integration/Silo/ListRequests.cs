@@ -221,7 +221,9 @@ internal static class ListRequests
         (typeof(INetworkQueries), "members", it =>
             it.NetworkQueries.Members(new("net-1"), new(null, null), "o0500", PageSize, none)
         ),
-        (typeof(INetworkQueries), "a member", it => it.NetworkQueries.Membership(new("net-1"), new("nobody"), none)),
+        (typeof(INetworkQueries), "a member", it =>
+            it.NetworkQueries.MembershipSeenBy(Caller.System, new("net-1"), new("nobody"), none)
+        ),
         (typeof(INetworkQueries), "members who are invited", it =>
             it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, null), null, PageSize, none)
         ),

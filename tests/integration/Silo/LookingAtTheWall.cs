@@ -57,7 +57,7 @@ public sealed class LookingAtTheWall
 
         await silo
             .Grains.Update(new("upd-wall00000003"))
-            .Answer(Operator("a"), new(varres, ConsentAnswer.Accept), none)
+            .AnswerInvitation(Operator("a"), new(varres, ConsentAnswer.Accept), none)
             .Succeeds();
         var wall = await Wall(silo);
         Assert.Equal("upd-wall00000003", Of(wall, varres).Newest);
@@ -95,7 +95,7 @@ public sealed class LookingAtTheWall
         var isMember = owner == kbt;
         var drafted = await silo
             .Grains.Update(new(id))
-            .Draft(
+            .CreateDraft(
                 Operator(id),
                 new(
                     owner,

@@ -17,14 +17,14 @@ public sealed class PublishingOnTime
         var due = clock.Now.AddSeconds(1);
         await using var database = await DemoDatabase.Create(kind, clock.Now);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var before = await silo.Grains.Feed(FeedId.All).Window(none);
+        var before = await silo.Grains.Feed(FeedId.All).GetNewestEntries(none);
         await Write(silo, "upd-ontime0001", due);
         await Write(silo, "upd-ontime0002", due.AddDays(1));
-        var meanwhile = await silo.Grains.Feed(FeedId.All).Window(none);
+        var meanwhile = await silo.Grains.Feed(FeedId.All).GetNewestEntries(none);
         Assert.True(meanwhile.Version == before.Version, "an update was published before its time");
 
         clock.Now = due;
-        var after = await silo.Grains.Feed(FeedId.All).Watch(before.Version, none);
+        var after = await silo.Grains.Feed(FeedId.All).WaitForChange(before.Version, none);
 
         Assert.Equal("upd-ontime0001", after!.Entries[0].Update.Value);
         Assert.Equal(due, after.Entries[0].Published);
@@ -50,7 +50,7 @@ public sealed class PublishingOnTime
 
         var update = (await second.Grains.Update(new("upd-ontime0003")).Get(Caller.Public, none)).Value!;
         Assert.Equal((UpdateState.Published, null), (update.State, update.PublishAt));
-        Assert.Single((await second.Grains.Feed(FeedId.OfCentre(kbt)).Window(none)).Entries, entry =>
+        Assert.Single((await second.Grains.Feed(FeedId.OfCentre(kbt)).GetNewestEntries(none)).Entries, entry =>
             entry.Update.Value == "upd-ontime0003"
         );
     }
@@ -59,7 +59,7 @@ public sealed class PublishingOnTime
     {
         var outcome = await silo
             .Grains.Update(new(id))
-            .Draft(
+            .CreateDraft(
                 new(editor, id, id),
                 new(kbt, new([new("nb", "Senere", "Tekst.")], [], [], []), [], PublishAt: new(at, null)),
                 none

@@ -55,10 +55,10 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
             SeatRules.Usual
         );
         await There.Propose(By(centres[0]), activity, none).Succeeds();
-        await There.Accept(By(centres[1]), centres[1], none).Succeeds();
-        await There.Leave(By(centres[2]), centres[2], none).Succeeds();
-        await There.Confirm(By(centres[0]), null, none).Succeeds();
-        await There.Open(By(centres[0]), null, none).Succeeds();
+        await There.AcceptInvitation(By(centres[1]), centres[1], none).Succeeds();
+        await There.DeclineOrLeave(By(centres[2]), centres[2], none).Succeeds();
+        await There.ConfirmAndPublish(By(centres[0]), new ActivityConfirmation(BasedOn: null), none).Succeeds();
+        await There.OpenRegistration(By(centres[0]), null, none).Succeeds();
         for (var i = 0; i < steps; i++)
         {
             await Step();
@@ -117,19 +117,19 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     {
         var activityGrain = grains.Activity(new($"{Id}ee"));
         await activityGrain.Propose(By(centres[0]), activity, none).Succeeds();
-        await activityGrain.Accept(By(centres[1]), centres[1], none).Succeeds();
-        await activityGrain.Confirm(By(centres[0]), null, none).Succeeds();
-        await activityGrain.Hold(By(centres[0]), null, none).Succeeds();
+        await activityGrain.AcceptInvitation(By(centres[1]), centres[1], none).Succeeds();
+        await activityGrain.ConfirmAndPublish(By(centres[0]), new ActivityConfirmation(BasedOn: null), none).Succeeds();
+        await activityGrain.MarkAsHeld(By(centres[0]), new ActivityCompletion(BasedOn: null), none).Succeeds();
     }
 
     private Task Step() =>
         _random.Next(12) switch
         {
             < 6 => There.Register(Of(_random.Next(40)), new(Mode(), _random.Next(1, 3), null, null, null), none),
-            6 or 7 => Own((command, id) => There.Cancel(command, id, none)),
-            8 => Own((command, id) => There.AcceptOffer(command, id, none)),
-            9 => Own((command, id) => There.Choose(command, id, Mode(), none)),
-            10 => There.Change(
+            6 or 7 => Own((command, id) => There.CancelRegistration(command, new RegistrationCancellation(id), none)),
+            8 => Own((command, id) => There.AcceptSeatOffer(command, id, none)),
+            9 => Own((command, id) => There.ChooseAttendanceMode(command, id, Mode(), none)),
+            10 => There.Edit(
                 By(centres[0]),
                 null,
                 new(null, null, null, null, null, SeatRules.Usual with { MostPasses = _random.Next(4) }),

@@ -93,7 +93,7 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
         UpdateId id = new($"upd-{seed:x8}e{_commands:d4}");
         await grains
             .Update(id)
-            .Draft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none)
+            .CreateDraft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none)
             .Succeeds();
         await grains.Update(id).Publish(By(), none).Succeeds();
     }

@@ -29,14 +29,14 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
             Topics = ["hope"],
         };
         await There
-            .Discover(
+            .Register(
                 By(centres[0]),
                 new(centres[0], profile, new(TestClock.Now.AddDays(100), null), PlanRule.Usual),
                 none
             )
             .Succeeds();
         OrganisationId other = new("bikuben");
-        await There.Decline(By(other), other, none).Succeeds();
+        await There.DeclineToRespond(By(other), other, none).Succeeds();
         await There.Open(By(centres[0]), none).Succeeds();
         NewResponse response = new(
             centres[0],
@@ -59,7 +59,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
     private async Task Submit()
     {
         Assert.True(
-            (await There.Reopen(By(centres[0]), "Til slutt", none)).Succeeded
+            (await There.ReturnToDrafting(By(centres[0]), "Til slutt", none)).Succeeded
                 || (await There.Response(By(centres[0]).By, none)).Value!.State == ResponseState.Drafting
         );
         foreach (var open in (await There.Amendments(By(centres[0]).By, AmendmentState.Open, 0, 1000, none)).Value)
@@ -67,9 +67,9 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
             await There.RejectAmendment(By(centres[0]), open.Id, "Ikke nå", none).Succeeds();
         }
 
-        await There.Freeze(By(centres[0]), none).Succeeds();
-        var signing = (await There.BeginSigning(By(centres[0]), none)).Value!;
-        foreach (var finding in (await There.Findings(By(centres[0]).By, false, 0, 100, none)).Value)
+        await There.FreezeDraft(By(centres[0]), none).Succeeds();
+        var signing = (await There.RequestSignatures(By(centres[0]), new ReplyDate(Day: null), none)).Value!;
+        foreach (var finding in (await There.ListPersonalDataFindings(By(centres[0]).By, false, 0, 100, none)).Value)
         {
             var person = TestCaller.Leader(centres[0], new("per-k3v9x2m7q4w8"));
             await There.ConfirmFinding(new(person, $"response-{seed}-{finding.Id}", ""), finding.Id, none).Succeeds();
@@ -78,7 +78,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         foreach (var centre in centres)
         {
             await There
-                .Judge(
+                .GiveVerdict(
                     By(centre),
                     centre,
                     new(
@@ -120,31 +120,40 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
                 )
             ).Refusal,
             3 or 4 => (
-                await There.Propose(By(by), section.Number, new(section.Version, 0, _random.Next(6), "Ny tekst"), none)
-            ).Refusal,
-            5 => (await There.AcceptAmendment(By(by), 1 + _random.Next(10), none)).Refusal,
-            6 => (await There.RejectAmendment(By(by), 1 + _random.Next(10), "Nei", none)).Refusal,
-            7 or 8 => (
-                await There.Comment(
+                await There.ProposeAmendment(
                     By(by),
                     section.Number,
-                    _random.Next(2) == 0 ? null : 1 + _random.Next(5),
-                    "Er vi enige?",
+                    new(section.Version, 0, _random.Next(6), "Ny tekst"),
+                    none
+                )
+            ).Refusal,
+            5 => (
+                await There.AcceptAndMergeAmendment(
+                    By(by),
+                    new AmendmentAcceptance(1 + _random.Next(10), BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            ).Refusal,
+            6 => (await There.RejectAmendment(By(by), 1 + _random.Next(10), "Nei", none)).Refusal,
+            7 or 8 => (
+                await There.AddComment(
+                    By(by),
+                    new NewComment(section.Number, _random.Next(2) == 0 ? null : 1 + _random.Next(5), "Er vi enige?"),
                     none
                 )
             ).Refusal,
             9 => (await There.ResolveThread(By(by), 1 + _random.Next(5), none)).Refusal,
-            10 => (await There.Freeze(By(centres[0]), none)).Refusal,
-            11 => (await There.BeginSigning(By(centres[0]), none)).Refusal,
+            10 => (await There.FreezeDraft(By(centres[0]), none)).Refusal,
+            11 => (await There.RequestSignatures(By(centres[0]), new ReplyDate(Day: null), none)).Refusal,
             12 => (
-                await There.Judge(
+                await There.GiveVerdict(
                     By(by),
                     by,
                     new(Verdict.Sign, [], null, [.. now.Sections.Select(it => new ReadSection(it.Number, it.Hash))]),
                     none
                 )
             ).Refusal,
-            _ => (await There.Reopen(By(centres[0]), "Nytt notat", none)).Refusal,
+            _ => (await There.ReturnToDrafting(By(centres[0]), "Nytt notat", none)).Refusal,
         };
     }
 

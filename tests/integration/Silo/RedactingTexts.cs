@@ -116,7 +116,9 @@ public sealed class RedactingTexts
         var update = silo.Grains.Update(id);
         await Written(update, named, nynorsk);
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
-        await silo.Grains.Feed(FeedId.All).Follow("a gateway that does not answer", 0, CancellationToken.None);
+        await silo
+            .Grains.Feed(FeedId.All)
+            .RenewLeaseAndWaitForChange("a gateway that does not answer", 0, CancellationToken.None);
 
         var redacting = update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None);
         await Waiting.Until(async () =>
@@ -217,13 +219,15 @@ public sealed class RedactingTexts
     }
 
     private static Task<ImmutableArray<FeedEntry>> Shown(SiloHost silo, FeedId feed) =>
-        Of(silo.Grains.Feed(feed).Window(CancellationToken.None));
+        Of(silo.Grains.Feed(feed).GetNewestEntries(CancellationToken.None));
 
     private static async Task<ImmutableArray<FeedEntry>> Of(Task<FeedWindow> window) =>
         [.. (await window).Entries.Where(it => it.Update == id)];
 
     private static async Task Written(IUpdateGrain update, params UpdateText[] texts) =>
-        Done(await update.Draft(Asks("draft"), new(kbt, new([.. texts], [], [], []), []), CancellationToken.None));
+        Done(
+            await update.CreateDraft(Asks("draft"), new(kbt, new([.. texts], [], [], []), []), CancellationToken.None)
+        );
 
     private static UpdateChange Says(params UpdateText[] texts) => new([.. texts], null, null, null, null);
 

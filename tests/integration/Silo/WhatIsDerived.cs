@@ -2,6 +2,7 @@ using System.Text.Json;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
 using NetworkBackend.Networks;
+using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
@@ -85,7 +86,11 @@ public sealed class WhatIsDerived
             .Succeeds();
         await silo
             .Grains.Page(new("om"))
-            .Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None)
+            .Revise(
+                new(Caller.System, "page", ""),
+                new PageChange([new("nb", "Om oss", "Tekst.")], ErasesEarlier: true),
+                CancellationToken.None
+            )
             .Succeeds();
         await MirrorAndRenameARegion(silo.Grains);
         await RemoveAnOfferingFromANetwork(silo.Grains);
@@ -131,7 +136,9 @@ public sealed class WhatIsDerived
                 ]
         )
         {
-            answers.Add(JsonSerializer.Serialize(await silo.Grains.Feed(feed).Window(CancellationToken.None)));
+            answers.Add(
+                JsonSerializer.Serialize(await silo.Grains.Feed(feed).GetNewestEntries(CancellationToken.None))
+            );
         }
 
         return [.. answers];

@@ -37,7 +37,10 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
             (first.ImportedPostCount, first.AlreadyImportedCount, first.SkippedItemLines.Length)
         );
         var grains = (IGrainFactory)gateway.Services.GetService(typeof(IGrainFactory))!;
-        Assert.Equal(Posts, (await grains.Feed(FeedId.OfCentre(new(centre))).Window(CancellationToken.None)).Count);
+        Assert.Equal(
+            Posts,
+            (await grains.Feed(FeedId.OfCentre(new(centre))).GetNewestEntries(CancellationToken.None)).Count
+        );
 
         _site.Add("Ny siden sist", "Tekst.", $"{words}-ny", category: centre);
         var second = await Import();

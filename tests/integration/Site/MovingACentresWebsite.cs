@@ -1,4 +1,5 @@
 using System.Text;
+using NetworkBackend.Pages;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.WordPress;
@@ -70,7 +71,10 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         var page = site.Add("Huset", "Huset er gult.", slug, type: "page", path: $"/{slug}/");
         site.Add("Huset", "Et annet hus.", slug, type: "page", path: $"/hytta/{slug}/");
         Command command = new(Caller.System, $"wordpress:page:{Digest.Of($"{host} {page} ", 24)}", "");
-        await Grains.Page(new(slug)).Write(command, [new("nb", "Huset", "Huset er gult.")], default).Succeeds();
+        await Grains
+            .Page(new(slug))
+            .Revise(command, new PageChange([new("nb", "Huset", "Huset er gult.")], ErasesEarlier: true), default)
+            .Succeeds();
 
         Assert.Equal(
             (1, 1),

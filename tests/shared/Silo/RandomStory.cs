@@ -41,7 +41,7 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
             Must(
                 await grains
                     .Update(id)
-                    .Draft(By(owner), new(owner, Content(step), [.. invited]), CancellationToken.None)
+                    .CreateDraft(By(owner), new(owner, Content(step), [.. invited]), CancellationToken.None)
             );
             Updates.Add(id);
             return;
@@ -104,7 +104,7 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
     }
 
     private Task<Outcome<UpdateView>> Answer(IUpdateGrain update, OrganisationId centre) =>
-        update.Answer(By(centre), new(centre, (ConsentAnswer)_random.Next(3)), CancellationToken.None);
+        update.AnswerInvitation(By(centre), new(centre, (ConsentAnswer)_random.Next(3)), CancellationToken.None);
 
     private UpdateContent Content(int step)
     {

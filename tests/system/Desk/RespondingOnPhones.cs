@@ -174,7 +174,10 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     private Task Pass(string id, int hours)
     {
         server.Clock.Now = server.Clock.Now.AddHours(hours);
-        return server.Services.GetRequiredService<IGrainFactory>().Consultation(new ConsultationId(id)).Act(default);
+        return server
+            .Services.GetRequiredService<IGrainFactory>()
+            .Consultation(new ConsultationId(id))
+            .RunDueWork(default);
     }
 
     private async Task<Phone> Centre(IBrowser browser, string name, bool hasScripts = true)

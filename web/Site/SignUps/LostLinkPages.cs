@@ -90,7 +90,7 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
         }
 
         // Not awaited, so that the time of the answer does not reveal whether there was anything to send.
-        grains.Activity(id).ResendLink(email, CancellationToken.None).Ignore();
+        grains.Activity(id).ResendPrivateLinks(email, CancellationToken.None).Ignore();
         return RedirectWithState(request, Sent);
     }
 }

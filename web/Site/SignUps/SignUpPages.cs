@@ -139,7 +139,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             Language = request.Context.Words.Language,
             NamedOrganisers = ReadNamedOrganisers(request),
         };
-        var signedUp = await grains.Activity(activity.Id).SignUp(request.CreateCommand(), registration, cancellation);
+        var command = request.CreateCommand() with { IsFromDesk = false, IsFromSignUpForm = true };
+        var signedUp = await grains.Activity(activity.Id).SignUp(command, registration, cancellation);
         if (signedUp.Refusal?.Code == "registration.new_organiser")
         {
             return await WarnOfNewOrganisers(request, activity, cancellation);
@@ -259,7 +260,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         };
         if (await FindOwnRegistration(request, cancellation) is not { } ownRegistration)
         {
-            var isRepeated = await activity.PrivateLinkMadeBy(command, cancellation) is not null;
+            var isRepeated = await activity.FindPrivateLinkCreatedByCommand(command, cancellation) is not null;
             return isRepeated
                 ? LostLinkPages.RedirectAfterRevokingOwnLink(request)
                 : LostLinkPages.RedirectForInvalidLink(request);
@@ -285,7 +286,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return
             request.HasFormNonce
             && request.RouteId<ActivityId>() is { } id
-            && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
+            && await grains.Activity(id).FindPrivateLinkCreatedByCommand(command, cancellation) is { } code
             ? DeskResponse.Redirect(
                 request.Context.UrlWithCurrentLanguage(SignUpPaths.OwnRegistration(id, code)),
                 SignUpMessages.LinkReplaced
@@ -307,7 +308,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         var certificate = await grains
             .Activity(id)
-            .Certificate(by, ownRegistration.Id, ActivityFileFormat.Docx, cancellation);
+            .IssueCertificate(by, new CertificateQuery(ownRegistration.Id, ActivityFileFormat.Docx), cancellation);
         if (certificate.Succeeded)
         {
             return DeskResponse.WordDocument(certificate.Value.Content) with
@@ -353,11 +354,9 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var button = request.PressedButton;
         if (button == SignUpButtons.Certificate)
         {
-            var certificate = await activity.CompanionCertificate(
+            var certificate = await activity.IssueCertificate(
                 command.By,
-                ownRegistration.Id,
-                request.ReadLine("deltaker", 200),
-                ActivityFileFormat.Docx,
+                new CertificateQuery(ownRegistration.Id, ActivityFileFormat.Docx, request.ReadLine("deltaker", 200)),
                 cancellation
             );
             return certificate.Succeeded
@@ -376,10 +375,14 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var changed = button switch
         {
             SignUpButtons.ReplaceLink => await activity.ReplacePrivateLink(command, ownRegistration.Id, cancellation),
-            SignUpButtons.Erase => await activity.EraseEntry(command, ownRegistration.Id, cancellation),
-            SignUpButtons.AcceptOffer => await activity.AcceptOffer(command, ownRegistration.Id, cancellation),
-            SignUpButtons.Cancel => await activity.Cancel(command, ownRegistration.Id, cancellation),
-            _ when request.ReadChoices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
+            SignUpButtons.Erase => await activity.EraseParticipantDetails(command, ownRegistration.Id, cancellation),
+            SignUpButtons.AcceptOffer => await activity.AcceptSeatOffer(command, ownRegistration.Id, cancellation),
+            SignUpButtons.Cancel => await activity.CancelRegistration(
+                command,
+                new RegistrationCancellation(ownRegistration.Id),
+                cancellation
+            ),
+            _ when request.ReadChoices<AttendanceMode>("hvordan") is [var mode] => await activity.ChooseAttendanceMode(
                 command,
                 ownRegistration.Id,
                 mode,
@@ -418,11 +421,9 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
         var corrected = await grains
             .Activity(id)
-            .CorrectParty(
+            .CorrectRegistration(
                 command,
-                ownRegistration.Id,
-                request.ReadCorrectedRegistrant(),
-                request.PartySize,
+                new RegistrationCorrection(ownRegistration.Id, request.ReadCorrectedRegistrant(), request.PartySize),
                 cancellation
             );
         return corrected.Succeeded

@@ -17,8 +17,7 @@ public interface ISyndicationQueries : IGrainWithStringKey
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
     /// <remarks>
-    /// It includes what <c>Page</c>, <c>Select</c>, <c>Changes</c> and <c>Changed</c> return. They stay for existing
-    /// programs.
+    /// It includes what <c>Select</c> and <c>Changes</c> return. They stay for existing programs.
     /// </remarks>
     [Alias("read")]
     Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
@@ -49,10 +48,6 @@ public interface ISyndicationQueries : IGrainWithStringKey
     [Alias("public-update")]
     Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation);
 
-    /// <summary>Returns the entries of a whole feed below a place, newest first.</summary>
-    [Alias("page")]
-    Task<ImmutableArray<SyndicatedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
-
     /// <summary>Returns the same page as <see cref="IFeedQueries.Select"/>, with whole texts.</summary>
     [Alias("select")]
     Task<SelectedDocument> Select(
@@ -66,10 +61,6 @@ public interface ISyndicationQueries : IGrainWithStringKey
     /// <summary>Returns what has left a selection lately and, if asked for, what has changed in it.</summary>
     [Alias("changes")]
     Task<SelectedChanges> Changes(FeedId feed, Selection selection, bool withChanged, CancellationToken cancellation);
-
-    /// <summary>Returns when a feed last changed; null if it never did.</summary>
-    [Alias("changed")]
-    Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation);
 
     /// <summary>Returns the feeds of centres by id, then those of networks by id, after a cursor.</summary>
     [Alias("named")]

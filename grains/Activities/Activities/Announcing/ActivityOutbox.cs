@@ -82,7 +82,7 @@ internal sealed partial class ActivityOutbox(
         return false;
     }
 
-    /// <inheritdoc cref="IActivityGrain.RefreshAnnouncement"/>
+    /// <inheritdoc cref="IActivityAnnouncing.RefreshAnnouncement"/>
     public async Task<bool> RefreshAnnouncementText(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
@@ -94,7 +94,7 @@ internal sealed partial class ActivityOutbox(
         return true;
     }
 
-    /// <inheritdoc cref="IActivityGrain.Announcements"/>
+    /// <inheritdoc cref="IActivityAnnouncing.Announcements"/>
     public async Task<ImmutableArray<UpdateView>> LoadAnnouncements(
         ActivityId id,
         Activity activity,

@@ -7,7 +7,7 @@ namespace NetworkBackend.Activities;
 [GrainType("renaming")]
 internal sealed class RenamingGrain(IEventStore store) : Grain, IRenamingGrain
 {
-    public async Task<bool> Tell(CancellationToken cancellation)
+    public async Task<bool> DispatchOutbox(CancellationToken cancellation)
     {
         // The watcher finds the new name by itself, and tries again after a failure.
         await GrainFactory.HouseWatch.CatchUp(cancellation);

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using NetworkBackend.DeclaredTexts;
 
 namespace NetworkBackend.Activities;

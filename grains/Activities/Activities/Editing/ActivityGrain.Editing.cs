@@ -1,13 +1,15 @@
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Edits, and the lookups of what they name.</summary>
-internal sealed partial class ActivityGrain
+/// <summary>Changes of an activity's texts, format and schedule.</summary>
+internal sealed partial class ActivityGrain : IActivityEditing
 {
-    public Task<Outcome<ActivityView>> Change(
+    public Task<Outcome<ActivityView>> Edit(
         Command command,
         long? basedOn,
         ActivityChange change,
@@ -21,7 +23,7 @@ internal sealed partial class ActivityGrain
             cancellation
         );
 
-    public async Task<Outcome<ActivityView>> Save(
+    public async Task<Outcome<ActivityView>> EditAndReshape(
         Command command,
         long? basedOn,
         ActivityChange change,
@@ -65,6 +67,134 @@ internal sealed partial class ActivityGrain
         }
     }
 
+    public async Task<Outcome<ShapeOutcome>> Reshape(
+        Command command,
+        long? basedOn,
+        ShapeChange change,
+        bool isDryRun,
+        CancellationToken cancellation
+    )
+    {
+        var (writtenText, refusal) = NormalisedText.Normalise(change.Reason);
+        if (writtenText is null)
+        {
+            return refusal!;
+        }
+
+        var reason = StoredTextFactory.FromBody(writtenText.Text.Trim());
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        var isVenueMissing = await IsVenueMissing(change.Location, cancellation);
+        var before = Committed;
+        change = change with { Reason = reason.Body };
+        if (isDryRun)
+        {
+            var decision = checks.EnforceAndAddNotifications(before, Decide(before), Clock.Now());
+            if (decision.Refusal is not null)
+            {
+                return decision.Refusal;
+            }
+
+            var preview = ShapeOutcomeOf(before, before.With(decision.Events), reason.Body, command.By, isDryRun);
+            return preview with { Affected = await AffectedParticipants(decision.Events, cancellation) };
+        }
+
+        var extras = AppendExtras.None with { Texts = [reason] };
+        var outcome = await RecordWithCommandChecks(command, checks, Decide, extras, cancellation);
+        await DispatchOutboxWithBriefWait(outcome, cancellation);
+        return outcome.Select(after =>
+            ShapeOutcomeOf(
+                outcome.Replayed ? after.State : before,
+                after.State,
+                reason.Body,
+                command.By,
+                isDryRun: false
+            )
+        );
+
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            before = activity;
+            return activity.Reshape(
+                command.By,
+                basedOn,
+                change,
+                reason.Hash,
+                Clock.Now(),
+                checks.Venues,
+                isVenueMissing
+            );
+        }
+    }
+
+    public async Task<Outcome<ActivityView>> OverruleClosing(
+        Command command,
+        DateOnly day,
+        bool goesOn,
+        CancellationToken cancellation
+    )
+    {
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        return await RecordOrganiserCommand(
+            command,
+            checks,
+            it => it.OverruleClosing(command.By, day, goesOn, checks.Venues, Clock.Now()),
+            cancellation
+        );
+    }
+
+    public async Task OnVenueOrOfferingChanged(Command command, WatchedChange change, CancellationToken cancellation)
+    {
+        var venues = await LoadVenueLookup(cancellation);
+        var outcome = await Record(
+            command,
+            it => it.OnVenueOrOfferingChanged(change, venues, Clock.Now()),
+            AppendExtras.SkipIfNoEvents,
+            cancellation
+        );
+        await DispatchOutboxWithBriefWait(outcome, cancellation);
+    }
+
+    public async Task<Outcome<ShapeOutcome>> PreviewEditAndReshape(
+        Caller by,
+        ActivityChange change,
+        ShapeChange? shape,
+        CancellationToken cancellation
+    )
+    {
+        DeactivateSoonIfUnknown();
+        var checks = await LoadOrganiserCommandChecks(by, [], cancellation) with
+        {
+            IsPlaceCorrection = change.IsPlaceCorrection,
+        };
+        var activity = Committed;
+        var context = ActivityContext.Empty with { Venues = checks.Venues };
+        var edit = shape is null
+            ? activity.ChangeFactsSeatsAndRules(by, basedOn: null, change, context, Clock.Now())
+            : activity.EditAndReshape(by, basedOn: null, change, shape, reasonHash: "", context, Clock.Now());
+        var decision = checks.EnforceAndAddNotifications(activity, edit, Clock.Now());
+        if (decision.Refusal is not null)
+        {
+            return decision.Refusal;
+        }
+
+        var preview = ShapeOutcomeOf(activity, activity.With(decision.Events), shape?.Reason ?? "", by, isDryRun: true);
+        return preview with { Affected = await AffectedParticipants(decision.Events, cancellation) };
+    }
+
+    public async Task<AffectedActivity> PreviewVenueOrOfferingChange(
+        Caller by,
+        WatchedChange change,
+        CancellationToken cancellation
+    )
+    {
+        var venues = await LoadVenueLookup(cancellation);
+        var view = (await Get(by, cancellation)).Value;
+        var decision = Committed.OnVenueOrOfferingChanged(change, venues, Clock.Now());
+        var affected = await AffectedParticipants(decision.Events, cancellation);
+        var isHidden = view is { IsUnlisted: true } && !Committed.OwnerAndAcceptedCentres.Any(by.MayReadFor);
+        return new(isHidden ? null : view, affected);
+    }
+
     /// <summary>Looks up what an edit names, and records it with its invitations, picture and erasure.</summary>
     private async Task<Outcome<ActivityView>> LookUpAndRecordEdit(
         Command command,
@@ -105,38 +235,6 @@ internal sealed partial class ActivityGrain
         return outcome;
 
         Decision<ActivityEvent> Decide(Activity activity) => decide(activity, change, context, checks);
-    }
-
-    private async Task<(ActivityContext Context, OrganiserCommandChecks Checks)> LoadProposalContext(
-        Caller by,
-        NewActivity activity,
-        CancellationToken cancellation
-    )
-    {
-        var profile = activity.Profile;
-        var owner = activity.Owner;
-        var context = await LoadContext(profile, [.. activity.Organisers, owner], activity.Programme, cancellation);
-        var members = await GrainFactory.MembersAmong([owner, .. activity.InviteMembers], cancellation);
-        var openNetworks = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
-        context = context with
-        {
-            OrganisersThatAreNotCentres = context.OrganisersThatAreNotCentres.RemoveAll(it =>
-                it == owner && members.Contains(it)
-            ),
-            IsOwnerMemberOrganisation = members.Contains(owner),
-            NamedMemberOrganisations = members,
-            PictureAltTextChange = await AltTextChange.Prepare(
-                GrainFactory,
-                by,
-                profile.Picture,
-                activity.PictureAlt,
-                cancellation
-            ),
-            IsVenueMissing = await IsVenueMissing(profile.Location, cancellation),
-        };
-        var partners = profile.Partners.Select(it => it.Id);
-        var checks = await LoadOrganiserCommandChecks(by, [owner, .. activity.Organisers, .. partners], cancellation);
-        return (context, checks with { NetworksCallerMayName = openNetworks });
     }
 
     private async Task<(ActivityContext Context, OrganiserCommandChecks Checks)> LoadEditContext(
@@ -212,5 +310,41 @@ internal sealed partial class ActivityGrain
         }
 
         return new();
+    }
+
+    private ShapeOutcome ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
+    {
+        var concerned = before
+            .Seats.All.Values.Where(it => it.IsSeatedOrWaiting)
+            .Select(it => (Before: it, After: after.Seats.FindRegistration(it.Id)!))
+            .ToArray();
+        var changed = concerned.Where(it => HasChanged(it.Before, it.After)).ToArray();
+        return new(
+            ActivityViews.Of(Id, after, reason, by),
+            concerned.Length - changed.Length,
+            changed.Count(it => it.After.ChooseUntil is not null),
+            changed.Select(it => it.After.ChooseUntil).Max(),
+            [.. changed.Select(it => ConsequenceOf(it.Before, it.After))],
+            isDryRun
+        );
+
+        static bool HasChanged(Registration before, Registration after) =>
+            (before.State, before.Mode) != (after.State, after.Mode)
+            || (after.ChooseUntil is not null && after.ChooseUntil != before.ChooseUntil);
+
+        static ShapeConsequence ConsequenceOf(Registration before, Registration after) =>
+            new(after.Id, before.State, before.Mode, after.State, after.Mode, after.ChooseUntil is not null);
+    }
+
+    /// <summary>True if a newly named venue does not exist.</summary>
+    private async Task<bool> IsVenueMissing(Location? location, CancellationToken cancellation)
+    {
+        if (location is not { Kind: LocationKind.House } || location == Committed.Facts?.Profile.Location)
+        {
+            return false;
+        }
+
+        var venues = await LoadVenueLookup(cancellation);
+        return location.Centre is not { } centre || venues.FindCentre(centre) is null;
     }
 }

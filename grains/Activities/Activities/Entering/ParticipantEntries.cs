@@ -46,7 +46,7 @@ internal sealed class ParticipantEntries(
         return await views.ViewOfEnteredRegistration(command.By, sentRegistration, outcome, cancellation);
     }
 
-    /// <inheritdoc cref="IActivityGrain.Admit"/>
+    /// <inheritdoc cref="IActivityRegistrations.RegisterAndRecordAttendance"/>
     public async Task<Outcome<RegistrationView>> RegisterAndRecordAttendance(
         Command command,
         OrganisationId centre,
@@ -78,7 +78,7 @@ internal sealed class ParticipantEntries(
         return attended.Succeeded ? attended.Select(it => it.ToView(id)) : entered;
     }
 
-    /// <inheritdoc cref="IActivityGrain.BeginList"/>
+    /// <inheritdoc cref="IActivityRegistrations.BeginParticipantList"/>
     public async Task<Outcome<bool>> BeginParticipantList(Command command, CancellationToken cancellation)
     {
         if (activity.ParticipantAccessFor(command.By).RegisterByNameRefusal is { } refusal)

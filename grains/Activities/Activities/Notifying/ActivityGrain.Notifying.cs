@@ -1,64 +1,81 @@
 using NetworkBackend.Agendas;
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Previews and notifications of changes.</summary>
-internal sealed partial class ActivityGrain
+/// <summary>E-mails and calls to an activity's participants.</summary>
+internal sealed partial class ActivityGrain : IActivityNotifying
 {
-    public async Task<Outcome<ShapeOutcome>> PreviewSave(
-        Caller by,
-        ActivityChange change,
-        ShapeChange? shape,
+    public async Task<Outcome<ActivityView>> SendMessageToParticipants(
+        Command command,
+        string text,
         CancellationToken cancellation
     )
     {
-        DeactivateSoonIfUnknown();
-        var checks = await LoadOrganiserCommandChecks(by, [], cancellation) with
+        var (writtenText, refusal) = NormalisedText.Normalise(text);
+        if (writtenText is null)
         {
-            IsPlaceCorrection = change.IsPlaceCorrection,
-        };
-        var activity = Committed;
-        var context = ActivityContext.Empty with { Venues = checks.Venues };
-        var edit = shape is null
-            ? activity.ChangeFactsSeatsAndRules(by, basedOn: null, change, context, Clock.Now())
-            : activity.EditAndReshape(by, basedOn: null, change, shape, reasonHash: "", context, Clock.Now());
-        var decision = checks.EnforceAndAddNotifications(activity, edit, Clock.Now());
-        if (decision.Refusal is not null)
-        {
-            return decision.Refusal;
+            return refusal!;
         }
 
-        var preview = ShapeOutcomeOf(activity, activity.With(decision.Events), shape?.Reason ?? "", by, isDryRun: true);
-        return preview with { Affected = await AffectedParticipants(decision.Events, cancellation) };
+        var message = StoredTextFactory.FromBody(writtenText.Text.Trim());
+        AppendExtras extras = new(
+            [message],
+            ParticipantMail.QueueForParticipantsStatements(
+                ParticipantsInStates(RegistrationState.Registered, RegistrationState.Attended),
+                ParticipantMail.MessageTypeFor(message.Hash),
+                Clock.Now()
+            )
+        );
+        var outcome = await RecordWithCommandChecks(
+            command,
+            await LoadOrganiserCommandChecks(command.By, [], cancellation),
+            it => it.SendMessageToParticipants(command.By, message.Body, message.Hash, Clock.Now(), rawText: text),
+            extras,
+            cancellation
+        );
+        return await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
     }
 
-    public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(
-        Caller by,
-        ActivityChange change,
+    public Task<Refusal?> CompleteFollowUp(
+        Command command,
+        ParticipantFollowUp followUp,
+        int changesSeen,
         CancellationToken cancellation
-    ) => (await PreviewSave(by, change, shape: null, cancellation)).Value?.Affected ?? [];
+    ) => GetOrCreateParticipants().FollowUps.MarkAsDone(command, followUp, changesSeen, cancellation);
 
-    public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
+    public async Task ExtendOffer(MailedOffer offer, CancellationToken cancellation)
     {
-        var venues = await LoadVenueLookup(cancellation);
+        Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
         var outcome = await Record(
             command,
-            it => it.OnVenueOrOfferingChanged(change, venues, Clock.Now()),
+            it => it.ExtendSeatOffer(offer, Clock.Now()),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
-        await DispatchOutboxWithBriefWait(outcome, cancellation);
+        if (!outcome.Succeeded)
+        {
+            throw StorageException.Contended();
+        }
     }
 
-    public async Task<AffectedActivity> PreviewFollow(Caller by, WatchedChange change, CancellationToken cancellation)
-    {
-        var venues = await LoadVenueLookup(cancellation);
-        var view = (await Get(by, cancellation)).Value;
-        var decision = Committed.OnVenueOrOfferingChanged(change, venues, Clock.Now());
-        var affected = await AffectedParticipants(decision.Events, cancellation);
-        var isHidden = view is { IsUnlisted: true } && !Committed.OwnerAndAcceptedCentres.Any(by.MayReadFor);
-        return new(isHidden ? null : view, affected);
-    }
+    public Task<ImmutableArray<ParticipantFollowUp>> ListFollowUps(
+        Caller by,
+        bool hasMail,
+        CancellationToken cancellation
+    ) => GetOrCreateParticipants().FollowUps.List(by, hasMail, cancellation);
+
+    public Task<Outcome<ImmutableArray<RegistrationNotice>>> ListRegistrationNotices(
+        Caller by,
+        RegistrationId id,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    ) => GetOrCreateParticipants().Views.ListRegistrationNotices(by, id, after, limit, cancellation);
+
+    public async Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation) =>
+        (await LoadCurrent(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
 
     private async Task<ImmutableArray<AffectedParticipant>> AffectedParticipants(
         ImmutableArray<ActivityEvent> events,
@@ -79,18 +96,9 @@ internal sealed partial class ActivityGrain
     private async Task<VenueLookup> LoadVenueLookup(CancellationToken cancellation) =>
         (await agenda.CurrentDirectory(cancellation)).Venues;
 
-    /// <summary>True if a newly named venue does not exist.</summary>
-    private async Task<bool> IsVenueMissing(Location? location, CancellationToken cancellation)
-    {
-        if (location is not { Kind: LocationKind.House } || location == Committed.Facts?.Profile.Location)
-        {
-            return false;
-        }
-
-        var venues = await LoadVenueLookup(cancellation);
-        return location.Centre is not { } centre || venues.FindCentre(centre) is null;
-    }
-
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>
     private void WakeMailer() => GrainFactory.Mailer.LookNow(CancellationToken.None).Ignore();
+
+    private IEnumerable<RegistrationId> ParticipantsInStates(params RegistrationState[] states) =>
+        Committed.Seats.All.Values.Where(it => it.IsSeatedOrWaiting && states.Contains(it.State)).Select(it => it.Id);
 }

@@ -92,7 +92,7 @@ internal sealed class ParticipantLinks(
         return replaced.Select(it => it.ToView(id) with { PrivateCode = code });
     }
 
-    /// <inheritdoc cref="IActivityGrain.PrivateLinkMadeBy"/>
+    /// <inheritdoc cref="IActivityPrivateLinks.FindPrivateLinkCreatedByCommand"/>
     public async Task<string?> FindLinkCodeCreatedByCommand(Command command, CancellationToken cancellation)
     {
         if (

@@ -37,7 +37,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         return WithRepeatedSignUps(view, await LoadRepeatedSignUps(by, [id], cancellation));
     }
 
-    /// <inheritdoc cref="IActivityGrain.Registrations"/>
+    /// <inheritdoc cref="IActivityRegistrations.Registrations"/>
     public async Task<Outcome<ImmutableArray<RegistrationView>>> List(
         Caller by,
         RegistrationState? state,
@@ -82,7 +82,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         }
     }
 
-    /// <inheritdoc cref="IActivityGrain.VisibleRegistrations"/>
+    /// <inheritdoc cref="IActivityRegistrations.VisibleRegistrations"/>
     public async Task<Outcome<ImmutableArray<RegistrationView>>> ListAllOrSentByCaller(
         Caller by,
         RegistrationState? state,

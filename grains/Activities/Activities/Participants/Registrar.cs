@@ -40,7 +40,7 @@ internal sealed class Registrar(
 {
     private readonly Dictionary<PersonId, Task> _inProgress = [];
 
-    /// <inheritdoc cref="IActivityGrain.Register"/>
+    /// <inheritdoc cref="IActivityRegistrations.Register"/>
     public async Task<Outcome<RegistrationView>> Register(
         Command command,
         NewRegistration registration,
@@ -220,7 +220,7 @@ internal sealed class Registrar(
             Statement[] mail = confirmsSeat ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
-                it => it.Register(command.By, id, requested, earlier, activity.Now, first, command.IsFromDesk),
+                it => it.Register(command.By, id, requested, earlier, activity.Now, first, command.IsFromForm),
                 new AppendExtras(
                     [],
                     [RegistrantRows.InsertStatement(activity.Id, registrant, allRegistrations.Length), .. mail]

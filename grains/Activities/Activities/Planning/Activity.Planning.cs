@@ -259,7 +259,7 @@ internal sealed partial record Activity
             _ => new ActivityReported(now),
         };
 
-    /// <inheritdoc cref="IActivityGrain.SaveReport"/>
+    /// <inheritdoc cref="IActivityReporting.SaveReport"/>
     public Decision<ActivityEvent> SaveReport(Caller by, ReportStep report, DateTimeOffset now)
     {
         if (CheckIsOrganiser(by) is { } refusal)

@@ -6,24 +6,6 @@ namespace NetworkBackend.Activities;
 /// <summary>What protects participants from downtime, delayed e-mail and a restore.</summary>
 internal sealed partial class ActivityGrain
 {
-    public async Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation) =>
-        (await LoadCurrent(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
-
-    public async Task ExtendOffer(MailedOffer offer, CancellationToken cancellation)
-    {
-        Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
-        var outcome = await Record(
-            command,
-            it => it.ExtendSeatOffer(offer, Clock.Now()),
-            AppendExtras.SkipIfNoEvents,
-            cancellation
-        );
-        if (!outcome.Succeeded)
-        {
-            throw StorageException.Contended();
-        }
-    }
-
     protected override async Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation)
     {
         // Staff are reminded of an offer that waits for a call now, and not after a further time to answer.

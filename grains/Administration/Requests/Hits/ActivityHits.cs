@@ -45,7 +45,7 @@ internal static class ActivityHits
     public static async Task<ActivityView?> ReadIfOrganiser(TextSearch search, string id)
     {
         var grain = search.Grains.Activity(new(id));
-        var standing = await grain.Standing(search.By, search.Cancellation);
+        var standing = await grain.GetStatusForCaller(search.By, search.Cancellation);
         return standing.Value is { NotArranging: null }
             ? (await grain.Get(search.By, search.Cancellation)).Value
             : null;
@@ -116,7 +116,7 @@ internal static class ActivityHits
             return [];
         }
 
-        var account = await search.Grains.Activity(activity.Id).Account(Caller.Public, search.Cancellation);
+        var account = await search.Grains.Activity(activity.Id).GetWithShapeHistory(Caller.Public, search.Cancellation);
         return [.. (account.Value?.Shapes ?? []).Select(it => it.Reason).OfType<string>()];
     }
 

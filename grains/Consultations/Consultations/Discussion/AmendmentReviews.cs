@@ -9,7 +9,7 @@ internal sealed class AmendmentReviews(
     TimeProvider clock
 ) : IScoped
 {
-    /// <inheritdoc cref="IConsultationGrain.ReviewAmendments"/>
+    /// <inheritdoc cref="IConsultationAmendments.ListAmendmentsForReview"/>
     public async Task<ImmutableArray<ReviewedAmendment>> ReadFor(
         ConsultationId id,
         Caller by,

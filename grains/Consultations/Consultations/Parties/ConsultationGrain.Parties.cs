@@ -2,8 +2,8 @@ using NetworkBackend.Centres;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>Who takes part, leads and speaks.</summary>
-internal sealed partial class ConsultationGrain
+/// <summary>The organisations that take part in a response, lead it and speak for it.</summary>
+internal sealed partial class ConsultationGrain : IConsultationParties
 {
     public Task<Outcome<ResponseView>> AddParty(
         Command command,
@@ -23,40 +23,14 @@ internal sealed partial class ConsultationGrain
             cancellation
         );
 
-    public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation)
+    public async Task<Refusal?> RemoveParty(Command command, OrganisationId party, CancellationToken cancellation)
     {
         var authors = await ResponseAuthors.Read(readModel, Id, Committed.Response, cancellation);
         var outcome = await Record(command, it => it.RemoveParty(command.By, party, authors), cancellation);
         return outcome.Refusal;
     }
 
-    public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
-    {
-        var response = Committed.Response;
-        var refusal = CheckCanReadResponse(by) ?? response.CheckCanChangeParties(by);
-        if (refusal is not null)
-        {
-            return [];
-        }
-
-        var authors = await ResponseAuthors.Read(readModel, Id, response, cancellation);
-        return [.. response.Centres.Where(it => response.CheckCanRemoveParty(by, it, authors) is null)];
-    }
-
-    public async Task<Outcome<ResponseLead>> Lead(Caller by, CancellationToken cancellation)
-    {
-        if (CheckCanRead(by) is { } unknown)
-        {
-            return unknown;
-        }
-
-        var isOfCentre =
-            by.Organisation is { } ownOrganisation
-            && (await GrainFactory.CentreQueries.Missing([ownOrganisation], cancellation)).IsEmpty;
-        return Committed.Response.LeadShownTo(by, isOfCentre);
-    }
-
-    public async Task<Outcome<ResponseView>> HandOver(
+    public async Task<Outcome<ResponseView>> HandOverLead(
         Command command,
         OrganisationId lead,
         CancellationToken cancellation
@@ -91,7 +65,19 @@ internal sealed partial class ConsultationGrain
         );
     }
 
-    public Task<Outcome<ResponseView>> SeePartyChanges(
+    public Task<Outcome<ResponseView>> ChooseSpeakers(
+        Command command,
+        ImmutableArray<OrganisationId> speakers,
+        CancellationToken cancellation
+    ) =>
+        RecordAndViewResponse(
+            command,
+            it => it.Response.ChooseSpeakers(command.By, speakers),
+            AppendExtras.None,
+            cancellation
+        );
+
+    public Task<Outcome<ResponseView>> AcknowledgePartyChanges(
         Command command,
         OrganisationId party,
         int count,
@@ -104,17 +90,76 @@ internal sealed partial class ConsultationGrain
             cancellation
         );
 
-    public Task<Outcome<ResponseView>> ChooseSpeakers(
-        Command command,
-        ImmutableArray<OrganisationId> speakers,
+    public async Task<Outcome<ResponseLead>> GetLead(Caller by, CancellationToken cancellation)
+    {
+        if (CheckCanRead(by) is { } unknown)
+        {
+            return unknown;
+        }
+
+        var isOfCentre =
+            by.Organisation is { } ownOrganisation
+            && (await GrainFactory.CentreQueries.Missing([ownOrganisation], cancellation)).IsEmpty;
+        return Committed.Response.LeadShownTo(by, isOfCentre);
+    }
+
+    public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
+    {
+        var response = Committed.Response;
+        var refusal = CheckCanReadResponse(by) ?? response.CheckCanChangeParties(by);
+        if (refusal is not null)
+        {
+            return [];
+        }
+
+        var authors = await ResponseAuthors.Read(readModel, Id, response, cancellation);
+        return [.. response.Centres.Where(it => response.CheckCanRemoveParty(by, it, authors) is null)];
+    }
+
+    public async Task<Outcome<ResponseSteps>> ListNextStepsForParty(
+        Caller by,
+        OrganisationId organisation,
         CancellationToken cancellation
-    ) =>
-        RecordAndViewResponse(
-            command,
-            it => it.Response.ChooseSpeakers(command.By, speakers),
-            AppendExtras.None,
-            cancellation
+    )
+    {
+        if (CheckCanReadResponse(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var commit = Journal.LastCommit;
+        var consultation = commit.State;
+        var contributions = await Contributions.Read(readModel, Id, consultation.Response, cancellation);
+        var unanswered = contributions.WaitingFor(organisation);
+        ImmutableArray<int> sections = [.. unanswered.Select(it => it.Section).Distinct().Order()];
+        PartyDiscussion ownDiscussion = new(
+            unanswered,
+            HasReplied: contributions.ReplyOf(organisation) != FeedbackReply.Pending
         );
+        var steps = ResponseTasks.ForParty(consultation, organisation, ownDiscussion, Clock.Now());
+        if (organisation == consultation.Response.Lead && !steps.IsEmpty)
+        {
+            var since = await EventsSinceLeadActed.Read(
+                readModel,
+                Journal.Stream,
+                commit.Version,
+                organisation,
+                cancellation
+            );
+            steps = [.. steps.Select(since.WithCauseOfStep)];
+        }
+
+        return new ResponseSteps(steps, sections)
+        {
+            PartyChanges = consultation.Response.ChangesUnseenBy(organisation),
+            Replaced =
+            [
+                .. consultation
+                    .Response.Replaced.Where(one => one.Of == organisation)
+                    .Select(one => new ReplacedText(one.Section, one.Version, one.By)),
+            ],
+        };
+    }
 
     private async Task<Outcome<ResponseView>> RecordNewParties(
         Command command,

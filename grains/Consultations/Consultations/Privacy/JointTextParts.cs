@@ -24,14 +24,14 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return new(response, [.. texts]);
     }
 
-    /// <inheritdoc cref="IConsultationGrain.Mentions"/>
+    /// <inheritdoc cref="IConsultationPrivacy.ContainsWords"/>
     public async Task<bool> ContainsWords(Caller by, string words, CancellationToken cancellation)
     {
         var parts = await ReadParts(by, cancellation);
         return ContainsAllWords([.. parts.SelectMany(it => it.Texts)], words);
     }
 
-    /// <inheritdoc cref="IConsultationGrain.Parts"/>
+    /// <inheritdoc cref="IConsultationPrivacy.FindPartsWithWords"/>
     public async Task<ImmutableArray<TextPart>> FindPartsWithWords(
         Caller by,
         string words,
@@ -49,7 +49,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             .Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
             .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
 
-    /// <inheritdoc cref="IConsultationGrain.SearchableParts"/>
+    /// <inheritdoc cref="IConsultationPrivacy.SearchableParts"/>
     public Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation) =>
         ReadParts(by, needsAllTexts: true, cancellation);
 

@@ -3,7 +3,7 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Consultations;
 
 /// <summary>The sections of a response, and their versions.</summary>
-internal sealed partial class ConsultationGrain
+internal sealed partial class ConsultationGrain : IConsultationSections
 {
     public async Task<Outcome<SectionView>> WriteSection(
         Command command,
@@ -78,6 +78,19 @@ internal sealed partial class ConsultationGrain
             cancellation
         );
 
+    public Task<Outcome<ResponseView>> AcknowledgeReplacedText(
+        Command command,
+        OrganisationId organisation,
+        int section,
+        CancellationToken cancellation
+    ) =>
+        RecordAndViewResponse(
+            command,
+            it => it.Response.AcknowledgeReplacedText(command.By, organisation, section),
+            AppendExtras.None,
+            cancellation
+        );
+
     public async Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation)
     {
         var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
@@ -87,6 +100,23 @@ internal sealed partial class ConsultationGrain
         }
 
         return await BuildView(Committed.Response.Sections[number - 1], cancellation);
+    }
+
+    public async Task<Outcome<SectionView>> SectionAtVersion(
+        Caller by,
+        int number,
+        int version,
+        CancellationToken cancellation
+    )
+    {
+        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var section = await SectionHistory.ReadVersion(readModel, Id, number, version, cancellation);
+        return section is null ? ConsultationRefusals.NoSectionVersion : await BuildView(section, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<SectionVersion>>> SectionVersions(
@@ -105,23 +135,6 @@ internal sealed partial class ConsultationGrain
 
         var redacted = Committed.Response.Redacted;
         return await SectionHistory.ListVersions(readModel, Id, number, after, limit, redacted, cancellation);
-    }
-
-    public async Task<Outcome<SectionView>> SectionAt(
-        Caller by,
-        int number,
-        int version,
-        CancellationToken cancellation
-    )
-    {
-        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var section = await SectionHistory.ReadVersion(readModel, Id, number, version, cancellation);
-        return section is null ? ConsultationRefusals.NoSectionVersion : await BuildView(section, cancellation);
     }
 
     public async Task<Outcome<VersionDifference>> SectionDifference(
@@ -151,44 +164,6 @@ internal sealed partial class ConsultationGrain
         var newText = await texts.ReadText(after.Stored, cancellation);
         return new VersionDifference(first, last, Difference.RunsBetween(oldText, newText));
     }
-
-    public async Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
-        Caller by,
-        OrganisationId centre,
-        CancellationToken cancellation
-    )
-    {
-        if (CheckCanReadResponse(by) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var response = Committed.Response;
-        if (response.VerdictShownTo(by, centre) is not { } verdict)
-        {
-            return ConsultationRefusals.NoVerdictGiven;
-        }
-
-        var differences = ImmutableArray.CreateBuilder<SectionDifference>();
-        foreach (var number in response.LapsedSectionsOf(verdict with { IsForEarlierHeadline = false }))
-        {
-            var current = response.Sections[number - 1];
-            var read = verdict.Read.FirstOrDefault(it => it.Number == number) is { } previousSection
-                ? await SectionHistory.ReadVersion(readModel, Id, number, previousSection.Version, cancellation)
-                : null;
-            var before = read is null ? "" : await ReadTextCoveredBySignature(read, cancellation);
-            var after = response.IsCurrentSection(number)
-                ? await ReadTextCoveredBySignature(current, cancellation)
-                : "";
-            differences.Add(new(number, Difference.RunsBetween(before, after)));
-        }
-
-        return differences.ToImmutable();
-    }
-
-    /// <summary>The text that a signature covers: the section's title and body.</summary>
-    private async Task<string> ReadTextCoveredBySignature(Section section, CancellationToken cancellation) =>
-        $"{section.Title}\n\n{await texts.ReadText(section.Stored, cancellation)}";
 
     /// <summary>
     /// Creates a section from the given text, or from a quoted part of an activity's proceedings, and the text to

@@ -9,14 +9,8 @@ namespace NetworkBackend.Attention.MailedLinks;
 [GrainType("mailed-links"), StatelessWorker, Reentrant]
 internal sealed class MailedLinksGrain : Grain, IMailedLinks
 {
-    public Task<Outcome<MailedLinkTarget>> Send(Caller by, MailedLinkTarget target, CancellationToken cancellation) =>
-        Task.FromResult<Outcome<MailedLinkTarget>>(target);
-
     public Task<Outcome<MailedLinkTarget>> Target(Caller by, string code, CancellationToken cancellation) =>
         Task.FromResult<Outcome<MailedLinkTarget>>(MailedLinkRefusals.Ended);
-
-    public Task<Outcome<MailedLinkTarget>> Use(Command command, string code, CancellationToken cancellation) =>
-        Target(command.By, code, cancellation);
 
     public async Task<bool> PermitsAnswer(Caller by, CancellationToken cancellation)
     {

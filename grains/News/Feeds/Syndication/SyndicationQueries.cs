@@ -79,21 +79,6 @@ internal sealed class SyndicationQueries(
     public Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation) =>
         entries.FindPublicUpdate(update, cancellation);
 
-    public async Task<ImmutableArray<SyndicatedEntry>> Page(
-        FeedId feed,
-        long before,
-        int limit,
-        CancellationToken cancellation
-    ) =>
-        await entries.AddNames(
-            await storedEntries.ListOlderEntries(
-                new FeedQuery(feed, Selection.All, new FeedCursor(before), limit),
-                withBodies: true,
-                cancellation
-            ),
-            cancellation
-        );
-
     public async Task<SelectedDocument> Select(
         FeedId feed,
         Selection selection,
@@ -118,9 +103,6 @@ internal sealed class SyndicationQueries(
         var recent = await ChangesInSelection(feed, selection, extras, cancellation);
         return new(await entries.AddNames(recent.Rows, cancellation), recent.Tombstones);
     }
-
-    public Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation) =>
-        history.LastEventTime(feed, cancellation);
 
     public Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation) =>
         entries.ReadFeedNames(after, limit, cancellation);

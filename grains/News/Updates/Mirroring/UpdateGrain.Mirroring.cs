@@ -1,12 +1,43 @@
 using NetworkBackend.Html;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Sources.Cleaning;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Follows a post of another website, by the same decisions as any other draft or revision.</summary>
-internal sealed partial class UpdateGrain
+/// <summary>Updates that follow a post of another website.</summary>
+internal sealed partial class UpdateGrain : IUpdateMirroring
 {
+    public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
+    {
+        var unmarked = news.Text with { Body = ExcerptMark.RemoveFrom(news.Text.Body) };
+        await BlockReimportOfRemovedPost(
+            news.Owner,
+            [news.Text, unmarked],
+            news.Source,
+            externalId: null,
+            cancellation
+        );
+        var (hashes, storedTexts) = UpdateTexts.ToHashesAndTexts(
+            new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture)
+            {
+                Media = news.Media,
+            }
+        );
+        var link = news.Link is null ? null : StoredTextFactory.FromBody(news.Link);
+        ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
+        return await RecordAndView(
+            command,
+            (it, _) => it.Import(news, from, hashes, Clock.Now()),
+            new AppendExtras(
+                [.. storedTexts, .. link is null ? [] : ImmutableArray.Create(link)],
+                [],
+                SkipsEmptyCommand: true
+            ),
+            cancellation
+        );
+    }
+
     public async Task<Outcome<ExternalUpdate>> Mirror(
         Command command,
         ExternalPost post,
@@ -39,6 +70,22 @@ internal sealed partial class UpdateGrain
         throw StorageException.Contended();
     }
 
+    public async Task<Outcome<UpdateView>> ReviseFromWordPressExport(
+        Command command,
+        UpdateChange change,
+        CancellationToken cancellation
+    )
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        var history = await lookup.LoadPostHistory(Id, cancellation);
+        if (Update.CheckExportMayOverwrite(history) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return (await TryReviseFromPost(command, change, history, PostWriter.Export, cancellation)).Outcome;
+    }
+
     public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
@@ -64,23 +111,24 @@ internal sealed partial class UpdateGrain
         }
     }
 
-    public async Task<Outcome<UpdateView>> FollowExport(
-        Command command,
-        UpdateChange change,
-        CancellationToken cancellation
-    )
+    public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
     {
-        await Journal.WaitForCommitsInFlight(cancellation);
-        var history = await lookup.LoadPostHistory(Id, cancellation);
-        if (Update.CheckExportMayOverwrite(history) is { } refusal)
-        {
-            return refusal;
-        }
-
-        return (await TryReviseFromPost(command, change, history, PostWriter.Export, cancellation)).Outcome;
+        var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
+        var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
+        return RecordAndView(
+            command,
+            (it, viewer) => it.WithdrawAtSource(viewer.By, reason.Hash, Clock.Now()),
+            extras,
+            cancellation
+        );
     }
 
-    public Task Suppress(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation)
+    public Task SuppressMirroredPost(
+        OrganisationId owner,
+        string externalId,
+        UpdateId? into,
+        CancellationToken cancellation
+    )
     {
         // Not as the server, whose withdrawals a restore does not repeat.
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
@@ -103,6 +151,24 @@ internal sealed partial class UpdateGrain
         return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, withdrawn, reason, cancellation);
     }
 
+    public async Task<Outcome<UpdateView>> MergeIntoOwnUpdate(
+        Command command,
+        UpdateId into,
+        CancellationToken cancellation
+    )
+    {
+        var twin = into == Id ? null : (await GrainFactory.Update(into).Get(Caller.Public, cancellation)).Value;
+        var owner = Committed.Owner;
+        var isOfTheCentre =
+            twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
+        return await RecordAndView(
+            command,
+            (it, viewer) => it.Merge(viewer, into, isOfTheCentre, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
+    }
+
     public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
         RecordAndView(
             command,
@@ -123,18 +189,6 @@ internal sealed partial class UpdateGrain
 
         var view = await history.LoadViewForCaller(Id, durable, by, cancellation);
         return new ExternalUpdate(view, durable.State.IsLockedAgainstMirroring, Result: null);
-    }
-
-    public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
-    {
-        var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
-        var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
-        return RecordAndView(
-            command,
-            (it, viewer) => it.WithdrawAtSource(viewer.By, reason.Hash, Clock.Now()),
-            extras,
-            cancellation
-        );
     }
 
     private static ExternalPost WithAbsoluteLinks(ExternalPost post)

@@ -14,6 +14,15 @@ internal sealed partial class UpdateFeeds(
     ILogger<UpdateFeeds> log
 ) : IScoped
 {
+    /// <summary>
+    /// Ends an attempt until the sort keys are read, and reaches no caller. An empty decision would store the command's
+    /// id, so that the next attempt counted as a repetition.
+    /// </summary>
+    private static readonly Refusal sortKeysNotRead = UpdateRefusals.WrittenMeanwhile with
+    {
+        Detail = "The update's position in its feeds has not been read yet.",
+    };
+
     private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _sortKeys = [];
 
     public async Task<Outcome<Versioned<Update>>> RecordWithFeedEntries(
@@ -76,7 +85,7 @@ internal sealed partial class UpdateFeeds(
                 unknown = [.. late.Where(feed => !_sortKeys.ContainsKey((feed, after.Published!.Value)))];
                 if (!unknown.IsEmpty)
                 {
-                    return UpdateRefusals.WrittenMeanwhile;
+                    return sortKeysNotRead;
                 }
 
                 var stands = after.IsBackdated
@@ -92,7 +101,10 @@ internal sealed partial class UpdateFeeds(
     {
         try
         {
-            await grains.Feed(feed).Hear(position, CancellationToken.None).WaitAsync(IFeedGrain.Lease, clock);
+            await grains
+                .Feed(feed)
+                .OnUpdateChanged(position, CancellationToken.None)
+                .WaitAsync(IFeedGrain.Lease, clock);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -1,12 +1,20 @@
 using NetworkBackend.Centres;
 using NetworkBackend.Proceedings;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Creates the update: with its own content, from minutes, or as a copy.</summary>
-internal sealed partial class UpdateGrain
+/// <summary>Creating, deleting and restoring a draft.</summary>
+internal sealed partial class UpdateGrain : IUpdateDrafting
 {
-    public async Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation)
+    /// <summary>The recorded reason, for the centre's staff.</summary>
+    private const string NotRestored = "Utkastet ble slettet, og ingen hentet det tilbake.";
+
+    public async Task<Outcome<UpdateView>> CreateDraft(
+        Command command,
+        UpdateDraft draft,
+        CancellationToken cancellation
+    )
     {
         var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
         var quoted = draft.Source is { } source
@@ -80,7 +88,27 @@ internal sealed partial class UpdateGrain
         var title = MinutesWithGroupWork.ComposeTitle(profile.Title, saved.Value.Part.Title);
         content = content with { Texts = [new(profile.Language, title, whole ?? saved.Value.Text)] };
         UpdateDraft draft = new(owner, content, Invite: [], Source: source);
-        return await Draft(command.Step("draft"), draft, CancellationToken.None);
+        return await CreateDraft(command.Step("draft"), draft, CancellationToken.None);
+    }
+
+    public Task<Outcome<UpdateView>> DeleteDraft(Command command, CancellationToken cancellation) =>
+        RecordAndView(command, (it, viewer) => it.Delete(viewer, Clock.Now()), AppendExtras.None, cancellation);
+
+    public Task<Outcome<UpdateView>> RestoreDraft(Command command, CancellationToken cancellation) =>
+        RecordAndView(command, (it, viewer) => it.Restore(viewer), AppendExtras.None, cancellation);
+
+    public async Task<Outcome<DeletedUpdate>> GetDeleted(Caller by, CancellationToken cancellation)
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        DeactivateSoonIfUnknown();
+        var durable = Journal.LastCommit;
+        if (durable.State.CheckCanReadDeletedDraft(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var view = await history.LoadViewForCaller(Id, durable, by, cancellation);
+        return new DeletedUpdate(view, durable.State.EraseAt!.Value);
     }
 
     private async Task<Outcome<UpdateView>> CreateDraft(
@@ -176,5 +204,22 @@ internal sealed partial class UpdateGrain
             Content = content,
             Files = draft.Files.IsEmpty ? [.. files.Select(it => it.Id)] : draft.Files,
         };
+    }
+
+    private async Task EraseDeletedDraft(Update update, CancellationToken cancellation)
+    {
+        var storedText = StoredTextFactory.FromBody(NotRestored);
+        var extras = AppendExtras.None with { Texts = [storedText] };
+        Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
+        var outcome = await RecordAndView(
+            command,
+            (it, _) => it.WithdrawForErasureWhenDue(NotRestored, storedText.Hash, Clock.Now()),
+            extras,
+            cancellation
+        );
+        if (outcome is { Succeeded: true, Value.State: UpdateState.Withdrawn })
+        {
+            await Erase(command with { Id = $"{command.Id}:erase" }, NotRestored, cancellation);
+        }
     }
 }

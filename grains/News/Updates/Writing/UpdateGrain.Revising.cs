@@ -5,14 +5,51 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>Changes the content, and erases files that it replaces if requested.</summary>
-internal sealed partial class UpdateGrain
+/// <summary>Changes of an update's content, and its revisions.</summary>
+internal sealed partial class UpdateGrain : IUpdateRevising
 {
     /// <summary>The recorded reason, for readers and staff.</summary>
     private static readonly StoredText fileReplaced = StoredTextFactory.FromBody("Fila er erstattet av en ny versjon.");
 
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
         OptimisticWrite.RetryWhileOutdated(() => TryRevise(command, change, post: null, cancellation));
+
+    public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
+        Caller by,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var lastHidden = Committed.OldestRevisionReadableBy(by) - 1;
+        return Committed.HidesTextsFrom(by)
+            ? ImmutableArray<RevisionSummary>.Empty
+            : await history.ListRevisions(by, Math.Max(after, lastHidden), limit, cancellation);
+    }
+
+    public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
+    {
+        await Journal.WaitForCommitsInFlight(cancellation);
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (!Committed.IsRevisionVisibleTo(by, number))
+        {
+            return UpdateRefusals.NoRevision;
+        }
+
+        return await history.FindRevision(by, number, cancellation) is { } revision
+            ? revision
+            : UpdateRefusals.NoRevision;
+    }
 
     private async Task<WriteAttempt<UpdateView>> TryRevise(
         Command command,

@@ -87,8 +87,10 @@ public class AskingAboutOthers
             Organisers = [],
         };
         await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activityGrain
+            .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activityGrain.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         return activityGrain;
     }
 

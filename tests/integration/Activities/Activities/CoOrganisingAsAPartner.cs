@@ -52,7 +52,11 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         RegistrantDetails corrected = new("Gro Hemmeligsen", null, "40000000", "Hemmelig adresse", null);
         await SendingPeopleWhoSignedUp
             .Grain(gateway, path)
-            .Correct(new(link, gateway.UniqueName("correct"), ""), new(made.Text("id")), corrected, default)
+            .CorrectRegistration(
+                new(link, gateway.UniqueName("correct"), ""),
+                new RegistrationCorrection(new(made.Text("id")), corrected),
+                default
+            )
             .Succeeds();
 
         var refused = await municipality

@@ -90,8 +90,10 @@ public class ComingAtOnce
             }
         );
         await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activityGrain
+            .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activityGrain.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
     }
 
     /// <summary>Each caller is several people, one after the other.</summary>
@@ -107,9 +109,18 @@ public class ComingAtOnce
             var (by, registration) = mine.Count == 0 ? default : mine[random.Next(mine.Count)];
             var outcome = (random.Next(8), mine.Count) switch
             {
-                (0 or 1, > 0) => await activity.Cancel(As(by), registration, none),
-                (2, > 0) => await activity.AcceptOffer(As(by), registration, none),
-                (3, > 0) => await activity.Choose(As(by), registration, (AttendanceMode)random.Next(2), none),
+                (0 or 1, > 0) => await activity.CancelRegistration(
+                    As(by),
+                    new RegistrationCancellation(registration),
+                    none
+                ),
+                (2, > 0) => await activity.AcceptSeatOffer(As(by), registration, none),
+                (3, > 0) => await activity.ChooseAttendanceMode(
+                    As(by),
+                    registration,
+                    (AttendanceMode)random.Next(2),
+                    none
+                ),
                 _ => await activity.Register(
                     As(by = Person((caller * commands) + i, Kbt)),
                     SeatRequest((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1),

@@ -69,7 +69,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
         await gateway
             .Operator.Post($"{path}/hold", new { askParticipants, attended = new { physical } }, IfMatch.Any)
             .IsStatus(200);
-        await Waiting.Until(() => Grains.Activity(id).Tell(default));
+        await Waiting.Until(() => Grains.Activity(id).DispatchOutbox(default));
         await gateway.Operator.Get($"{path}/evaluation").IsStatus(status);
     }
 
@@ -108,7 +108,13 @@ public class CorrectingAnActivity(RunningGateway gateway)
             (await activity.VisibleRegistrations(old, null, null, 9, default)).Refusal,
             (await activity.Registrations(old, null, null, 9, default)).Refusal,
             (await activity.Registration(old, registrationId, default)).Refusal,
-            (await activity.Certificate(old, registrationId, ActivityFileFormat.Docx, default)).Refusal,
+            (
+                await activity.IssueCertificate(
+                    old,
+                    new CertificateQuery(registrationId, ActivityFileFormat.Docx),
+                    default
+                )
+            ).Refusal,
             (await activity.ShowPrivateLink(command, registrationId, default)).Refusal,
             (await activity.MakeDoorLink(command, default)).Refusal,
         ];
@@ -118,7 +124,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
 
     private async Task<UpdateView> Announcement(ActivityId id)
     {
-        await Waiting.Until(() => Grains.Activity(id).Tell(default));
+        await Waiting.Until(() => Grains.Activity(id).DispatchOutbox(default));
         return (await Grains.Update(ActivityAnnouncement.IdFor(id, 0)).Get(Caller.Public, default)).Value!;
     }
 

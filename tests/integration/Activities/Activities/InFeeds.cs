@@ -55,9 +55,9 @@ public class InFeeds
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Proposed(silo, conference with { Time = new(null, null, "2022-09") });
-        await There(silo).Confirm(Does(Sagatun), null, none).Succeeds();
+        await There(silo).ConfirmAndPublish(Does(Sagatun), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
-        await There(silo).Hold(Does(Sagatun), null, none).Succeeds();
+        await There(silo).MarkAsHeld(Does(Sagatun), new ActivityCompletion(BasedOn: null), none).Succeeds();
         Assert.Equal("update.not_found", (await silo.Grains.Update(told).Get(Caller.System, none)).Refusal?.Code);
         await AssertInFeedsOf(silo);
     }
@@ -68,7 +68,7 @@ public class InFeeds
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        await There(silo).Open(Does(Kbt), null, none).Succeeds();
+        await There(silo).OpenRegistration(Does(Kbt), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
             await There(silo).Register(new(Person(person), $"come-{person}", ""), SeatRequest(), none).Succeeds();
@@ -99,17 +99,17 @@ public class InFeeds
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        await There(silo).Accept(Does(Varres), Varres, none).Succeeds();
+        await There(silo).AcceptInvitation(Does(Varres), Varres, none).Succeeds();
         await AssertInFeedsOf(silo, Sagatun, Kbt, Varres);
-        await There(silo).Leave(Does(Kbt), Kbt, none).Succeeds();
+        await There(silo).DeclineOrLeave(Does(Kbt), Kbt, none).Succeeds();
         await AssertInFeedsOf(silo, Sagatun, Varres);
         Assert.Contains(
             "Arrangører: Senteret sagatun og Senteret varres.",
             (await Update(silo)).Content.Texts.Single().Body,
             StringComparison.Ordinal
         );
-        await There(silo).Change(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none).Succeeds();
-        await There(silo).Accept(Does(Kbt), Kbt, none).Succeeds();
+        await There(silo).Edit(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none).Succeeds();
+        await There(silo).AcceptInvitation(Does(Kbt), Kbt, none).Succeeds();
         await AssertInFeedsOf(silo, Sagatun, Kbt, Varres);
     }
 
@@ -139,7 +139,7 @@ public class InFeeds
         }
 
         await using var next = await SiloHost.Start(database);
-        Assert.True(await next.Grains.Teller($"activity/a:{id}").Tell(none));
+        Assert.True(await next.Grains.Teller($"activity/a:{id}").DispatchOutbox(none));
         await AssertInFeedsOf(next, Sagatun, Kbt);
     }
 
@@ -150,7 +150,7 @@ public class InFeeds
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         var withoutTopics = ActivityChange.None with { Profile = conference.Profile with { Topics = [] } };
-        await There(silo).Change(Does(Sagatun), null, withoutTopics, none).Succeeds();
+        await There(silo).Edit(Does(Sagatun), null, withoutTopics, none).Succeeds();
         await Delivered(silo);
 
         // As before that delivery, with a tag from staff. Such a message does not name the topic that was given up.
@@ -173,8 +173,8 @@ public class InFeeds
         await Arranged(silo, conference);
         await silo.Grains.Update(told).Withdraw(Does(Sagatun), "Kommer på nytt", none).Succeeds();
         await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
-        await There(silo).Accept(Does(Varres), Varres, none).Succeeds();
-        Assert.True(await silo.Grains.Teller($"activity/a:{id}").Tell(none));
+        await There(silo).AcceptInvitation(Does(Varres), Varres, none).Succeeds();
+        Assert.True(await silo.Grains.Teller($"activity/a:{id}").DispatchOutbox(none));
         Assert.Equal(UpdateState.Withdrawn, (await Update(silo)).State);
         await AssertInFeedsOf(silo);
     }
@@ -190,7 +190,7 @@ public class InFeeds
             foreach (var isUnlisted in new[] { true, false })
             {
                 var changed = await There(silo)
-                    .Change(
+                    .Edit(
                         Does(Sagatun),
                         null,
                         new(null, null, null, null, null, null) { IsUnlisted = isUnlisted },
@@ -199,11 +199,11 @@ public class InFeeds
                 Assert.True(changed.Succeeded);
             }
 
-            Assert.True(await silo.Grains.Teller($"activity/a:{id}").Tell(none));
+            Assert.True(await silo.Grains.Teller($"activity/a:{id}").DispatchOutbox(none));
             return (await silo.Grains.Update(ActivityAnnouncement.IdFor(id, time)).Get(Caller.System, none)).Value;
         }
 
-        await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
+        await silo.Grains.Update(told).AnswerInvitation(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
         var second = (await ListedAgain(1))!;
         Assert.Equal(UpdateState.Published, second.State);
         Assert.DoesNotContain(second.Centres, it => it.Id == Kbt);
@@ -218,7 +218,7 @@ public class InFeeds
         await using var database = await Databases.CreateWithSchema(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
+        await silo.Grains.Update(told).AnswerInvitation(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
         await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
         await AssertInFeedsOf(silo, Sagatun);
     }
@@ -234,7 +234,7 @@ public class InFeeds
             .Revise(Does(Sagatun), new([new("nb", "Kom!", "Velkommen.")], null, ["2026"], null, null), none)
             .Succeeds();
         await There(silo)
-            .Change(
+            .Edit(
                 Does(Sagatun),
                 null,
                 new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 3 }),
@@ -279,7 +279,7 @@ public class InFeeds
 
     /// <summary>A command waits only two seconds for its announcement, which is too little on a busy machine.</summary>
     private static Task Delivered(SiloHost silo) =>
-        Waiting.Until(() => silo.Grains.Teller($"activity/a:{id}").Tell(none));
+        Waiting.Until(() => silo.Grains.Teller($"activity/a:{id}").DispatchOutbox(none));
 
     private static async Task<UpdateView> Update(SiloHost silo)
     {
@@ -305,7 +305,7 @@ public class InFeeds
     private static async Task Arranged(SiloHost silo, NewActivity activity, bool byOperator = false)
     {
         await Proposed(silo, activity, byOperator);
-        await There(silo).Confirm(Does(Sagatun), null, none).Succeeds();
+        await There(silo).ConfirmAndPublish(Does(Sagatun), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await Delivered(silo);
     }
 
@@ -314,8 +314,8 @@ public class InFeeds
         await Centres(silo);
         var proposer = byOperator ? ByOperator() : Does(Sagatun);
         await There(silo).Propose(proposer, activity, none).Succeeds();
-        await There(silo).Accept(Does(Kbt), Kbt, none).Succeeds();
-        await There(silo).Leave(Does(Bikuben), Bikuben, none).Succeeds();
+        await There(silo).AcceptInvitation(Does(Kbt), Kbt, none).Succeeds();
+        await There(silo).DeclineOrLeave(Does(Bikuben), Bikuben, none).Succeeds();
     }
 
     private static async Task Centres(SiloHost silo)

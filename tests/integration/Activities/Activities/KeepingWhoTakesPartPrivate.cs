@@ -33,8 +33,10 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await Begin(database);
         var activity = silo.Grains.Activity(id);
         var hers = (await activity.Register(new(kari, "register", "r"), SeatRequest(), none)).Value!.Id;
-        await activity.Choose(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none).Succeeds();
-        await activity.Cancel(new(kari, "cancel", "c"), hers, none).Succeeds();
+        await activity.ChooseAttendanceMode(new(kari, "choose", "c"), hers, AttendanceMode.Digital, none).Succeeds();
+        await activity
+            .CancelRegistration(new(kari, "cancel", "c"), new RegistrationCancellation(hers), none)
+            .Succeeds();
 
         Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value));
         Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Key!.Value.Value));
@@ -55,12 +57,20 @@ public class KeepingWhoTakesPartPrivate
                 (await activity.Registration(by, hers, none)).Refusal
             );
             Assert.Equal(
-                (await activity.Notices(by, nobodys, 0, 10, none)).Refusal,
-                (await activity.Notices(by, hers, 0, 10, none)).Refusal
+                (await activity.ListRegistrationNotices(by, nobodys, 0, 10, none)).Refusal,
+                (await activity.ListRegistrationNotices(by, hers, 0, 10, none)).Refusal
             );
             Assert.Equal(
-                (await activity.Cancel(new(by, $"{by}-1", ""), nobodys, none)).Refusal,
-                (await activity.Cancel(new(by, $"{by}-2", ""), hers, none)).Refusal
+                (
+                    await activity.CancelRegistration(
+                        new(by, $"{by}-1", ""),
+                        new RegistrationCancellation(nobodys),
+                        none
+                    )
+                ).Refusal,
+                (
+                    await activity.CancelRegistration(new(by, $"{by}-2", ""), new RegistrationCancellation(hers), none)
+                ).Refusal
             );
             var reason = by == Reader(Sagatun) ? "role.editor_required" : "registration.not_organiser";
             Assert.Equal(reason, (await activity.Registrations(by, null, null, 10, none)).Refusal?.Code);
@@ -84,11 +94,11 @@ public class KeepingWhoTakesPartPrivate
         await activity.Register(new(kari, "register", "r"), SeatRequest(), none).Succeeds();
 
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(-30);
-        await activity.Act(none);
+        await activity.RunDueWork(none);
         Assert.Equal(["registrant"], await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value));
 
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(30);
-        await activity.Act(none);
+        await activity.RunDueWork(none);
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), kari.Person!.Value.Value));
         Assert.Equal(1, (await activity.Get(Caller.Public, none)).Value!.Pools[0].Taken);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
@@ -114,7 +124,9 @@ public class KeepingWhoTakesPartPrivate
                 Assert.Single((await activity.OwnRegistrations(link, none)).Value).Details?.Note
             );
 
-            await activity.Cancel(new(link, "cancel", "c"), signedUp.Id, none).Succeeds();
+            await activity
+                .CancelRegistration(new(link, "cancel", "c"), new RegistrationCancellation(signedUp.Id), none)
+                .Succeeds();
             Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "rullestol"));
             Assert.Equal(
                 "Eva Sykmeldt",
@@ -124,7 +136,7 @@ public class KeepingWhoTakesPartPrivate
 
         clock.Now = Noon.AddDays(7).AddMinutes(1);
         await using var later = await SiloHost.Start(database, with: clock.Set);
-        await later.Grains.Activity(id).Act(none);
+        await later.Grains.Activity(id).RunDueWork(none);
         Assert.Empty(await EveryTable.FindContaining(later.Get<IDatabase>(), "Sykmeldt"));
         Assert.Null(
             Assert
@@ -150,8 +162,8 @@ public class KeepingWhoTakesPartPrivate
             };
         await activity.SignUp(new(Caller.Public, "before", "s"), Somebody("eva"), none).Succeeds();
         ActivityChange invite = new(null, null, null, [Kbt], null, null);
-        await activity.Change(new(Editor(Sagatun), "invite", "i"), null, invite, none).Succeeds();
-        await activity.Accept(new(Editor(Kbt), "accept", "a"), Kbt, none).Succeeds();
+        await activity.Edit(new(Editor(Sagatun), "invite", "i"), null, invite, none).Succeeds();
+        await activity.AcceptInvitation(new(Editor(Kbt), "accept", "a"), Kbt, none).Succeeds();
         await activity.SignUp(new(Caller.Public, "after", "s"), Somebody("ola"), none).Succeeds();
 
         async Task<RegistrantDetails?[]> Seen(OrganisationId by) =>
@@ -166,7 +178,15 @@ public class KeepingWhoTakesPartPrivate
         RegistrantDetails other = new("x", null, null, null, null);
         Assert.Equal(
             "registration.from_before",
-            (await activity.Correct(new(Editor(Kbt), "c", ""), eva.Id, other, none)).Refusal?.Code
+            (
+                await activity.CorrectRegistration(
+                    new(Editor(Kbt), "c", ""),
+                    new RegistrationCorrection(eva.Id, other),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
         );
 
         clock.Now = Starts.AddHours(-3);
@@ -184,8 +204,8 @@ public class KeepingWhoTakesPartPrivate
         var his = (await activity.Register(new(per, "register-2", "r"), SeatRequest(), none)).Value!.Id;
         await person.Erase(new(kari, "erase", "e"), none).Succeeds();
 
-        await activity.Act(none);
-        await activity.Act(none);
+        await activity.RunDueWork(none);
+        await activity.RunDueWork(none);
 
         var seats = (await activity.Registrations(Editor(Sagatun), null, null, 10, none)).Value.ToDictionary(
             it => it.Id,
@@ -241,7 +261,9 @@ public class KeepingWhoTakesPartPrivate
             Time = new(new(starts, null), new(ends, null), null),
         };
         await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activityGrain
+            .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activityGrain.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
     }
 }

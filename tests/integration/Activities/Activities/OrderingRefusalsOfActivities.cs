@@ -72,19 +72,22 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     public async Task an_edit_checks_lengths_reason_venue_and_invitations_in_that_order()
     {
         await Accepted(Activity.Propose(ByEditor(), Plan(), default));
-        await Accepted(Activity.Enter(ByEditor(), SeatRequest() with { Details = kari }, default));
+        await Accepted(Activity.RegisterByName(ByEditor(), SeatRequest() with { Details = kari }, default));
         var change = ActivityChange.None with { Profile = inUnknownHouse, InviteMembers = [unknown] };
         var wordy = change with { Welcome = tooLong };
         var cancellation = To(ActivityShape.Cancelled);
         var unexplained = cancellation with { Reason = "" };
 
-        await Refused("text.too_long", Activity.Change(ByEditor(), basedOn: null, wordy, default));
-        await Refused("activity.no_such_house", Activity.Change(ByEditor(), basedOn: null, change, default));
-        await Refused("text.too_long", Activity.Save(ByEditor(), basedOn: null, wordy, unexplained, default));
-        await Refused("activity.no_reason", Activity.Save(ByEditor(), basedOn: null, change, unexplained, default));
+        await Refused("text.too_long", Activity.Edit(ByEditor(), basedOn: null, wordy, default));
+        await Refused("activity.no_such_house", Activity.Edit(ByEditor(), basedOn: null, change, default));
+        await Refused("text.too_long", Activity.EditAndReshape(ByEditor(), basedOn: null, wordy, unexplained, default));
+        await Refused(
+            "activity.no_reason",
+            Activity.EditAndReshape(ByEditor(), basedOn: null, change, unexplained, default)
+        );
         await Refused(
             "activity.no_such_house",
-            Activity.Save(ByEditor(), basedOn: null, change, cancellation, default)
+            Activity.EditAndReshape(ByEditor(), basedOn: null, change, cancellation, default)
         );
     }
 
@@ -108,18 +111,18 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
         var padding = new string(' ', 4001);
         var wordy = SeatRequest() with { Details = kari with { Phone = "91234567", Note = tooLong } };
 
-        await Refused("activity.no_message", Activity.SendMessage(ByEditor(), padding, default));
-        await Refused("text.too_long", Activity.SendMessage(ByEditor(), "Hei" + padding, default));
+        await Refused("activity.no_message", Activity.SendMessageToParticipants(ByEditor(), padding, default));
+        await Refused("text.too_long", Activity.SendMessageToParticipants(ByEditor(), "Hei" + padding, default));
         await Refused(
             ActivityRefusals.PartyTooLarge.Code,
-            Activity.Enter(ByEditor(), wordy with { Party = 999 }, default)
+            Activity.RegisterByName(ByEditor(), wordy with { Party = 999 }, default)
         );
-        await Refused("text.too_long", Activity.Enter(ByEditor(), wordy, default));
+        await Refused("text.too_long", Activity.RegisterByName(ByEditor(), wordy, default));
         await Refused(
             "activity.not_organiser",
-            Activity.Redact(ByEditor() with { By = Editor(unknown) }, tooLong, default)
+            Activity.RedactEarlierTexts(ByEditor() with { By = Editor(unknown) }, tooLong, default)
         );
-        await Refused("text.too_long", Activity.Redact(ByEditor(), tooLong, default));
+        await Refused("text.too_long", Activity.RedactEarlierTexts(ByEditor(), tooLong, default));
     }
 
     [Fact]

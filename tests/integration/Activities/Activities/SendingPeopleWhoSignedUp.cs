@@ -81,7 +81,13 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         Assert.Equal(1, (await File("")).AsSpan().Count("Jeg bruker rullestol"));
         Assert.Equal(1, (await File("?for=excel")).AsSpan().Count("Jeg bruker rullestol"));
 
-        await Grain(gateway, path).Cancel(new(link, gateway.UniqueName("cancel"), ""), again, default).Succeeds();
+        await Grain(gateway, path)
+            .CancelRegistration(
+                new(link, gateway.UniqueName("cancel"), ""),
+                new RegistrationCancellation(again),
+                default
+            )
+            .Succeeds();
         var one = await editor.Get($"{path}/registrations/{listed}");
         Assert.Equal(("registered", true), (one.Text("state"), Said(one.Json).GetProperty("cancelled").GetBoolean()));
         Assert.Equal(1, await Taken(path));
@@ -108,7 +114,13 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         // Their private link still works, and whoever signs off there stays away.
         var own = (await Grain(gateway, there).OwnRegistrations(link, default)).Value;
         Assert.Equal((first, "Allergisk"), (own.Single().Id, own.Single().Details!.Note));
-        await Grain(gateway, there).Cancel(new(link, gateway.UniqueName("cancel"), ""), first, default).Succeeds();
+        await Grain(gateway, there)
+            .CancelRegistration(
+                new(link, gateway.UniqueName("cancel"), ""),
+                new RegistrationCancellation(first),
+                default
+            )
+            .Succeeds();
         Assert.Equal(
             "cancelled",
             Assert.Single(await Send(editor, there, bea)).GetProperty("registration").GetProperty("state").GetString()

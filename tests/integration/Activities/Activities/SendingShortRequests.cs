@@ -53,7 +53,7 @@ public class SendingShortRequests(RunningGateway gateway)
         await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .Activity(new(first.Text("id")))
-            .Tell(CancellationToken.None);
+            .DispatchOutbox(CancellationToken.None);
         Assert.Equal(announcements, (await gateway.Public.Get($"/v1/feeds/centres/{centre}")).Items.Count());
     }
 

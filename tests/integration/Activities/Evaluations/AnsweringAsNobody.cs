@@ -161,7 +161,7 @@ public class AnsweringAsNobody
         await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
             var evaluation = silo.Grains.Evaluation(id);
-            await evaluation.Act(none);
+            await evaluation.RunDueWork(none);
             var results = (await evaluation.Results(Editor(Sagatun), none)).Value!;
             Assert.Equal((3, 4.0), (results.Answered, results.Questions[0].Mean));
             Assert.Equal([0, 0, 1, 1, 1], results.Questions[0].Counts.AsEnumerable());
@@ -170,7 +170,7 @@ public class AnsweringAsNobody
             Assert.Equal("evaluation.no_results", (await evaluation.Results(Editor(Varres), none)).Refusal?.Code);
             Assert.Empty(await silo.Grains.EvaluationQueries.Compare(new("overall", new()), null, 10, none));
 
-            await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
+            await silo.Grains.Activity(id).MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
             Assert.Equal(3, (await evaluation.Results(Caller.Public, none)).Value!.Answered);
             Assert.False((await evaluation.Results(Editor(Varres), none)).Value!.IsFull);
             var compared = Assert.Single(
@@ -218,9 +218,11 @@ public class AnsweringAsNobody
     {
         var activity = silo.Grains.Activity(id);
         await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
-        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity
+            .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activity.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         for (var person = 1; person <= seats; person++)
         {
             await activity.Register(Of(person, $"register-{person}"), SeatRequest(), none).Succeeds();
@@ -229,7 +231,9 @@ public class AnsweringAsNobody
         var evaluation = silo.Grains.Evaluation(id);
         await evaluation.Plan(new(Editor(Sagatun), "plan", ""), 0, plan, none).Succeeds();
         clock.Now = Ends.AddHours(1);
-        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
+        await activity
+            .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)
+            .Succeeds();
         return evaluation;
     }
 }

@@ -29,15 +29,15 @@ public class CountingWhatWasHeld
         Assert.Empty(await Counts(silo, all));
 
         clock.Now = Starts.AddHours(1);
-        await activity.Attend(Does("one"), one, none).Succeeds();
+        await activity.RecordAttendance(Does("one"), new AttendanceMark(one), none).Succeeds();
         Assert.Empty(await Counts(silo, all));
-        await activity.Hold(Does("hold"), null, none).Succeeds();
+        await activity.MarkAsHeld(Does("hold"), new ActivityCompletion(BasedOn: null), none).Succeeds();
         Assert.Equal(
             [(Kbt, 1L, new(4, 2), new(3, 0)), (Sagatun, 1L, new(4, 2), new(3, 0))],
             (await Counts(silo, all)).Select(it => (it.Centre, it.Joint, it.Taken, it.Attended))
         );
 
-        await activity.Attend(Does("two"), two, none).Succeeds();
+        await activity.RecordAttendance(Does("two"), new AttendanceMark(two), none).Succeeds();
         Assert.All(await Counts(silo, all), it =>
             Assert.Equal((1, new PeopleByMode(3, 2)), (it.Activities, it.Attended))
         );
@@ -58,10 +58,12 @@ public class CountingWhatWasHeld
             it => Assert.NotEqual(0, it.Attended)
         );
 
-        await activity.HoldCounted(Does("counted"), null, new(70, null), none).Succeeds();
+        await activity
+            .MarkAsHeld(Does("counted"), new ActivityCompletion(BasedOn: null, new(70, null)), none)
+            .Succeeds();
         Assert.All(await Counts(silo, all), it => Assert.Equal(new PeopleByMode(70, 2), it.Attended));
 
-        await activity.Leave(new(Editor(Kbt), "leave", ""), Kbt, none).Succeeds();
+        await activity.DeclineOrLeave(new(Editor(Kbt), "leave", ""), Kbt, none).Succeeds();
         Assert.Equal([(Sagatun, 0L)], (await Counts(silo, all)).Select(it => (it.Centre, it.Joint)));
     }
 
@@ -117,9 +119,9 @@ public class CountingWhatWasHeld
             Pools = new(new(250, []), new(100, []), null),
         };
         await activity.Propose(Does("propose"), hybrid, none).Succeeds();
-        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await activity.Confirm(Does("confirm"), null, none).Succeeds();
-        await activity.Open(Does("open"), null, none).Succeeds();
+        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.ConfirmAndPublish(Does("confirm"), new ActivityConfirmation(BasedOn: null), none).Succeeds();
+        await activity.OpenRegistration(Does("open"), null, none).Succeeds();
     }
 
     private static async Task Held(SiloHost silo, string id, DateTimeOffset starts, ActivityKind kind)
@@ -132,8 +134,10 @@ public class CountingWhatWasHeld
             Organisers = [],
         };
         await activityGrain.Propose(Does($"propose {id}"), activity, none).Succeeds();
-        await activityGrain.Confirm(Does($"confirm {id}"), null, none).Succeeds();
-        await activityGrain.Hold(Does($"hold {id}"), null, none).Succeeds();
+        await activityGrain
+            .ConfirmAndPublish(Does($"confirm {id}"), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activityGrain.MarkAsHeld(Does($"hold {id}"), new ActivityCompletion(BasedOn: null), none).Succeeds();
     }
 
     private static async Task<RegistrationId> Come(

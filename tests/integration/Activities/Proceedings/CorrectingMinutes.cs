@@ -107,11 +107,15 @@ public class CorrectingMinutes
         await activity
             .Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none)
             .Succeeds();
-        await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activity
+            .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activity.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         await activity.Register(new(kari, "register", ""), SeatRequest(), none).Succeeds();
         clock.Now = Ends.AddHours(1);
-        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
+        await activity
+            .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)
+            .Succeeds();
         await Write(proceedings, PartId.Minutes, 0, "Referat om Kari Navngitt", "Kari Navngitt fortalte.");
         await Write(proceedings, PartId.Minutes, 1, "Referat", "En deltaker fortalte.");
         await Write(proceedings, PartId.OfQuestion(1), 0, "Hva gir håp?", "");
@@ -121,7 +125,7 @@ public class CorrectingMinutes
     }
 
     private static async Task Report(SiloHost silo) =>
-        await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
+        await silo.Grains.Activity(id).MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
 
     private static async Task Write(
         IProceedingsGrain proceedings,

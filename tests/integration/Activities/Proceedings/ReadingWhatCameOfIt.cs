@@ -57,8 +57,10 @@ public class ReadingWhatCameOfIt
         Assert.Empty((await proceedings.GroupWork(per, none)).Value);
 
         clock.Now = Ends.AddHours(1);
-        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
-        await activity.Report(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
+        await activity
+            .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)
+            .Succeeds();
+        await activity.MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
         Assert.All(await Minutes(proceedings, [Editor(Sagatun), kari, .. others]), it => Assert.True(it.Succeeded));
         Assert.Equal(
             "Mer enn vi tror.\n",
@@ -118,7 +120,9 @@ public class ReadingWhatCameOfIt
         await activity.Register(new(kari, "register", ""), SeatRequest(), none).Succeeds();
         await Write(proceedings, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
         clock.Now = Ends.AddHours(1);
-        await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none).Succeeds();
+        await activity
+            .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)
+            .Succeeds();
         var read = (await proceedings.Minutes(kari, none)).Value!;
         Assert.False(read.YouAgreed);
 
@@ -138,9 +142,11 @@ public class ReadingWhatCameOfIt
     {
         var activity = silo.Grains.Activity(id);
         await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference, none).Succeeds();
-        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await activity.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity
+            .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activity.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         return activity;
     }
 

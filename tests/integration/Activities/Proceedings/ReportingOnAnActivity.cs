@@ -109,7 +109,7 @@ public class ReportingOnAnActivity
             );
         }
 
-        await silo.Grains.Activity(id).Report(By(Sagatun, "report"), null, none).Succeeds();
+        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, none).Succeeds();
         foreach (var format in Enum.GetValues<ActivityFileFormat>())
         {
             var file = (await proceedings.Report(Caller.Public, format, none)).Value!;
@@ -208,9 +208,11 @@ public class ReportingOnAnActivity
             silo.Grains.Evaluation(id)
         );
         await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none).Succeeds();
-        await activity.Accept(By(Kbt, "accept"), Kbt, none).Succeeds();
-        await activity.Confirm(By(Sagatun, "confirm"), null, none).Succeeds();
-        await activity.Open(By(Sagatun, "open"), null, none).Succeeds();
+        await activity.AcceptInvitation(By(Kbt, "accept"), Kbt, none).Succeeds();
+        await activity
+            .ConfirmAndPublish(By(Sagatun, "confirm"), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activity.OpenRegistration(By(Sagatun, "open"), null, none).Succeeds();
         for (var person = 1; person <= 3; person++)
         {
             await activity.Register(Of(person, $"come-{person}"), SeatRequest(), none).Succeeds();
@@ -235,10 +237,12 @@ public class ReportingOnAnActivity
 
         foreach (var registration in (await activity.Registrations(Editor(Sagatun), null, null, 2, none)).Value)
         {
-            await activity.Attend(By(Sagatun, $"there-{registration.Id}"), registration.Id, none).Succeeds();
+            await activity
+                .RecordAttendance(By(Sagatun, $"there-{registration.Id}"), new AttendanceMark(registration.Id), none)
+                .Succeeds();
         }
 
-        await activity.Hold(By(Sagatun, "hold"), null, none).Succeeds();
+        await activity.MarkAsHeld(By(Sagatun, "hold"), new ActivityCompletion(BasedOn: null), none).Succeeds();
         await asked.Close(By(Sagatun, "close"), none).Succeeds();
         await written
             .Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig hos oss?", "Mye, **sammen**."), none)

@@ -51,7 +51,7 @@ public class TakingATextOver
         Assert.Equal(("Husmøter hver uke.\n", second.Part.Hash), (again.Value!.Text, again.Value.Section.Source!.Hash));
         Assert.Equal(
             first.Part.Hash,
-            (await consultation.SectionAt(Editor(Sagatun), 1, 2, none)).Value!.Section.Source!.Hash
+            (await consultation.SectionAtVersion(Editor(Sagatun), 1, 2, none)).Value!.Section.Source!.Hash
         );
     }
 
@@ -62,12 +62,16 @@ public class TakingATextOver
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         await Written(silo);
         UpdateDraft draft = new(Sagatun, new([], [], [], []), [], Source: new(id, table, null));
-        var taken = (await silo.Grains.Update(new("upd-tttttttttttt")).Draft(By(Sagatun, "draft"), draft, none)).Value!;
+        var taken = (
+            await silo.Grains.Update(new("upd-tttttttttttt")).CreateDraft(By(Sagatun, "draft"), draft, none)
+        ).Value!;
         Assert.Equal(new UpdateText("nb", "Bord 2", "Husmøter hver uke.\n"), Assert.Single(taken.Content.Texts));
         Assert.Equal((id, table, 2), (taken.Source!.Activity, taken.Source.Part, taken.Source.Version));
 
         var own = draft with { Content = draft.Content with { Texts = [new("en", "Weekly meetings", "Every week.")] } };
-        var told = (await silo.Grains.Update(new("upd-uuuuuuuuuuuu")).Draft(By(Sagatun, "own"), own, none)).Value!;
+        var told = (
+            await silo.Grains.Update(new("upd-uuuuuuuuuuuu")).CreateDraft(By(Sagatun, "own"), own, none)
+        ).Value!;
         Assert.Equal("Weekly meetings", Assert.Single(told.Content.Texts).Title);
         Assert.Equal(taken.Source, told.Source);
         var revised = await silo
@@ -85,11 +89,14 @@ public class TakingATextOver
         await Written(silo);
         UpdateDraft draft = new(Bikuben, new([], [], [], []), [], Source: new(id, table, null));
         var update = silo.Grains.Update(new("upd-vvvvvvvvvvvv"));
-        Assert.Equal("proceedings.not_found", (await update.Draft(By(Bikuben, "early"), draft, none)).Refusal?.Code);
+        Assert.Equal(
+            "proceedings.not_found",
+            (await update.CreateDraft(By(Bikuben, "early"), draft, none)).Refusal?.Code
+        );
         Assert.Equal(
             "proceedings.no_version",
             (
-                await update.Draft(
+                await update.CreateDraft(
                     By(Sagatun, "version"),
                     draft with
                     {
@@ -105,7 +112,7 @@ public class TakingATextOver
         Assert.Equal(
             "activity.not_found",
             (
-                await update.Draft(
+                await update.CreateDraft(
                     By(Sagatun, "nothing"),
                     draft with
                     {
@@ -120,9 +127,12 @@ public class TakingATextOver
         );
 
         clock.Now = Ends.AddHours(1);
-        await silo.Grains.Activity(id).Hold(By(Sagatun, "hold"), null, none).Succeeds();
-        await silo.Grains.Activity(id).Report(By(Sagatun, "report"), null, none).Succeeds();
-        await update.Draft(By(Bikuben, "late"), draft, none).Succeeds();
+        await silo
+            .Grains.Activity(id)
+            .MarkAsHeld(By(Sagatun, "hold"), new ActivityCompletion(BasedOn: null), none)
+            .Succeeds();
+        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, none).Succeeds();
+        await update.CreateDraft(By(Bikuben, "late"), draft, none).Succeeds();
     }
 
     [Theory, OnDatabases]
@@ -141,7 +151,7 @@ public class TakingATextOver
             (
                 await silo
                     .Grains.Update(new("upd-wwwwwwwwwwww"))
-                    .Draft(By(Sagatun, "n"), new(Sagatun, new([], [], [], []), []), none)
+                    .CreateDraft(By(Sagatun, "n"), new(Sagatun, new([], [], [], []), []), none)
             )
                 .Refusal
                 ?.Code
@@ -155,7 +165,9 @@ public class TakingATextOver
     {
         var activity = silo.Grains.Activity(id);
         await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [] }, none).Succeeds();
-        await activity.Confirm(By(Sagatun, "confirm"), null, none).Succeeds();
+        await activity
+            .ConfirmAndPublish(By(Sagatun, "confirm"), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
         var proceedings = silo.Grains.Proceedings(id);
         await proceedings.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none).Succeeds();
         var first = await proceedings.Write(
@@ -173,7 +185,7 @@ public class TakingATextOver
     {
         ConsultationProfile profile = new("NOU", "Departementet", null, [], []);
         await consultation
-            .Discover(By(Sagatun, "discover"), new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual), none)
+            .Register(By(Sagatun, "discover"), new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual), none)
             .Succeeds();
         await consultation.Open(By(Sagatun, "open-it"), none).Succeeds();
         var begun = await consultation.BeginResponse(

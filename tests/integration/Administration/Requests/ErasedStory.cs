@@ -36,11 +36,11 @@ internal static class ErasedStory
             Time = new(new(Starts.AddYears(50), null), new(Ends.AddYears(50), null), null),
         };
         Done(await activity.Propose(By("propose"), plan, default));
-        Done(await activity.Confirm(By("confirm"), null, default));
-        Done(await activity.Open(By("open"), null, default));
+        Done(await activity.ConfirmAndPublish(By("confirm"), new ActivityConfirmation(BasedOn: null), default));
+        Done(await activity.OpenRegistration(By("open"), null, default));
         RegistrantDetails details = new($"Peter {Names[0]}", "peter@example.org", null, $"Bor hos {Names[0]}", null);
         var registration = Done(
-            await activity.Enter(By("enter"), SeatRequest() with { Details = details }, default)
+            await activity.RegisterByName(By("enter"), SeatRequest() with { Details = details }, default)
         ).Id;
 
         PersonDetails colleague = new($"Ulrik {Names[1]}", $"{Names[1]}@example.org");
@@ -59,14 +59,14 @@ internal static class ErasedStory
         Assert.True(await grains.UnsavedTexts.Keep(writer, Sagatun, typed, null, default));
 
         UpdateText text = new("nb", $"{Names[2]} fortalte", $"Det var {Names[2]}.");
-        Done(await grains.Update(Update).Draft(By("draft"), new(Sagatun, new([text], [], [], []), []), default));
+        Done(await grains.Update(Update).CreateDraft(By("draft"), new(Sagatun, new([text], [], [], []), []), default));
         Done(await grains.Update(Update).Publish(By("publish"), default));
         return registration;
     }
 
     public static async Task Erase(IGrainFactory grains, RegistrationId registration)
     {
-        Done(await grains.Activity(Course).EraseEntry(By("erase"), registration, default));
+        Done(await grains.Activity(Course).EraseParticipantDetails(By("erase"), registration, default));
         Done(await grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), default));
         Done(await grains.Update(Update).Redact(By("redact"), new(1, [], "Et navn"), default));
     }

@@ -47,7 +47,7 @@ public class FindingANameInTexts(RunningGateway gateway)
         var centre = await gateway.CreateCentre();
         await Publish(centre, Name, publish: false);
         var deleted = await Publish(centre, Name, publish: false);
-        await Grains.Update(new(deleted)).Delete(ByEditorOf(centre), default).Succeeds();
+        await Grains.Update(new(deleted)).DeleteDraft(ByEditorOf(centre), default).Succeeds();
         using var leader = await Visitor.SignInAt(gateway, centre, "leader");
 
         var hits = await Search(leader, centre);
@@ -255,12 +255,12 @@ public class FindingANameInTexts(RunningGateway gateway)
         var id = (await gateway.Operator.Post("/v1/updates", draft).IsStatus(201)).Text("id");
         var update = Grains.Update(new(id));
         InvitationAnswer no = new(new(invited), ConsentAnswer.Decline) { Comment = $"Spør {Name} først." };
-        await update.Answer(ByEditorOf(invited), no, default).Succeeds();
+        await update.AnswerInvitation(ByEditorOf(invited), no, default).Succeeds();
 
         var yes = no with { Answer = ConsentAnswer.Accept, Comment = laterWords };
         var command = ByEditorOf(invited);
-        await update.Answer(command, yes, default).Succeeds();
-        await update.Answer(command, yes, default).Succeeds();
+        await update.AnswerInvitation(command, yes, default).Succeeds();
+        await update.AnswerInvitation(command, yes, default).Succeeds();
 
         var stored = await gateway
             .Services.GetRequiredService<IReadModel>()

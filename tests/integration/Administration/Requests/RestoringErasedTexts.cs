@@ -151,7 +151,7 @@ public class RestoringErasedTexts
             new(TestClock.Now.AddDays(200), null),
             PlanRule.Usual
         );
-        Done(await consultation.Discover(By("discover"), foundConsultation, none));
+        Done(await consultation.Register(By("discover"), foundConsultation, none));
         Done(await consultation.Open(By("open"), none));
         NewResponse response = new(
             Sagatun,
@@ -162,8 +162,8 @@ public class RestoringErasedTexts
             [new($"{Name} mener", $"{Name} vil ha mer tid.\n", null)]
         );
         Done(await consultation.BeginResponse(By("begin"), response, none));
-        Done(await consultation.Comment(By("comment"), 1, null, $"Er det {Name}?", none));
-        Done(await consultation.Propose(By("amend"), 1, new(1, 0, 0, $"{Name}! "), none));
+        Done(await consultation.AddComment(By("comment"), new NewComment(1, null, $"Er det {Name}?"), none));
+        Done(await consultation.ProposeAmendment(By("amend"), 1, new(1, 0, 0, $"{Name}! "), none));
 
         Done(await grains.Person(Colleague).Register(new(Caller.System, "person", "p"), new("Ulrik", null), none));
         Done(await grains.Person(Colleague).Grant(new(Caller.System, "grant", ""), Sagatun, Role.Editor, none));
@@ -181,7 +181,7 @@ public class RestoringErasedTexts
         Done(
             await grains
                 .Activity(Course)
-                .Change(
+                .Edit(
                     By($"correct-title{how}"),
                     null,
                     new(
@@ -215,8 +215,8 @@ public class RestoringErasedTexts
     private static async Task Erase(SiloHost silo)
     {
         var grains = silo.Grains;
-        Done(await grains.Centre(Sagatun).Redact(By("erase-profile"), "Et navn", none));
-        Done(await grains.Activity(Course).Redact(By("erase-title"), "Et navn", none));
+        Done(await grains.Centre(Sagatun).RedactEarlierProfiles(By("erase-profile"), "Et navn", none));
+        Done(await grains.Activity(Course).RedactEarlierTexts(By("erase-title"), "Et navn", none));
         Done(await grains.Proceedings(Course).Redact(By("erase-minutes"), new(PartId.Minutes, 1, "Et navn"), none));
         foreach (
             var (part, number) in new[]

@@ -110,10 +110,12 @@ public class RestoringWhatWasErased
         async Task Note(SiloHost silo, string note) =>
             await silo
                 .Grains.Activity(Course)
-                .Correct(
+                .CorrectRegistration(
                     new(Editor(Sagatun), Guid.NewGuid().ToString(), ""),
-                    registration,
-                    new(null, null, null, note, null) { Answers = new(note, null, note) },
+                    new RegistrationCorrection(
+                        registration,
+                        new(null, null, null, note, null) { Answers = new(note, null, note) }
+                    ),
                     default
                 )
                 .Succeeds();

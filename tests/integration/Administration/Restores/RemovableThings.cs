@@ -1,3 +1,4 @@
+using NetworkBackend.Activities;
 using NetworkBackend.Tests.Webhooks;
 using static NetworkBackend.Tests.Restores.RestartedServer;
 
@@ -188,7 +189,10 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
                 "door link",
                 async () =>
                     (
-                        await server.Service<IGrainFactory>().Activity(new(staffed.Split('/')[^1])).Door(door, default)
+                        await server
+                            .Service<IGrainFactory>()
+                            .Activity(new(staffed.Split('/')[^1]))
+                            .GetCheckInList(new CheckInQuery(door), default)
                     ).Succeeded,
                 Sends("DELETE", $"{staffed}/door-link")
             ),

@@ -164,7 +164,8 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     ];
 
     /// <summary>Does what the clock has made due for an activity.</summary>
-    public Task Wake(string activity) => Service<IGrainFactory>().Activity(new(activity.Split('/')[^1])).Act(default);
+    public Task Wake(string activity) =>
+        Service<IGrainFactory>().Activity(new(activity.Split('/')[^1])).RunDueWork(default);
 
     /// <summary>Sends what is due, and returns the subjects that somebody has got since the last start.</summary>
     public async Task<string[]> SendMailAndReadSubjects(string name)

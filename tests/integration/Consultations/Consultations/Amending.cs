@@ -35,28 +35,59 @@ public class Amending
             .Succeeds();
         var preview = (await consultation.Amendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
         Assert.StartsWith("Vi avviser", preview[0].Text, StringComparison.Ordinal);
-        var outdated = await consultation.AcceptPreviewedAmendment(Does(centres[0]), beside, version: 1, none);
+        var outdated = await consultation.AcceptAndMergeAmendment(
+            Does(centres[0]),
+            new AmendmentAcceptance(beside, 1, Text: null, Confirmed: []),
+            none
+        );
         Assert.Equal("verdict.text_changed", outdated.Refusal?.Code);
-        var accepted = (await consultation.AcceptAmendment(Does(centres[0]), beside, none)).Value!;
+        var accepted = (
+            await consultation.AcceptAndMergeAmendment(
+                Does(centres[0]),
+                new AmendmentAcceptance(beside, BasedOn: null, Text: null, Confirmed: []),
+                none
+            )
+        ).Value!;
 
         Assert.Equal(AmendmentState.Accepted, accepted.Amendment.State);
         Assert.Equal("Vi avviser forslaget. Vi ber om god tid. Vi takker.\n", await Now(consultation));
         AmendmentAcceptance withoutVersion = new(inTheWay, BasedOn: null, "Egne ord.", Confirmed: []);
-        var reworded = await consultation.SettleAmendment(Does(centres[0]), withoutVersion, none);
+        var reworded = await consultation.AcceptAndMergeAmendment(Does(centres[0]), withoutVersion, none);
         Assert.Equal("amendment.no_version", reworded.Refusal?.Code);
-        var refused = await consultation.AcceptAmendment(Does(centres[0]), inTheWay, none);
+        var refused = await consultation.AcceptAndMergeAmendment(
+            Does(centres[0]),
+            new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
+            none
+        );
         Assert.Equal("amendment.collides", refused.Refusal?.Code);
         var collision = (await consultation.Amendment(Editor(centres[2]), inTheWay, none)).Value!.Collision!;
         Assert.Equal(("Vi støtter forslaget.", "Vi avviser forslaget."), (collision.Wanted, collision.Now));
         Assert.Equal(
             "amendment.decided",
-            (await consultation.AcceptAmendment(Does(centres[0]), beside, none)).Refusal?.Code
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    Does(centres[0]),
+                    new AmendmentAcceptance(beside, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
         );
 
         // Somebody did the same: it is accepted, and the text stays as it is.
         Assert.Equal(
             AmendmentState.Accepted,
-            (await consultation.AcceptAmendment(Does(centres[0]), twice, none)).Value!.Amendment.State
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    Does(centres[0]),
+                    new AmendmentAcceptance(twice, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Value!
+                .Amendment
+                .State
         );
         Assert.Equal(3, (await consultation.Section(Editor(centres[0]), 1, none)).Value!.Section.Version);
         Assert.Equal("response.amendments_open", await Signed(consultation));
@@ -89,21 +120,53 @@ public class Amending
 
         Assert.Equal(
             "amendment.collides",
-            (await consultation.AcceptAmendment(Does(centres[1]), inTheWay, none)).Refusal?.Code
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    Does(centres[1]),
+                    new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
         );
         Assert.Equal(
             "section.not_contributor",
-            (await consultation.AcceptAmendment(Does(centres[2]), inTheWay, none)).Refusal?.Code
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    Does(centres[2]),
+                    new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
         );
         Command byReader = new(Editor(centres[1]) with { Role = Role.Reader }, "reader", "");
         Assert.Equal(
             "role.editor_required",
-            (await consultation.AcceptAmendment(byReader, inTheWay, none)).Refusal?.Code
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    byReader,
+                    new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
         );
-        await consultation.Abandon(Does(centres[0]), "Ble for sent", none).Succeeds();
+        await consultation.AbandonResponse(Does(centres[0]), "Ble for sent", none).Succeeds();
         Assert.Equal(
             "response.not_discussed",
-            (await consultation.AcceptAmendment(Does(centres[1]), inTheWay, none)).Refusal?.Code
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    Does(centres[1]),
+                    new AmendmentAcceptance(inTheWay, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
         );
     }
 
@@ -120,7 +183,13 @@ public class Amending
             await Propose(consultation, "Vi takker", "", insertAtEnd: " mye");
             foreach (var one in new[] { first, second })
             {
-                await consultation.AcceptAmendment(Does(centres[0]), one, none).Succeeds();
+                await consultation
+                    .AcceptAndMergeAmendment(
+                        Does(centres[0]),
+                        new AmendmentAcceptance(one, BasedOn: null, Text: null, Confirmed: []),
+                        none
+                    )
+                    .Succeeds();
             }
 
             texts.Add(await Now(consultation));
@@ -138,7 +207,15 @@ public class Amending
         var consultation = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
         var amendment = await Propose(consultation, "mer tid", "god tid");
         var accepting = Task.WhenAll(
-            Enumerable.Range(0, 6).Select(_ => consultation.AcceptAmendment(Does(centres[0]), amendment, none))
+            Enumerable
+                .Range(0, 6)
+                .Select(_ =>
+                    consultation.AcceptAndMergeAmendment(
+                        Does(centres[0]),
+                        new AmendmentAcceptance(amendment, BasedOn: null, Text: null, Confirmed: []),
+                        none
+                    )
+                )
         );
         var writing = consultation.WriteSection(Does(centres[1]), 1, 1, new("En", $"Innledning. {Text}", null), none);
 
@@ -159,23 +236,26 @@ public class Amending
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         var consultation = await Begun(silo.Grains, new("con-aaaaaaaaaaaa"));
-        Assert.Equal(1, (await consultation.Comment(Does(centres[1]), 1, null, "Er vi enige?", none)).Value!.Id);
+        Assert.Equal(
+            1,
+            (await consultation.AddComment(Does(centres[1]), new NewComment(1, null, "Er vi enige?"), none)).Value!.Id
+        );
         var again = Does(centres[2]);
-        var answer = (await consultation.Comment(again, 1, 1, "Ja.", none)).Value!;
+        var answer = (await consultation.AddComment(again, new NewComment(1, 1, "Ja."), none)).Value!;
         Assert.Equal((2, (int?)1, "Ja.\n"), (answer.Id, answer.Thread, answer.Text));
-        Assert.Equal(2, (await consultation.Comment(again, 1, 1, "Ja.", none)).Value!.Id);
+        Assert.Equal(2, (await consultation.AddComment(again, new NewComment(1, 1, "Ja."), none)).Value!.Id);
         Assert.Equal(
             "comment.no_open_thread",
-            (await consultation.Comment(Does(centres[2]), 1, 2, "Svar på svar", none)).Refusal?.Code
+            (await consultation.AddComment(Does(centres[2]), new NewComment(1, 2, "Svar på svar"), none)).Refusal?.Code
         );
         Assert.Equal(
             "comment.not_found",
-            (await consultation.Comment(Does(centres[2]), 1, 7, "Hvor?", none)).Refusal?.Code
+            (await consultation.AddComment(Does(centres[2]), new NewComment(1, 7, "Hvor?"), none)).Refusal?.Code
         );
         Assert.NotNull((await consultation.ResolveThread(Does(centres[0]), 1, none)).Value!.Resolved);
         Assert.Equal(
             "comment.no_open_thread",
-            (await consultation.Comment(Does(centres[2]), 1, 1, "For sent", none)).Refusal?.Code
+            (await consultation.AddComment(Does(centres[2]), new NewComment(1, 1, "For sent"), none)).Refusal?.Code
         );
         Assert.Equal(
             "comment.no_open_thread",
@@ -205,7 +285,7 @@ public class Amending
         var consultation = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         await consultation
-            .Discover(
+            .Register(
                 Does(centres[0]),
                 new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none
@@ -236,7 +316,7 @@ public class Amending
         ProposedAmendment amendment = insertAtEnd is null
             ? new(1, from, from + words.Length, instead)
             : new(1, from + words.Length, from + words.Length, insertAtEnd);
-        var outcome = await consultation.Propose(Does(centres[2]), 1, amendment, none);
+        var outcome = await consultation.ProposeAmendment(Does(centres[2]), 1, amendment, none);
         Assert.True(outcome.Succeeded, outcome.Refusal?.Code);
         return outcome.Value.Amendment.Id;
     }
@@ -246,8 +326,8 @@ public class Amending
 
     private static async Task<string?> Signed(IConsultationGrain consultation)
     {
-        await consultation.Freeze(Does(centres[0]), none);
-        return (await consultation.BeginSigning(Does(centres[0]), none)).Refusal?.Code;
+        await consultation.FreezeDraft(Does(centres[0]), none);
+        return (await consultation.RequestSignatures(Does(centres[0]), new ReplyDate(Day: null), none)).Refusal?.Code;
     }
 
     private static Command Does(OrganisationId organisation) =>

@@ -31,12 +31,12 @@ public class AskingForWhatIsNotThere
         var before = AssertSucceeded(await consultation.Response(Leader(Kbt), none)).Version;
         Assert.Equal(
             "consultation.exists",
-            Code(await consultation.Discover(CommandBy(Kbt), Found with { Deadline = new(InTime(), null) }, none))
+            Code(await consultation.Register(CommandBy(Kbt), Found with { Deadline = new(InTime(), null) }, none))
         );
         Assert.Equal(
             "consultation.not_a_centre",
             Code(
-                await nowhere.Discover(
+                await nowhere.Register(
                     new(Caller.System, "trondheim", ""),
                     Found with
                     {
@@ -48,15 +48,27 @@ public class AskingForWhatIsNotThere
             )
         );
         Assert.Equal("section.not_found", Code(await consultation.Section(Leader(Kbt), 2, none)));
-        Assert.Equal("section.no_version", Code(await consultation.SectionAt(Leader(Kbt), 1, 2, none)));
+        Assert.Equal("section.no_version", Code(await consultation.SectionAtVersion(Leader(Kbt), 1, 2, none)));
         Assert.Equal("section.no_version", Code(await consultation.SectionDifference(Leader(Kbt), 1, 1, 2, none)));
         Assert.Equal(
             "section.no_version",
-            Code(await consultation.Propose(CommandBy(Varres), 1, new(2, 0, 1, "N"), none))
+            Code(await consultation.ProposeAmendment(CommandBy(Varres), 1, new(2, 0, 1, "N"), none))
         );
-        Assert.Equal("comment.no_text", Code(await consultation.Comment(CommandBy(Varres), 1, null, " ", none)));
+        Assert.Equal(
+            "comment.no_text",
+            Code(await consultation.AddComment(CommandBy(Varres), new NewComment(1, null, " "), none))
+        );
         Assert.Equal("amendment.not_found", Code(await consultation.Amendment(Leader(Kbt), 1, none)));
-        Assert.Equal("amendment.not_found", Code(await consultation.AcceptAmendment(CommandBy(Kbt), 1, none)));
+        Assert.Equal(
+            "amendment.not_found",
+            Code(
+                await consultation.AcceptAndMergeAmendment(
+                    CommandBy(Kbt),
+                    new AmendmentAcceptance(1, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+        );
         Assert.Equal("amendment.not_found", Code(await consultation.RejectAmendment(CommandBy(Kbt), 1, "Nei", none)));
         Assert.Equal(
             "submission.nothing_asked",

@@ -38,7 +38,7 @@ public class AtOnce
         var versions = (await grain.SectionVersions(Editor(centres[1]), 1, 0, 1000, none)).Value!;
         Assert.Equal(Enumerable.Range(1, 1 + (Writers * Edits)), versions.Select(it => it.Number));
         Assert.All(versions.Skip(1), it => Assert.Contains(it.Organisation!.Value, centres));
-        var first = (await grain.SectionAt(Editor(centres[1]), 1, 1, none)).Value!;
+        var first = (await grain.SectionAtVersion(Editor(centres[1]), 1, 1, none)).Value!;
         Assert.Equal(("Begynnelsen.\n", versions[0].Hash), (first.Text, first.Section.Hash));
     }
 
@@ -70,12 +70,14 @@ public class AtOnce
         await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        await grain.Freeze(Does(centres[0]), none);
-        var signing = (await grain.BeginSigning(Does(centres[0]), none)).Value!;
+        await grain.FreezeDraft(Does(centres[0]), none);
+        var signing = (await grain.RequestSignatures(Does(centres[0]), new ReplyDate(Day: null), none)).Value!;
         GivenVerdict sign = new(Verdict.Sign, [], null, [new(1, signing.Sections[0].Hash)]);
-        await grain.Judge(Does(centres[1]), centres[1], sign, none).Succeeds();
-        await grain.Judge(Does(centres[2]), centres[2], new(Verdict.Dissent, [], "Vi er uenige.", []), none).Succeeds();
-        await grain.Reopen(Does(centres[0]), "Feil tall", none).Succeeds();
+        await grain.GiveVerdict(Does(centres[1]), centres[1], sign, none).Succeeds();
+        await grain
+            .GiveVerdict(Does(centres[2]), centres[2], new(Verdict.Dissent, [], "Vi er uenige.", []), none)
+            .Succeeds();
+        await grain.ReturnToDrafting(Does(centres[0]), "Feil tall", none).Succeeds();
         await grain.WriteSection(Does(centres[0]), 1, 1, new("En", "Slutten.", null), none).Succeeds();
 
         var seen = (await grain.Response(Editor(centres[0]), none)).Value!;
@@ -113,7 +115,7 @@ public class AtOnce
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         await grain
-            .Discover(
+            .Register(
                 Does(centres[0]),
                 new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none

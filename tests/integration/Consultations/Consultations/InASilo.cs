@@ -28,7 +28,7 @@ internal static class InASilo
 
         var consultation = grains.Consultation(id);
         AssertSucceeded(
-            await consultation.Discover(
+            await consultation.Register(
                 CommandBy(response.Lead),
                 new(response.Lead, Example.Profile, new(deadline, null), PlanRule.Usual),
                 none
@@ -41,8 +41,8 @@ internal static class InASilo
 
     public static async Task BeginSigning(this IConsultationGrain consultation, OrganisationId lead)
     {
-        await consultation.Freeze(CommandBy(lead), none);
-        AssertSucceeded(await consultation.BeginSigning(CommandBy(lead), none));
+        await consultation.FreezeDraft(CommandBy(lead), none);
+        AssertSucceeded(await consultation.RequestSignatures(CommandBy(lead), new ReplyDate(Day: null), none));
     }
 
     /// <summary>A centre says something about the text as it is.</summary>
@@ -55,7 +55,7 @@ internal static class InASilo
     {
         var sections = AssertSucceeded(await consultation.Response(Example.Leader(centre), none)).Sections;
         AssertSucceeded(
-            await consultation.Judge(
+            await consultation.GiveVerdict(
                 CommandBy(centre),
                 centre,
                 new(verdict, [], text, [.. sections.Select(it => new ReadSection(it.Number, it.Hash))]),

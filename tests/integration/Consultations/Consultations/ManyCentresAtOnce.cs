@@ -87,11 +87,11 @@ public class ManyCentresAtOnce
             {
                 (ResponseState.Signing or ResponseState.Ready, < 8) => (
                     "sign",
-                    (await consultation.Judge(Does(by), by.Organisation!.Value, Signs(now), none)).Refusal
+                    (await consultation.GiveVerdict(Does(by), by.Organisation!.Value, Signs(now), none)).Refusal
                 ),
                 (not ResponseState.Drafting, 8) => (
                     "reopen",
-                    (await consultation.Reopen(Does(Leader(centres[0])), "Nytt", none)).Refusal
+                    (await consultation.ReturnToDrafting(Does(Leader(centres[0])), "Nytt", none)).Refusal
                 ),
                 (ResponseState.Frozen, < 3) => ("signing", await BeginSigning(consultation)),
                 (_, 9) => (
@@ -113,11 +113,11 @@ public class ManyCentresAtOnce
                         )
                     ).Refusal
                 ),
-                (_, 10) => ("freeze", (await consultation.Freeze(Does(Leader(centres[0])), none)).Refusal),
+                (_, 10) => ("freeze", (await consultation.FreezeDraft(Does(Leader(centres[0])), none)).Refusal),
                 (_, 3 or 4) => (
                     "propose",
                     (
-                        await consultation.Propose(
+                        await consultation.ProposeAmendment(
                             Does(by),
                             section.Number,
                             new(section.Version, 0, random.Next(8), $"Nytt {writer}-{i}"),
@@ -127,7 +127,13 @@ public class ManyCentresAtOnce
                 ),
                 (_, 5 or 6) => (
                     "accept",
-                    (await consultation.AcceptAmendment(Does(by), await Open(consultation), none)).Refusal
+                    (
+                        await consultation.AcceptAndMergeAmendment(
+                            Does(by),
+                            new AmendmentAcceptance(await Open(consultation), BasedOn: null, Text: null, Confirmed: []),
+                            none
+                        )
+                    ).Refusal
                 ),
                 _ => ("write", await Write(consultation, by, section, $"Setning {writer}-{i} om noe.", written)),
             };
@@ -178,18 +184,18 @@ public class ManyCentresAtOnce
             await consultation.RejectAmendment(Does(Leader(centres[0])), open.Id, "Ikke nå", none);
         }
 
-        return (await consultation.BeginSigning(Does(Leader(centres[0])), none)).Refusal;
+        return (await consultation.RequestSignatures(Does(Leader(centres[0])), new ReplyDate(Day: null), none)).Refusal;
     }
 
     private static async Task<SubmissionView> Finish(IGrainFactory grains)
     {
         var consultation = grains.Consultation(id);
-        await consultation.Freeze(Does(Leader(centres[0])), none);
+        await consultation.FreezeDraft(Does(Leader(centres[0])), none);
         Assert.Null(await BeginSigning(consultation));
         foreach (var centre in centres)
         {
             await consultation
-                .Judge(
+                .GiveVerdict(
                     Does(Leader(centre)),
                     centre,
                     Signs((await consultation.Response(Leader(centre), none)).Value!),
@@ -240,7 +246,7 @@ public class ManyCentresAtOnce
         var consultation = grains.Consultation(id);
         var kbt = Leader(centres[0]);
         await consultation
-            .Discover(
+            .Register(
                 Does(kbt),
                 new(
                     centres[0],

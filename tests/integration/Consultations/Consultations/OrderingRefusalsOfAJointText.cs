@@ -35,14 +35,14 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
         var backdated = outdated with { At = Example.Noon };
         await Close(_party);
 
-        await AssertRefused(NoResponse, grain.Judge(By(unknown), _party, backdated, none));
-        await AssertRefused(BackdatingNotAllowed, grain.Judge(By(_lead), _party, backdated, none));
-        await AssertRefused(NotYourCentre, grain.Judge(By(_lead), _party, outdated, none));
-        await AssertRefused(HeadlineChangedSinceRead(), grain.Judge(By(_party), _party, outdated, none));
-        await Succeeds(grain.Judge(By(_party), _party, yes, none));
-        await Succeeds(grain.Judge(By(_party), _party, yes with { Verdict = Verdict.Abstain }, none));
-        await AssertRefused(HeadlineChangedSinceRead(), grain.Judge(By(_party), _party, outdated, none));
-        await AssertRefused(CentreRefusals.Closed, grain.Judge(By(_party), _party, yes, none));
+        await AssertRefused(NoResponse, grain.GiveVerdict(By(unknown), _party, backdated, none));
+        await AssertRefused(BackdatingNotAllowed, grain.GiveVerdict(By(_lead), _party, backdated, none));
+        await AssertRefused(NotYourCentre, grain.GiveVerdict(By(_lead), _party, outdated, none));
+        await AssertRefused(HeadlineChangedSinceRead(), grain.GiveVerdict(By(_party), _party, outdated, none));
+        await Succeeds(grain.GiveVerdict(By(_party), _party, yes, none));
+        await Succeeds(grain.GiveVerdict(By(_party), _party, yes with { Verdict = Verdict.Abstain }, none));
+        await AssertRefused(HeadlineChangedSinceRead(), grain.GiveVerdict(By(_party), _party, outdated, none));
+        await AssertRefused(CentreRefusals.Closed, grain.GiveVerdict(By(_party), _party, yes, none));
     }
 
     [Fact]
@@ -53,11 +53,11 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
 
         await AssertRefused(NotTheLead, grain.AddParty(By(_party), unknown, none));
         await AssertRefused(NotCentres(unknown.Value), grain.AddParty(By(_lead), unknown, none));
-        await AssertRefused(NotAParty, grain.HandOver(By(_lead), unknown, none));
-        await AssertRefused(NotTheLead, grain.HandOver(By(_party), _party, none));
-        await AssertRefused(CentreRefusals.Closed, grain.HandOver(By(_lead), _party, none));
+        await AssertRefused(NotAParty, grain.HandOverLead(By(_lead), unknown, none));
+        await AssertRefused(NotTheLead, grain.HandOverLead(By(_party), _party, none));
+        await AssertRefused(CentreRefusals.Closed, grain.HandOverLead(By(_lead), _party, none));
         await Succeeds(grain.AddParty(By(_lead), _party, none));
-        Assert.Null(await grain.Leave(By(_lead), _party, none));
+        Assert.Null(await grain.RemoveParty(By(_lead), _party, none));
         await AssertRefused(CentreRefusals.Closed, grain.AddParty(By(_lead), _party, none));
     }
 
@@ -94,17 +94,20 @@ public class OrderingRefusalsOfAJointText(RunningGateway gateway)
 
         await AssertRefused(NotAContributor, grain.WriteSection(By(_party), number: 1, basedOn: 1, section, none));
         await AssertRefused(tooLong, grain.WriteSection(By(_lead), number: 1, basedOn: 1, section, none));
-        await AssertRefused(NoThread, grain.Comment(By(_lead), section: 1, thread: 9, comment, none));
-        await AssertRefused(tooLong, grain.ConcludeThread(By(_lead), section: 1, thread: 0, comment, none));
+        await AssertRefused(NoThread, grain.AddComment(By(_lead), new NewComment(1, 9, comment), none));
+        await AssertRefused(
+            tooLong,
+            grain.AddComment(By(_lead), new NewComment(1, 0, comment, ResolvesThread: true), none)
+        );
         await AssertRefused(NoAmendment, grain.RejectAmendment(By(_lead), id: 9, longLine, none));
         await AssertRefused(tooLong, grain.RejectAmendment(By(_lead), id: 1, longLine, none));
         await AssertRefused(NoSuchText, grain.Redact(By(_lead), redaction with { Number = 9 }, none));
         await AssertRefused(tooLong, grain.Redact(By(_lead), redaction, none));
-        await AssertRefused(NotTheLead, grain.Reopen(By(_party), longLine, none));
-        await AssertRefused(tooLong, grain.Reopen(By(_lead), longLine, none));
-        await Succeeds(grain.Abandon(By(_lead), "For sent", none));
-        await AssertRefused(NotTheLead, grain.Abandon(By(_party), longLine, none));
-        await AssertRefused(tooLong, grain.Abandon(By(_lead), longLine, none));
+        await AssertRefused(NotTheLead, grain.ReturnToDrafting(By(_party), longLine, none));
+        await AssertRefused(tooLong, grain.ReturnToDrafting(By(_lead), longLine, none));
+        await Succeeds(grain.AbandonResponse(By(_lead), "For sent", none));
+        await AssertRefused(NotTheLead, grain.AbandonResponse(By(_party), longLine, none));
+        await AssertRefused(tooLong, grain.AbandonResponse(By(_lead), longLine, none));
     }
 
     private async Task<IConsultationGrain> Create(TextStage stage)

@@ -28,13 +28,15 @@ public class RedactingAResponse
         await using var database = await Databases.CreateWithSchema(kind);
         await using var silo = await SiloHost.Start(database);
         var consultation = await Begun(silo, $"{Name} fortalte", $"{Name} fortalte. Vi ber om mer tid.\n");
-        Done(await consultation.Comment(Does(varres), 1, null, "Enig", none));
-        Done(await consultation.Comment(Does(varres), 1, null, $"Er det {Name}?", none));
-        Done(await consultation.Comment(Does(kbt), 1, null, "Enig", none));
+        Done(await consultation.AddComment(Does(varres), new NewComment(1, null, "Enig"), none));
+        Done(await consultation.AddComment(Does(varres), new NewComment(1, null, $"Er det {Name}?"), none));
+        Done(await consultation.AddComment(Does(kbt), new NewComment(1, null, "Enig"), none));
         var open = Done(
-            await consultation.Propose(Does(varres), 1, new(1, 0, Name.Length, $"Senterets {Name}"), none)
+            await consultation.ProposeAmendment(Does(varres), 1, new(1, 0, Name.Length, $"Senterets {Name}"), none)
         ).Amendment.Id;
-        var refused = Done(await consultation.Propose(Does(varres), 1, new(1, 0, 0, $"{Name}! "), none)).Amendment.Id;
+        var refused = Done(
+            await consultation.ProposeAmendment(Does(varres), 1, new(1, 0, 0, $"{Name}! "), none)
+        ).Amendment.Id;
         Done(await consultation.RejectAmendment(Does(kbt), refused, $"Ikke {Name}", none));
         Assert.Equal(
             "response.text_still_stands",
@@ -61,16 +63,38 @@ public class RedactingAResponse
         Done(await Redact(consultation, ResponsePart.Amendment, refused));
 
         // The open amendment was based on a text that is gone: a person decides, and can read nothing of it.
-        Assert.Equal("amendment.collides", (await consultation.AcceptAmendment(Does(kbt), open, none)).Refusal?.Code);
+        Assert.Equal(
+            "amendment.collides",
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    Does(kbt),
+                    new AmendmentAcceptance(open, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
+        );
         Assert.Empty(Done(await consultation.Amendment(Reader(varres), open, none)).Runs);
         Done(await Redact(consultation, ResponsePart.Amendment, open));
-        Assert.Equal("amendment.decided", (await consultation.AcceptAmendment(Does(kbt), open, none)).Refusal?.Code);
+        Assert.Equal(
+            "amendment.decided",
+            (
+                await consultation.AcceptAndMergeAmendment(
+                    Does(kbt),
+                    new AmendmentAcceptance(open, BasedOn: null, Text: null, Confirmed: []),
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
+        );
         Assert.All(Done(await consultation.Amendments(Reader(varres), null, 0, 9, none)), it =>
             Assert.Equal((AmendmentState.Rejected, ""), (it.State, it.Amendment.Text))
         );
 
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
-        Assert.Equal(("", ""), Text(Done(await consultation.SectionAt(Reader(varres), 1, 1, none))));
+        Assert.Equal(("", ""), Text(Done(await consultation.SectionAtVersion(Reader(varres), 1, 1, none))));
         Assert.Equal(("En fortalte", Clean), Text(Done(await consultation.Section(Reader(varres), 1, none))));
         Assert.Equal(
             ["", "", "Enig\n"],
@@ -78,11 +102,14 @@ public class RedactingAResponse
         );
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
         await silo.Get<ReadModelRebuild>().Rebuild(none);
-        Assert.Equal(("", ""), Text(Done(await consultation.SectionAt(Reader(varres), 1, 1, none))));
+        Assert.Equal(("", ""), Text(Done(await consultation.SectionAtVersion(Reader(varres), 1, 1, none))));
 
         // The same words can be written again.
-        Assert.Equal("Enig\n", Done(await consultation.Comment(Does(varres), 1, null, "Enig", none)).Text);
-        Done(await consultation.Abandon(Does(kbt), $"{Name} trakk seg", none));
+        Assert.Equal(
+            "Enig\n",
+            Done(await consultation.AddComment(Does(varres), new NewComment(1, null, "Enig"), none)).Text
+        );
+        Done(await consultation.AbandonResponse(Does(kbt), $"{Name} trakk seg", none));
         Assert.Null(
             Done(await Redact(consultation, ResponsePart.Reason)).Reason is "" ? null : "the reason is still there"
         );
@@ -96,15 +123,27 @@ public class RedactingAResponse
         await using (var silo = await SiloHost.Start(database))
         {
             var consultation = await Begun(silo, "En", $"{Name} fortalte.\n", Clean);
-            Done(await consultation.Freeze(Does(kbt), none));
-            var read = Done(await consultation.BeginSigning(Does(kbt), none))
+            Done(await consultation.FreezeDraft(Does(kbt), none));
+            var read = Done(await consultation.RequestSignatures(Does(kbt), new ReplyDate(Day: null), none))
                 .Sections.Select(it => new ReadSection(it.Number, it.Hash))
                 .ToArray();
-            Done(await consultation.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none));
+            Done(await consultation.GiveVerdict(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none));
             Done(
-                await consultation.Judge(Does(varres), varres, new(Verdict.Dissent, [], $"{Name} er uenig.", []), none)
+                await consultation.GiveVerdict(
+                    Does(varres),
+                    varres,
+                    new(Verdict.Dissent, [], $"{Name} er uenig.", []),
+                    none
+                )
             );
-            Done(await consultation.Judge(Does(varres), varres, new(Verdict.Dissent, [], "Vi er uenige.", []), none));
+            Done(
+                await consultation.GiveVerdict(
+                    Does(varres),
+                    varres,
+                    new(Verdict.Dissent, [], "Vi er uenige.", []),
+                    none
+                )
+            );
             Assert.Equal(
                 "response.text_still_stands",
                 (await Redact(consultation, ResponsePart.Section, 1, 1)).Refusal?.Code
@@ -120,7 +159,7 @@ public class RedactingAResponse
                     none
                 )
             );
-            await silo.Grains.Teller($"consultation/h:{consultation.GetPrimaryKeyString()[2..]}").Tell(none);
+            await silo.Grains.Teller($"consultation/h:{consultation.GetPrimaryKeyString()[2..]}").DispatchOutbox(none);
             Assert.Contains(Name, await File(consultation), StringComparison.Ordinal);
 
             var outside = await consultation.SectionVersions(Reader(sagatun), 1, 0, 9, none);
@@ -193,7 +232,7 @@ public class RedactingAResponse
             new(TestClock.Now.AddDays(200), null),
             PlanRule.Usual
         );
-        Done(await consultation.Discover(Does(kbt), hearing, none));
+        Done(await consultation.Register(Does(kbt), hearing, none));
         Done(await consultation.Open(Does(kbt), none));
         Done(
             await consultation.BeginResponse(

@@ -140,7 +140,7 @@ public class SendingIt
         var grain = silo.Grains.Consultation(id);
         Moment deadline = new(due, null);
         await grain
-            .Discover(
+            .Register(
                 Does(kbt),
                 new(kbt, new("NOU 2026: 1", "Departementet", null, [], []), deadline, new(0, 0, 0, [])),
                 none
@@ -156,13 +156,13 @@ public class SendingIt
             [new("En", "Vi støtter forslaget.", null)]
         );
         await grain.BeginResponse(Does(kbt), response, none).Succeeds();
-        await grain.Freeze(Does(kbt), none).Succeeds();
-        var signing = await grain.BeginSigning(Does(kbt), none);
+        await grain.FreezeDraft(Does(kbt), none).Succeeds();
+        var signing = await grain.RequestSignatures(Does(kbt), new ReplyDate(Day: null), none);
         Assert.True(signing.Succeeded);
         var read = signing.Value.Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
-        await grain.Judge(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
+        await grain.GiveVerdict(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
         await grain
-            .Judge(Does(bikuben), bikuben, new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []), none)
+            .GiveVerdict(Does(bikuben), bikuben, new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []), none)
             .Succeeds();
         clock.Now = due.AddSeconds(1);
         await Waiting.Until(async () => (await grain.Response(Editor(kbt), none)).Value!.ForSignersOnly);
@@ -203,15 +203,15 @@ public class SendingIt
         );
         Assert.Equal(
             "consultation.backdating_not_allowed",
-            (await grain.Judge(Does(bikuben), bikuben, verdict, none)).Refusal?.Code
+            (await grain.GiveVerdict(Does(bikuben), bikuben, verdict, none)).Refusal?.Code
         );
         Assert.Equal(
             "consultation.not_yet",
-            (await grain.Judge(ByOperator(), bikuben, verdict with { At = now.AddDays(1) }, none)).Refusal?.Code
+            (await grain.GiveVerdict(ByOperator(), bikuben, verdict with { At = now.AddDays(1) }, none)).Refusal?.Code
         );
         Assert.Equal(
             verdict.At,
-            (await grain.Judge(ByOperator(), bikuben, verdict, none))
+            (await grain.GiveVerdict(ByOperator(), bikuben, verdict, none))
                 .Value!.Verdicts.Single(it => it.Centre == bikuben)
                 .At
         );
@@ -253,7 +253,7 @@ public class SendingIt
     /// <summary>One joint update, in the feed of each that signed, once.</summary>
     private static async Task AssertAnnounced(IGrainFactory grains, SubmissionView submission)
     {
-        await grains.Teller($"consultation/h:{id}").Tell(none);
+        await grains.Teller($"consultation/h:{id}").DispatchOutbox(none);
         var update = (await grains.Update(submission.Update).Get(Caller.Public, none)).Value!;
         Assert.Equal(
             (UpdateState.Published, kbt, submission.At),
@@ -297,7 +297,7 @@ public class SendingIt
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         await grain
-            .Discover(Does(kbt), new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual), none)
+            .Register(Does(kbt), new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual), none)
             .Succeeds();
         await grain.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(
@@ -309,18 +309,18 @@ public class SendingIt
             [new("En", "Vi støtter forslaget.", null), new("To", "Vi har innvendinger.", null)]
         );
         await grain.BeginResponse(Does(kbt), response, none).Succeeds();
-        await grain.Freeze(Does(kbt), none).Succeeds();
-        var read = (await grain.BeginSigning(Does(kbt), none))
+        await grain.FreezeDraft(Does(kbt), none).Succeeds();
+        var read = (await grain.RequestSignatures(Does(kbt), new ReplyDate(Day: null), none))
             .Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))
             .ToArray();
-        await grain.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
+        await grain.GiveVerdict(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none).Succeeds();
         await grain
-            .Judge(Does(varres), varres, new(Verdict.SignExcept, [2], "Ikke denne delen.", [read[0]]), none)
+            .GiveVerdict(Does(varres), varres, new(Verdict.SignExcept, [2], "Ikke denne delen.", [read[0]]), none)
             .Succeeds();
         Assert.Equal(
             ResponseState.Ready,
             (
-                await grain.Judge(
+                await grain.GiveVerdict(
                     Does(bikuben),
                     bikuben,
                     new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []),

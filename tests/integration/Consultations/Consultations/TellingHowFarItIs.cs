@@ -34,7 +34,7 @@ public class TellingHowFarItIs
         // What lapsed is asked for again; that it did is hidden like the verdict.
         foreach (var consultation in new[] { shown, hidden })
         {
-            InASilo.AssertSucceeded(await consultation.Reopen(InASilo.CommandBy(Kbt), "Feil tall", none));
+            InASilo.AssertSucceeded(await consultation.ReturnToDrafting(InASilo.CommandBy(Kbt), "Feil tall", none));
             InASilo.AssertSucceeded(
                 await consultation.WriteSection(
                     InASilo.CommandBy(Kbt),

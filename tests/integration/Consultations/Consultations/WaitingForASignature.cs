@@ -48,7 +48,7 @@ public class WaitingForASignature
         await consultation.GiveVerdict(Varres);
         Assert.Empty(await Waiting());
 
-        InASilo.AssertSucceeded(await consultation.Reopen(InASilo.CommandBy(Kbt), "Feil tall", none));
+        InASilo.AssertSucceeded(await consultation.ReturnToDrafting(InASilo.CommandBy(Kbt), "Feil tall", none));
         InASilo.AssertSucceeded(
             await consultation.WriteSection(
                 InASilo.CommandBy(Kbt),
@@ -62,7 +62,7 @@ public class WaitingForASignature
         await consultation.BeginSigning(Kbt);
         Assert.Equal(one, await Waiting());
 
-        InASilo.AssertSucceeded(await consultation.Abandon(InASilo.CommandBy(Kbt), "For sent", none));
+        InASilo.AssertSucceeded(await consultation.AbandonResponse(InASilo.CommandBy(Kbt), "For sent", none));
         Assert.Equal("response.given_up con-aaaaaaaaaaaa ", Assert.Single(await Waiting()));
     }
 }

@@ -99,7 +99,7 @@ public class DeliveringMail
         _mailRecorder.Sent.Clear();
         await later
             .Grains.Activity(id)
-            .SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)
+            .SendMessageToParticipants(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)
             .Succeeds();
         await Round(later);
         Assert.Equal(
@@ -396,8 +396,11 @@ public class DeliveringMail
             var ola = await SignUp(silo, Ola);
             var vera = SeatRequest() with { Details = new("Vera", null, "912 34 567", null, null) };
             Command atDesk = new(Editor(Sagatun), "enter", "") { IsFromDesk = true };
-            await silo.Grains.Activity(id).Enter(atDesk, vera, none).Succeeds();
-            await silo.Grains.Activity(id).Cancel(new(Editor(Sagatun), "cancel", ""), ola, none).Succeeds();
+            await silo.Grains.Activity(id).RegisterByName(atDesk, vera, none).Succeeds();
+            await silo
+                .Grains.Activity(id)
+                .CancelRegistration(new(Editor(Sagatun), "cancel", ""), new RegistrationCancellation(ola), none)
+                .Succeeds();
         }
 
         _clock.Now += TimeSpan.FromDays(3);
@@ -424,7 +427,10 @@ public class DeliveringMail
         await SignUp(silo, Eva);
         await Round(silo);
         _mailRecorder.Refused[Eva] = fault;
-        await silo.Grains.Activity(id).Cancel(new(Editor(Sagatun), "cancel", ""), ola, none).Succeeds();
+        await silo
+            .Grains.Activity(id)
+            .CancelRegistration(new(Editor(Sagatun), "cancel", ""), new RegistrationCancellation(ola), none)
+            .Succeeds();
         await Round(silo);
     }
 
@@ -432,7 +438,7 @@ public class DeliveringMail
     {
         _clock.Now += time;
         var activity = silo.Grains.Activity(id);
-        await activity.AsReference<IActsWhenDue>().Act(none);
+        await activity.AsReference<IActsWhenDue>().RunDueWork(none);
         await Round(silo);
         return (await activity.Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none)).Value is [_];
     }
@@ -497,8 +503,10 @@ public class DeliveringMail
             Time = new(new(Starts, null), new(Ends, null), null),
         };
         await activityGrain.Propose(new(Editor(Sagatun), "propose", ""), activity, none).Succeeds();
-        await activityGrain.Confirm(new(Editor(Sagatun), "confirm", ""), null, none).Succeeds();
-        await activityGrain.Open(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
+        await activityGrain
+            .ConfirmAndPublish(new(Editor(Sagatun), "confirm", ""), new ActivityConfirmation(BasedOn: null), none)
+            .Succeeds();
+        await activityGrain.OpenRegistration(new(Editor(Sagatun), "open", ""), null, none).Succeeds();
         return silo;
     }
 

@@ -124,7 +124,10 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
     {
         var day = Oslo.DayOf(gateway.Clock.Now).AddDays(days);
         gateway.Clock.Now = Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(15, 0)));
-        await gateway.Services.GetRequiredService<IGrainFactory>().Consultation(new ConsultationId(_id)).Act(default);
+        await gateway
+            .Services.GetRequiredService<IGrainFactory>()
+            .Consultation(new ConsultationId(_id))
+            .RunDueWork(default);
         await _fyret.WaitForMail();
     }
 }

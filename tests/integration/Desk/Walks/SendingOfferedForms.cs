@@ -105,7 +105,10 @@ public class SendingOfferedForms(AgeingSessions gateway)
         }
 
         var update = Grains.Update(new(id)).AsReference<IActsWhenDue>();
-        return (stage, new($"saker/{id}", [publishAt.AddMinutes(1), publishAt.AddDays(40)], () => update.Act(default)));
+        return (
+            stage,
+            new($"saker/{id}", [publishAt.AddMinutes(1), publishAt.AddDays(40)], () => update.RunDueWork(default))
+        );
     }
 
     private async Task<(string, WalkedItem)> CreateJointText(WalkingStaff staff)
@@ -123,7 +126,7 @@ public class SendingOfferedForms(AgeingSessions gateway)
         var view = await grain.Get(Caller.System, default);
         var plan = view.Value!.Plan;
         DateTimeOffset[] stops = [plan.DraftFreeze, plan.CommentStop, plan.SignOffStop, view.Value.Deadline];
-        WalkedItem item = new($"svar/{id}", [.. stops.Select(it => it.AddMinutes(1))], () => grain.Act(default));
+        WalkedItem item = new($"svar/{id}", [.. stops.Select(it => it.AddMinutes(1))], () => grain.RunDueWork(default));
         return ($"{kind}, {stage}, {(leadFinishes ? "without" : "with")} stops", item);
     }
 

@@ -42,8 +42,8 @@ internal sealed class StagedActivity(AgeingSessions gateway, WalkingStaff staff)
         ];
         var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(id));
         gateway.Clock.Now = moments[(int)moment];
-        await activity.Act(default);
-        return new($"aktiviteter/{id}", moments, () => activity.Act(default));
+        await activity.RunDueWork(default);
+        return new($"aktiviteter/{id}", moments, () => activity.RunDueWork(default));
     }
 
     private object RequestFor(ActivityStage stage, DateTimeOffset starts)

@@ -30,7 +30,7 @@ internal static class ErasedFiles
         await Store(silo, newest.Value, Newest, Content()[..10], old);
         await Store(silo, ofPage.Value, OfPage, Content());
         UpdateDraft draft = new(Sagatun, new([text], [], [], []), []) { Files = [old], Publish = true };
-        await silo.Grains.Update(update).Draft(EditorCommand("files-draft"), draft, default).Succeeds();
+        await silo.Grains.Update(update).CreateDraft(EditorCommand("files-draft"), draft, default).Succeeds();
         await silo
             .Grains.Update(update)
             .Revise(EditorCommand("files-new"), new(null, null, null, null, null) { Files = [newest] }, default)

@@ -32,7 +32,7 @@ public class KeepingFiles
             first = await Store(silo, "fil-oooooooooooo", TextToErase, content);
             await silo
                 .Grains.Update(update)
-                .Draft(
+                .CreateDraft(
                     EditorCommand("draft"),
                     new(Sagatun, new([new("nb", "Rapport", "Les.")], [], [], []), [])
                     {

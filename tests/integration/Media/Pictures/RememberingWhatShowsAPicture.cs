@@ -33,7 +33,7 @@ public class RememberingWhatShowsAPicture
                 async (grain, i) =>
                 {
                     UpdateDraft draft = new(Sagatun, new([new("nb", "Bål", "Kom.")], [], [], [], Picture: picture), []);
-                    await grain.Draft(By($"draft-{i}"), draft, none).Succeeds();
+                    await grain.CreateDraft(By($"draft-{i}"), draft, none).Succeeds();
                 }
             )
         );
@@ -66,17 +66,17 @@ public class RememberingWhatShowsAPicture
         var update = silo.Grains.Update(new("upd-oooooooooooo"));
         UpdateDraft draft = new(Sagatun, new([new("nb", "Bål", "Kom.")], [], [], [], Picture: picture), []);
         await photo.Store(By("store"), Sagatun, new("Bålet"), [new(480, 360, [1, 2, 3])], none).Succeeds();
-        await update.Draft(By("draft"), draft, none).Succeeds();
+        await update.CreateDraft(By("draft"), draft, none).Succeeds();
         await update.Publish(By("publish"), none).Succeeds();
         await photo.Describe(By("describe"), new("Kari ved bålet"), none).Succeeds();
         await update.Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none).Succeeds();
 
-        await update.EraseEarlier(By("erase"), revision: null, none).Succeeds();
+        await update.EraseEarlierRevisions(By("erase"), revision: null, none).Succeeds();
 
         var stream = photo.GetGrainId().ToString();
         foreach (var _ in await silo.Get<IEventStore>().ReadOutbox(stream, none))
         {
-            Assert.True(await silo.Grains.Teller(stream).Tell(none));
+            Assert.True(await silo.Grains.Teller(stream).DispatchOutbox(none));
         }
 
         Assert.Equal("picture.removed", await LastChange(silo));

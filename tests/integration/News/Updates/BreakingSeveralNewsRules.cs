@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Calendars;
+using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Recommendations;
 using NetworkBackend.Sources;
@@ -34,9 +35,9 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         var longAlt = valid with { PictureAlt = tooLong };
         var late = longAlt with { PublishAt = InDays(-9) };
 
-        await AssertRefused("update.schedule_past", update.Draft(By(Owner), late, default));
-        await AssertRefused("text.too_long", update.Draft(By(Owner), longAlt, default));
-        await AssertRefused("centre.closed", update.Draft(By(Owner), valid, default));
+        await AssertRefused("update.schedule_past", update.CreateDraft(By(Owner), late, default));
+        await AssertRefused("text.too_long", update.CreateDraft(By(Owner), longAlt, default));
+        await AssertRefused("centre.closed", update.CreateDraft(By(Owner), valid, default));
     }
 
     [Fact]
@@ -64,7 +65,7 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         await AssertRefused("centre.closed", Answer(ConsentAnswer.Accept, "Ja"));
 
         Task<Outcome<UpdateView>> Answer(ConsentAnswer answer, string comment) =>
-            update.Answer(By(invited), new(invited, answer, comment), default);
+            update.AnswerInvitation(By(invited), new(invited, answer, comment), default);
     }
 
     [Fact]
@@ -74,10 +75,19 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
         UpdateText text = new("nb", tooLong, "Tekst.");
         var asOperator = By(Owner) with { By = Caller.System };
 
-        await AssertRefused("page.not_editor", page.Write(By(Owner), [text, text], default));
-        await AssertRefused("page.language_twice", page.Write(asOperator, [text, text], default));
+        await AssertRefused(
+            "page.not_editor",
+            page.Revise(By(Owner), new PageChange([text, text], ErasesEarlier: true), default)
+        );
+        await AssertRefused(
+            "page.language_twice",
+            page.Revise(asOperator, new PageChange([text, text], ErasesEarlier: true), default)
+        );
         await AssertRefused("page.no_such_file", page.Revise(asOperator, new([text], [new(NewId("fil"))]), default));
-        await AssertRefused("text.too_long", page.Write(asOperator, [text], default));
+        await AssertRefused(
+            "text.too_long",
+            page.Revise(asOperator, new PageChange([text], ErasesEarlier: true), default)
+        );
         await AssertRefused("page.not_editor", page.Versions(By(Owner).By, long.MaxValue, limit: 1, default));
         await AssertRefused("page.not_found", page.Versions(Caller.System, long.MaxValue, limit: 1, default));
     }
@@ -134,7 +144,7 @@ public class BreakingSeveralNewsRules(RunningGateway gateway) : CentreWithSource
     private async Task<UpdateId> Drafted(UpdateDraft draft)
     {
         UpdateId id = new(NewId("upd"));
-        await Succeeds(Grains.Update(id).Draft(By(Owner), draft, default));
+        await Succeeds(Grains.Update(id).CreateDraft(By(Owner), draft, default));
         return id;
     }
 

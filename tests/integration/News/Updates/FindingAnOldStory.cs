@@ -22,7 +22,7 @@ public class FindingAnOldStory(RunningGateway gateway)
             [],
             new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero)
         );
-        await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default).Succeeds();
+        await story.CreateDraft(new(Caller.System, $"{id}-1", "1"), draft, default).Succeeds();
         await story.Publish(new(Caller.System, $"{id}-2", "2"), default).Succeeds();
         Assert.Equal(found, (await gateway.Public.Get($"/v1/updates?owner={centre}&{when}")).Items.Count());
     }

@@ -36,7 +36,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
         await AssertRefused("text.too_long", Edit(valid));
 
         Task<Outcome<CentreView>> Edit(CentreProfile profile, Role role = Role.Leader) =>
-            centre.Edit(By(id, role), profile, pictureAlt: tooLong, erasesEarlier: false, default);
+            centre.EditProfileAndContact(By(id, role), profile, pictureAlt: tooLong, erasesEarlier: false, default);
     }
 
     [Fact]
@@ -44,8 +44,11 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     {
         OrganisationId id = new(await gateway.CreateCentre());
 
-        await AssertRefused("centre.not_leader", Grains.Centre(id).Redact(By(id, Role.Reader), tooLong, default));
-        await AssertRefused("text.too_long", Grains.Centre(id).Redact(By(id), tooLong, default));
+        await AssertRefused(
+            "centre.not_leader",
+            Grains.Centre(id).RedactEarlierProfiles(By(id, Role.Reader), tooLong, default)
+        );
+        await AssertRefused("text.too_long", Grains.Centre(id).RedactEarlierProfiles(By(id), tooLong, default));
     }
 
     [Fact]

@@ -102,7 +102,7 @@ public class ReadingNotices
         );
         ActivityTime time = new(new(now.AddDays(100), null), new(now.AddDays(100).AddHours(7), null), null);
         await answer
-            .Discover(
+            .Register(
                 Does(sagatun),
                 new(
                     sagatun,
@@ -126,9 +126,9 @@ public class ReadingNotices
             [new("En", "Vi støtter forslaget.", null)]
         );
         await answer.BeginResponse(Does(sagatun), response, none).Succeeds();
-        await activityGrain.Accept(Does(kbt), kbt, none).Succeeds();
-        await activityGrain.Confirm(Does(sagatun), null, none).Succeeds();
-        await answer.Freeze(Does(sagatun), none).Succeeds();
+        await activityGrain.AcceptInvitation(Does(kbt), kbt, none).Succeeds();
+        await activityGrain.ConfirmAndPublish(Does(sagatun), new ActivityConfirmation(BasedOn: null), none).Succeeds();
+        await answer.FreezeDraft(Does(sagatun), none).Succeeds();
         await activityGrain.Reshape(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none).Succeeds();
     }
 

@@ -57,7 +57,7 @@ public class BelongingToANetwork(RunningGateway gateway)
         var copy = await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .Activity(new(id))
-            .Again(by, again, default);
+            .PlanCopy(by, again, default);
 
         Assert.Equal(belongs ? 1 : 0, news.IsStatus(200).Json.GetProperty("networks").GetArrayLength());
         Assert.Equal(belongs ? network.Id : null, copy.Value!.Profile.Network?.Value);

@@ -29,7 +29,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         Assert.Equal((Second, Second), await Numbers(centre));
 
         // The centre's message about this change makes no new version.
-        Assert.True(await Grains.Centre(new(centre)).Tell(CancellationToken.None));
+        Assert.True(await Grains.Centre(new(centre)).DispatchOutbox(CancellationToken.None));
         await editor.Put(HoursOf(centre), new { visits = "ring-first" }, ("If-Match", written.Tag!)).IsStatus(200);
         Assert.Equal((Second, Second), await Numbers(centre));
 
@@ -141,7 +141,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
             new CentreChanged(profile with { Contact = new(Third) })
         );
 
-        Assert.True(await Grains.Teller($"centre/o:{centre}").Tell(CancellationToken.None));
+        Assert.True(await Grains.Teller($"centre/o:{centre}").DispatchOutbox(CancellationToken.None));
 
         Assert.Equal((Third, Third), await Numbers(centre));
     }
@@ -157,11 +157,11 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         await grain.Put(command, profile, default).Succeeds();
         Assert.Equal((First, Second), await Numbers(centre));
 
-        await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default).Succeeds();
+        await grain.EditProfileAndContact(command, profile, pictureAlt: null, erasesEarlier: false, default).Succeeds();
         Assert.Equal((First, First), await Numbers(centre));
 
         await PutCentre(centre, Third, IfMatch.Any);
-        await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default).Succeeds();
+        await grain.EditProfileAndContact(command, profile, pictureAlt: null, erasesEarlier: false, default).Succeeds();
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 

@@ -21,7 +21,7 @@ public class VerifyingAnotherPlace
             var draft = new UpdateDraft(new OrganisationId("kbt"), new([new("nb", id, "")], [], [], []), []);
             await silo
                 .Grains.Update(new(id))
-                .Draft(new(Caller.System, id, id), draft, CancellationToken.None)
+                .CreateDraft(new(Caller.System, id, id), draft, CancellationToken.None)
                 .Succeeds();
         }
 

@@ -21,7 +21,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     {
         var starts = TestClock.Now.AddDays(100);
         var activity = await Confirmed(Small, new(new(starts, null), new(starts.AddHours(3), null), null));
-        await activity.Open(ByCentre, null, none).Succeeds();
+        await activity.OpenRegistration(ByCentre, null, none).Succeeds();
     }
 
     /// <summary>The last that happens to it is that somebody takes its only seat.</summary>
@@ -43,8 +43,8 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
             .Plan(ByCentre, 0, new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3), none)
             .Succeeds();
         await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none).Succeeds();
-        await activity.Hold(ByCentre, null, none).Succeeds();
-        await activity.Report(ByCentre, null, none).Succeeds();
+        await activity.MarkAsHeld(ByCentre, new ActivityCompletion(BasedOn: null), none).Succeeds();
+        await activity.MarkAsReported(ByCentre, null, none).Succeeds();
         foreach (var code in (await evaluation.MakeCodes(ByCentre, 4, none)).Value)
         {
             await evaluation.Answer(ByCentre, code, [new("overall", 4, null)], none).Succeeds();
@@ -86,7 +86,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
                 none
             )
             .Succeeds();
-        await activity.Confirm(ByCentre, null, none).Succeeds();
+        await activity.ConfirmAndPublish(ByCentre, new ActivityConfirmation(BasedOn: null), none).Succeeds();
         return activity;
     }
 }

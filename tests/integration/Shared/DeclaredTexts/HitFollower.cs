@@ -80,7 +80,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
         [.. texts.Select(it => Corrected(UpdateTextFields.All, it))];
 
     private Task EraseEarlierVersions(UpdateId id) =>
-        grains.Update(id).EraseEarlier(By, revision: null, default).Succeeds();
+        grains.Update(id).EraseEarlierRevisions(By, revision: null, default).Succeeds();
 
     private async Task CorrectUpdate(UpdateId id)
     {
@@ -172,8 +172,8 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
             ],
             ErasesEarlier = true,
         };
-        await grain.Change(By, null, change, default).Succeeds();
-        await Waiting.Until(() => grain.Tell(default));
+        await grain.Edit(By, null, change, default).Succeeds();
+        await Waiting.Until(() => grain.DispatchOutbox(default));
     }
 
     private async Task CorrectProceedings(ActivityId id, PartId part)
@@ -229,7 +229,10 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
     {
         var centre = await AssertSucceeded(grains.Centre(organisation).Get(default));
         var profile = Corrected(CentreProfileFields.All, centre.Profile);
-        await grains.Centre(organisation).Edit(By, profile, pictureAlt: null, erasesEarlier: true, default).Succeeds();
+        await grains
+            .Centre(organisation)
+            .EditProfileAndContact(By, profile, pictureAlt: null, erasesEarlier: true, default)
+            .Succeeds();
     }
 
     private async Task CorrectHours()
@@ -263,6 +266,6 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
 
     private Task AcknowledgeRemoval(string item) =>
         ActivityId.TryFrom(item, out var activity)
-            ? grains.Activity(activity).Redact(By, Why, default).Succeeds()
+            ? grains.Activity(activity).RedactEarlierTexts(By, Why, default).Succeeds()
             : grains.Update(new(item)).RedactComments(By, organisation, default).Succeeds();
 }

@@ -51,7 +51,7 @@ internal sealed partial class MarkedStory
         await Type($"/desk/sagatun/aktiviteter/{id}", plan.Profile.Summary);
 
         clock.Now += TimeSpan.FromDays(2);
-        await AssertSucceeded(activity.Hold(By(), null, default));
+        await AssertSucceeded(activity.MarkAsHeld(By(), new ActivityCompletion(BasedOn: null), default));
         await AssertSucceeded(
             Grains
                 .Proceedings(id)
@@ -72,10 +72,10 @@ internal sealed partial class MarkedStory
         }
 
         await AssertSucceeded(evaluation.Close(By(), default));
-        await Waiting.Until(() => activity.Tell(default));
+        await Waiting.Until(() => activity.DispatchOutbox(default));
         return async () =>
         {
-            await AssertSucceeded(Grains.Activity(id).EraseEntry(By(), participant, default));
+            await AssertSucceeded(Grains.Activity(id).EraseParticipantDetails(By(), participant, default));
             await AssertSucceeded(
                 Grains.Activity(id).Reshape(By(), null, To(ActivityShape.Physical), isDryRun: false, default)
             );
@@ -125,7 +125,7 @@ internal sealed partial class MarkedStory
         return () =>
         {
             clock.Now += TimeSpan.FromDays(2);
-            return Grains.Activity(id).Act(default);
+            return Grains.Activity(id).RunDueWork(default);
         };
     }
 
@@ -139,8 +139,8 @@ internal sealed partial class MarkedStory
 
     private async Task Change(ActivityId id, ActivityChange change)
     {
-        await AssertSucceeded(Grains.Activity(id).Change(By(), null, change, default));
-        await Waiting.Until(() => Grains.Activity(id).Tell(default));
+        await AssertSucceeded(Grains.Activity(id).Edit(By(), null, change, default));
+        await Waiting.Until(() => Grains.Activity(id).DispatchOutbox(default));
     }
 
     private async Task<RegistrationId> EnterAndTell(IActivityGrain activity)
@@ -154,9 +154,11 @@ internal sealed partial class MarkedStory
             new SignUpAnswers(Food: null, Overnight: null, Transport: null)
         );
         var entered = await AssertSucceeded(
-            activity.Enter(By(), SeatRequest() with { Details = details with { Answers = answers } }, default)
+            activity.RegisterByName(By(), SeatRequest() with { Details = details with { Answers = answers } }, default)
         );
-        await AssertSucceeded(activity.SendMessage(By(), markers.For(CommandTextFields.Message), default));
+        await AssertSucceeded(
+            activity.SendMessageToParticipants(By(), markers.For(CommandTextFields.Message), default)
+        );
         return entered.Id;
     }
 }

@@ -23,7 +23,9 @@ internal sealed partial class MarkedStory
         await AssertSucceeded(Grains.Network(id).Put(By(), network, default));
         await AssertSucceeded(Grains.Member(member).Put(By(Caller.System), profile, default));
         await AssertSucceeded(
-            Grains.Update(update).Draft(By(), new(Sagatun, new([clean], [], [], [id]), [], Publish: true), default)
+            Grains
+                .Update(update)
+                .CreateDraft(By(), new(Sagatun, new([clean], [], [], [id]), [], Publish: true), default)
         );
         await AssertSucceeded(
             Grains.Update(update).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default)
@@ -46,7 +48,7 @@ internal sealed partial class MarkedStory
                 Grains.Member(member).Put(By(Caller.System), Cleared(MemberProfileFields.All, profile), default)
             );
             await AssertSucceeded(Grains.Update(update).RedactComments(By(), Sagatun, default));
-            await AssertSucceeded(Grains.Activity(activity).Redact(By(), Why, default));
+            await AssertSucceeded(Grains.Activity(activity).RedactEarlierTexts(By(), Why, default));
         };
     }
 }

@@ -49,10 +49,10 @@ internal sealed partial class MarkedStory
         };
         content = content.WithPictures([markers.Fill(UpdatePictureFields.All, new UpdatePicture(picture))]);
         var (update, recommendations, last) = (Grains.Update(id), Grains.Recommendations(id), Text());
-        await AssertSucceeded(update.Draft(By(), new(Sagatun, content, [Kbt]) { Files = [file] }, default));
+        await AssertSucceeded(update.CreateDraft(By(), new(Sagatun, content, [Kbt]) { Files = [file] }, default));
         await AssertSucceeded(update.Revise(By(), Saying(Text()) with { Then = Publication.Now }, default));
         await AssertSucceeded(
-            update.Answer(
+            update.AnswerInvitation(
                 By(Editor(Kbt)),
                 markers.Fill(InvitationAnswerFields.All, new InvitationAnswer(Kbt, ConsentAnswer.Accept)),
                 default
@@ -118,13 +118,15 @@ internal sealed partial class MarkedStory
             withdrawn = new("upd-wwwwwwwwwwww"),
             imported = new("upd-iiiiiiiiiiii");
         await AssertSucceeded(
-            Grains.Update(corrected).Draft(By(), new(Sagatun, new([Text()], [], [], []), []), default)
+            Grains.Update(corrected).CreateDraft(By(), new(Sagatun, new([Text()], [], [], []), []), default)
         );
         await AssertSucceeded(
             Grains.Update(corrected).Revise(By(), Saying(clean) with { Then = Publication.Now }, default)
         );
         await AssertSucceeded(
-            Grains.Update(withdrawn).Draft(By(), new(Sagatun, new([Text()], [], [], []), [], Publish: true), default)
+            Grains
+                .Update(withdrawn)
+                .CreateDraft(By(), new(Sagatun, new([Text()], [], [], []), [], Publish: true), default)
         );
         await AssertSucceeded(
             Grains.Update(withdrawn).Withdraw(By(), markers.For(CommandTextFields.WithdrawalReason), default)
@@ -141,7 +143,9 @@ internal sealed partial class MarkedStory
         await AssertSucceeded(Grains.Update(imported).Import(By(Caller.System), news, default));
         return async () =>
         {
-            var published = await AssertSucceeded(Grains.Update(corrected).EraseEarlier(By(), revision: null, default));
+            var published = await AssertSucceeded(
+                Grains.Update(corrected).EraseEarlierRevisions(By(), revision: null, default)
+            );
             Assert.Equal((clean, 0), (published.Content.Texts.Single(), published.Redactions.Length));
             await AssertSucceeded(Grains.Update(withdrawn).Withdraw(By(), "Feil", default));
             await AssertSucceeded(Grains.Update(withdrawn).Erase(By(), Why, default));
@@ -155,7 +159,7 @@ internal sealed partial class MarkedStory
         var consultation = Grains.Consultation(id);
         SectionText Section() => markers.Fill(SectionTextFields.All, new SectionText("", null, null));
         await AssertSucceeded(
-            consultation.Discover(
+            consultation.Register(
                 By(),
                 new(
                     Sagatun,
@@ -171,10 +175,18 @@ internal sealed partial class MarkedStory
             OpensConsultation = true,
         };
         await AssertSucceeded(consultation.BeginResponse(By(), response, default));
-        await AssertSucceeded(consultation.Comment(By(), 1, null, markers.For(CommandTextFields.Comment), default));
-        await AssertSucceeded(consultation.ConcludeThread(By(), 1, 1, markers.For(CommandTextFields.Comment), default));
         await AssertSucceeded(
-            consultation.Propose(
+            consultation.AddComment(By(), new NewComment(1, null, markers.For(CommandTextFields.Comment)), default)
+        );
+        await AssertSucceeded(
+            consultation.AddComment(
+                By(),
+                new NewComment(1, 1, markers.For(CommandTextFields.Comment), ResolvesThread: true),
+                default
+            )
+        );
+        await AssertSucceeded(
+            consultation.ProposeAmendment(
                 By(),
                 1,
                 markers.Fill(ProposedAmendmentFields.All, new ProposedAmendment(1, 0, 0, "")),
@@ -190,22 +202,24 @@ internal sealed partial class MarkedStory
         var explanation = markers.Fill(AmendmentExplanationFields.All, new AmendmentExplanation(2, ""));
         await AssertSucceeded(consultation.ExplainAmendment(By(), explanation, default));
         await AssertSucceeded(consultation.WithdrawAmendment(By(), new AmendmentWithdrawal(2), default));
-        await AssertSucceeded(consultation.Propose(By(), 1, new ProposedAmendment(1, 0, 0, "Hei. "), default));
+        await AssertSucceeded(consultation.ProposeAmendment(By(), 1, new ProposedAmendment(1, 0, 0, "Hei. "), default));
         var wording = markers.Fill(
             AmendmentAcceptanceFields.All,
             new AmendmentAcceptance(3, BasedOn: 1, Text: "", Confirmed: [])
         );
-        await AssertSucceeded(consultation.SettleAmendment(By(), wording, default));
-        await AssertSucceeded(consultation.Freeze(By(), default));
-        await AssertSucceeded(consultation.Reopen(By(), markers.For(CommandTextFields.ResponseReason), default));
+        await AssertSucceeded(consultation.AcceptAndMergeAmendment(By(), wording, default));
+        await AssertSucceeded(consultation.FreezeDraft(By(), default));
+        await AssertSucceeded(
+            consultation.ReturnToDrafting(By(), markers.For(CommandTextFields.ResponseReason), default)
+        );
         var section = await AssertSucceeded(consultation.WriteSection(By(), 1, 2, Section(), default));
         await Type($"/desk/sagatun/svar/{id}/del/1", section.Text);
-        await AssertSucceeded(consultation.Freeze(By(), default));
-        await AssertSucceeded(consultation.BeginSigning(By(), default));
+        await AssertSucceeded(consultation.FreezeDraft(By(), default));
+        await AssertSucceeded(consultation.RequestSignatures(By(), new ReplyDate(Day: null), default));
         GivenVerdict signed = new(Verdict.Sign, [], null, [new(1, section.Section.Hash)]);
         var dissent = markers.Fill(GivenVerdictFields.All, signed with { Verdict = Verdict.Dissent });
-        await AssertSucceeded(consultation.Judge(By(leader with { Organisation = Kbt }), Kbt, dissent, default));
-        await AssertSucceeded(consultation.Judge(By(), Sagatun, signed, default));
+        await AssertSucceeded(consultation.GiveVerdict(By(leader with { Organisation = Kbt }), Kbt, dissent, default));
+        await AssertSucceeded(consultation.GiveVerdict(By(), Sagatun, signed, default));
         var contact = markers.Fill(ResponseContactFields.All, new ResponseContact(null, null, null));
         await AssertSucceeded(
             consultation.Submit(

@@ -142,7 +142,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             await AssertSucceeded(
                 Grains
                     .Centre(id)
-                    .Edit(
+                    .EditProfileAndContact(
                         By(Editor(id)),
                         Cleared(CentreProfileFields.All, marked) with
                         {

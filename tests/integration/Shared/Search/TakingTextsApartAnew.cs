@@ -23,7 +23,9 @@ public class TakingTextsApartAnew
         {
             UpdateContent content = new([new("nb", "Tur", "")], [], [], []) { Byline = "Styret" };
             var update = silo.Get<IGrainFactory>().Update(new("upd-withabyline1"));
-            await update.Draft(new(Caller.System, "byline", ""), new(new("kbt"), content, Invite: []), none).Succeeds();
+            await update
+                .CreateDraft(new(Caller.System, "byline", ""), new(new("kbt"), content, Invite: []), none)
+                .Succeeds();
             newest = await Terms(silo);
             await PutOlder(silo);
             Assert.NotEqual(newest, await Terms(silo));
@@ -44,7 +46,9 @@ public class TakingTextsApartAnew
         {
             UpdateContent content = new([new("nb", "Overstrøket", "Kafé.\n\n~~Bowling~~ AVLYST")], [], [], []);
             var update = silo.Grains.Update(new("upd-struckoutone"));
-            await update.Draft(new(Caller.System, "struck", ""), new(new("kbt"), content, Invite: []), none).Succeeds();
+            await update
+                .CreateDraft(new(Caller.System, "struck", ""), new(new("kbt"), content, Invite: []), none)
+                .Succeeds();
             var migration = MigrationScript.LoadEmbedded("sqlite").Single(it => it.Name == "struck-out-summaries");
             await silo.Get<IDatabase>()
                 .RunInTransaction(async session =>

@@ -19,7 +19,7 @@ public sealed class UpgradingWithHashtags
         UpdateContent content = new([new("nb", "Tur", "")], Topics: [], Tags: ["#fjelltur"], Networks: []);
         await silo
             .Grains.Update(id)
-            .Draft(new(Caller.System, "draft", ""), new(new("kbt"), content, Invite: []), default);
+            .CreateDraft(new(Caller.System, "draft", ""), new(new("kbt"), content, Invite: []), default);
 
         Assert.False(await RebuildsAfter(silo, "SELECT 1"));
         Assert.True(await RebuildsAfter(silo, "UPDATE update_label SET value = '#fjelltur' WHERE value = 'fjelltur'"));

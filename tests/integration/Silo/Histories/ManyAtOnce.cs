@@ -113,7 +113,10 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
     {
         foreach (var update in Enumerable.Range(0, Scene.Updates).Select(it => silo.Grains.Update(Book.Update(it))))
         {
-            while ((await update.Get(Caller.System, none)).Value is { PublishAt: not null } || !await update.Tell(none))
+            while (
+                (await update.Get(Caller.System, none)).Value is { PublishAt: not null }
+                || !await update.DispatchOutbox(none)
+            )
             {
                 await Task.Delay(20); // a scheduled time is waited for by the clock, and nothing else says that it has come
             }

@@ -97,7 +97,7 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
     private async Task<bool> Draft(UpdateId id)
     {
         UpdateDraft draft = new(_centre, Content(), Some(Scene.Centres.Remove(_centre)));
-        var act = await Send(id, draft, null, command => grains.Update(id).Draft(command, draft, none));
+        var act = await Send(id, draft, null, command => grains.Update(id).CreateDraft(command, draft, none));
         if (act.Accepted)
         {
             known.Add(id);
@@ -128,7 +128,9 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
     }
 
     private Task<Act> Answer(UpdateId id, IUpdateGrain update, ConsentAnswer answer) =>
-        Send(id, new Answering(_centre, answer), null, command => update.Answer(command, new(_centre, answer), none));
+        Send(id, new Answering(_centre, answer), null, command =>
+            update.AnswerInvitation(command, new(_centre, answer), none)
+        );
 
     private Task<Act> Revise(UpdateId id, IUpdateGrain update)
     {

@@ -73,7 +73,7 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
             var began = book.Now();
             try
             {
-                if (await grains.Feed(feed).Watch(version, stopping) is { } window)
+                if (await grains.Feed(feed).WaitForChange(version, stopping) is { } window)
                 {
                     version = window.Version;
                     Note(feed, null, began, window);
@@ -89,7 +89,7 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
     private async Task Window(FeedId feed, OrganisationId? by)
     {
         var began = book.Now();
-        Note(feed, by, began, await grains.Feed(feed).Window(none));
+        Note(feed, by, began, await grains.Feed(feed).GetNewestEntries(none));
     }
 
     private async Task Page(FeedId feed)
@@ -104,7 +104,7 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
         var began = book.Now();
         if (await grains.FeedQueries.MayRead(Reader(by), feed, none))
         {
-            Note(feed, by, began, await grains.Feed(feed).Window(none));
+            Note(feed, by, began, await grains.Feed(feed).GetNewestEntries(none));
         }
     }
 

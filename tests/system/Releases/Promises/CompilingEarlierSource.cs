@@ -37,6 +37,41 @@ public sealed class CompilingEarlierSource
         Assert.True(breaks.Count == 0, string.Join('\n', breaks));
     }
 
+    [Fact]
+    public async Task calls_of_all_level_15_grain_methods_compile_without_imports_or_warnings()
+    {
+        var list = Path.Combine(Repository.Root, "tests/system/Releases/Promises/grain-methods-of-level-15.txt");
+        var signatures = await File.ReadAllLinesAsync(list);
+        var folder = Databases.CreateFolder();
+        await File.WriteAllLinesAsync(
+            Path.Combine(folder, "Caller.cs"),
+            ["static class Calls {", .. signatures.Select(CallOf), "}"]
+        );
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "caller.csproj"),
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <Nullable>enable</Nullable>
+                <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
+                <RunAnalyzers>false</RunAnalyzers>
+                <NuGetAudit>false</NuGetAudit>
+              </PropertyGroup>
+              <ItemGroup>
+                <Reference Include="{typeof(GrainAccess).Assembly.Location}" Private="false" />
+                <Reference Include="{typeof(IGrain).Assembly.Location}" Private="false" />
+              </ItemGroup>
+            </Project>
+            """
+        );
+
+        await OtherProgram.Run(folder, "dotnet", "build", "-o", "built");
+
+        Assert.Equal(561, signatures.Length);
+        Assert.True(File.Exists(Path.Combine(folder, "built", "caller.dll")));
+    }
+
     [Theory]
     [InlineData("CP0002", $"{Standing},System.Boolean,System.Boolean)", true)]
     [InlineData("CP0002", $"{Standing})", false)]
@@ -62,6 +97,28 @@ public sealed class CompilingEarlierSource
         var (_, _, _, isMember) = new NetworkStanding(new("nett"), Exists: true, IsClosed: false, IsMember: true);
 
         Assert.Equal((2, 1, true), (held, pool.Repeated, isMember));
+    }
+
+    /// <summary>Returns a method that calls a grain's method with named arguments, and with positional ones.</summary>
+    /// <param name="signature">The interface, result, name and parameters, separated by semicolons.</param>
+    private static string CallOf(string signature)
+    {
+        var parts = signature.Split("; ");
+        var contract = parts[0];
+        var result = parts[1];
+        var method = parts[2];
+        var parameters = parts[3..];
+        var names = parameters.Select(it => it.Split(' ')[^1]).ToArray();
+
+        // This contract was obsolete at level 15 already.
+        var attribute = contract.EndsWith(".IMailedLinks", StringComparison.Ordinal) ? "[System.Obsolete]" : "";
+        return $"""
+            {attribute} static {result}[] {method}({contract} grain, {string.Join(", ", parameters)}) =>
+            [
+                grain.{method}({string.Join(", ", names)}),
+                grain.{method}({string.Join(", ", names.Select(it => $"{it}: {it}"))}),
+            ];
+            """;
     }
 
     private static async Task Build(Release release, string folder)

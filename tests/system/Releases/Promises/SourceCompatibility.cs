@@ -47,12 +47,18 @@ internal static class SourceCompatibility
     }
 
     private static bool Takes(Type type, string name, string parameters) =>
-        type.GetMember(name).OfType<MethodBase>().Any(it => Accept(it.GetParameters(), parameters));
+        DeclaringTypesOf(type)
+            .SelectMany(it => it.GetMember(name))
+            .OfType<MethodBase>()
+            .Any(it => Accept(it.GetParameters(), parameters));
+
+    /// <summary>Reflection lists the inherited members of a class, but not those of an interface.</summary>
+    private static Type[] DeclaringTypesOf(Type type) => type.IsInterface ? [type, .. type.GetInterfaces()] : [type];
 
     private static bool HasExtension(Type type, string name, string parameters) =>
         type
             .Assembly.GetExportedTypes()
-            .Where(it => it.Namespace == type.Namespace)
+            .Where(it => it.Namespace is null || it.Namespace == type.Namespace)
             .SelectMany(it => it.GetMember(name).OfType<MethodInfo>())
             .Where(it => it.IsDefined(typeof(ExtensionAttribute)))
             .Select(it => it.GetParameters())

@@ -98,7 +98,7 @@ public partial class TellingTheOrganisers
     public void every_activity_notice_type_has_a_test_case_and_api_documentation()
     {
         var source = File.ReadAllText(
-            Path.Combine(Repository.Root, "grains", "Activities", "Activities", "ActivityNotices.cs")
+            Path.Combine(Repository.Root, "grains", "Activities", "Activities", "CoOrganising/ActivityNotices.cs")
         );
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
         Assert.Equal(7, types.Length);

@@ -240,7 +240,7 @@ public partial class TellingTheCentres
     public void every_consultation_notice_type_has_a_test_case_and_api_documentation()
     {
         var source = File.ReadAllText(
-            Path.Combine(Repository.Root, "grains", "Consultations", "Consultations", "ResponseNotices.cs")
+            Path.Combine(Repository.Root, "grains", "Consultations", "Consultations", "Tasks/ResponseNotices.cs")
         );
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
         Assert.Equal(16, types.Length);

@@ -52,7 +52,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     ) =>
         new(consultation, Response: null)
         {
-            LeadOfUnreadableText = (await grains.Consultation(consultation.Id).Lead(request.By, cancellation)).Value,
+            LeadOfUnreadableText = (await grains.Consultation(consultation.Id).GetLead(request.By, cancellation)).Value,
             Networks = await NetworkAndTopicFields.LoadNetworkChoice(request, consultation.Profile, cancellation),
             PossibleLeadCentres = consultation.Response is null ? await LoadCoordinators(request, cancellation) : [],
         };
@@ -65,14 +65,14 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     )
     {
         var grain = grains.Consultation(consultation.Id);
-        var waiting = (await grain.WaitingFor(request.By, request.Organisation, cancellation)).Value;
+        var waiting = (await grain.ListNextStepsForParty(request.By, request.Organisation, cancellation)).Value;
         var isSender = response.IfFinished is { IsLeadSender: true } && response.Lead == request.Organisation;
 
         // Sections come first. Forms name their versions, so a form under a newer difference is refused.
         var sections = await Task.WhenAll(
             response.Sections.Select(it => LoadSection(request, grain, it.Number, cancellation))
         );
-        var amendments = await grain.ReviewAmendments(request.By, cancellation);
+        var amendments = await grain.ListAmendmentsForReview(request.By, cancellation);
         var changes = await grain.DifferenceSinceVerdict(request.By, request.Organisation, cancellation);
         var submission = (await grain.Submission(request.By, cancellation)).Value;
         return new(consultation, response)
@@ -81,11 +81,11 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             Amendments = amendments.OrEmpty(),
             ChangesSinceVerdict = changes.OrEmpty(),
             UnconfirmedFindings = (
-                await grain.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)
+                await grain.ListPersonalDataFindings(request.By, confirmed: false, after: 0, AtOnce, cancellation)
             ).OrEmpty(),
             Submission = submission is { IsFixedFile: false } ? submission : null,
             TextParts = response.Allows(ResponseAction.Redact)
-                ? await grain.Parts(request.By, words: "", cancellation)
+                ? await grain.FindPartsWithWords(request.By, words: "", cancellation)
                 : [],
             SectionNumbersAwaitingReply = waiting?.Unanswered ?? [],
             RemovableParties = await grain.RemovableParties(request.By, cancellation),

@@ -172,7 +172,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         {
             var reopened = await grains
                 .Consultation(id)
-                .Reopen(request.CreateCommand(), request.Context.Words.ReasonForCorrecting, cancellation);
+                .ReturnToDrafting(request.CreateCommand(), request.Context.Words.ReasonForCorrecting, cancellation);
             return reopened.Succeeded
                 ? DeskResponse.Redirect(SectionPath(request, id, request.ReadNumber("del") ?? 1))
                 : await Show(request.WithError(reopened.Refusal), cancellation);
@@ -185,7 +185,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         {
             ReplyBy = ReplyDateField.Read(request),
         };
-        var refusal = (await grains.Consultation(id).Advance(request.CreateCommand(), step, cancellation)).Refusal;
+        var refusal = (
+            await grains.Consultation(id).ConfirmFindingsAndAdvance(request.CreateCommand(), step, cancellation)
+        ).Refusal;
         var question =
             refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
         return question
@@ -206,10 +208,10 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                 request.PressedButton switch
                 {
                     ResponseButtons.Decline => (
-                        await grain.Decline(request.CreateCommand(), request.Organisation, cancellation)
+                        await grain.DeclineToRespond(request.CreateCommand(), request.Organisation, cancellation)
                     ).Refusal,
                     ResponseButtons.AnswerAfterAll => (
-                        await grain.Reconsider(request.CreateCommand(), request.Organisation, cancellation)
+                        await grain.WithdrawDecline(request.CreateCommand(), request.Organisation, cancellation)
                     ).Refusal,
                     ResponseButtons.EraseHeadline => (
                         await grain.Redact(request.CreateCommand(), HeadlineRedaction(request), cancellation)
@@ -219,17 +221,17 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                         await grain.EndSigning(request.CreateCommand(), cancellation)
                     ).Refusal,
                     ResponseButtons.Reopen => (
-                        await grain.Reopen(
+                        await grain.ReturnToDrafting(
                             request.CreateCommand(),
                             request.ReadLine("grunn", CommandTextLimits.ResponseReason),
                             cancellation
                         )
                     ).Refusal,
                     ResponseButtons.DiscardFile => (
-                        await grain.DiscardFile(request.CreateCommand(), cancellation)
+                        await grain.DiscardUnsentFile(request.CreateCommand(), cancellation)
                     ).Refusal,
                     ResponseButtons.Abandon => (
-                        await grain.Abandon(
+                        await grain.AbandonResponse(
                             request.CreateCommand(),
                             request.ReadLine("grunn", CommandTextLimits.ResponseReason),
                             cancellation
@@ -269,7 +271,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     )
     {
         var grain = grains.Consultation(id);
-        var findings = (await grain.Findings(request.By, false, 0, AtOnce, cancellation))
+        var findings = (await grain.ListPersonalDataFindings(request.By, false, 0, AtOnce, cancellation))
             .OrEmpty()
             .RemoveAll(one => one.Section is null);
         if (

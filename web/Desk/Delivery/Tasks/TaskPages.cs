@@ -287,17 +287,17 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var activity = grains.Activity(id);
         var answer = button switch
         {
-            OrganiserButtons.Accept => await activity.Accept(
+            OrganiserButtons.Accept => await activity.AcceptInvitation(
                 request.CreateCommand(),
                 request.Organisation,
                 cancellation
             ),
-            OrganiserButtons.Decline => await activity.Leave(
+            OrganiserButtons.Decline => await activity.DeclineOrLeave(
                 request.CreateCommand(),
                 request.Organisation,
                 cancellation
             ),
-            _ => await activity.Acknowledge(
+            _ => await activity.AcknowledgeReshape(
                 request.CreateCommand(),
                 request.Organisation,
                 request.ReadNumber("versjon") ?? 0,

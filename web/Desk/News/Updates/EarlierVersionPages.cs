@@ -105,7 +105,9 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         CancellationToken cancellation
     )
     {
-        var erased = await grains.Update(update.Id).EraseEarlier(request.CreateCommand(), revision: null, cancellation);
+        var erased = await grains
+            .Update(update.Id)
+            .EraseEarlierRevisions(request.CreateCommand(), revision: null, cancellation);
         return erased.Succeeded
             ? DeskResponse.Redirect(
                 request.Context.Links.Update(update.Id).Versions,
@@ -146,7 +148,7 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
 
         var erased = await grains
             .Update(model.Update.Id)
-            .EraseEarlier(request.CreateCommand(), model.Version.Number, cancellation);
+            .EraseEarlierRevisions(request.CreateCommand(), model.Version.Number, cancellation);
         return erased.Succeeded
             ? DeskResponse.Redirect(
                 request.Context.Links.Update(model.Update.Id).Versions,

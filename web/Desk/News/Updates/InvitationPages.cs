@@ -56,7 +56,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         switch (request.ReadText("svar"))
         {
             case ConsentButtons.TakeBackQuestion:
-                var taken = await update.TakeBack(request.CreateCommand(), about, cancellation);
+                var taken = await update.TakeBackInvitation(request.CreateCommand(), about, cancellation);
                 return taken.Succeeded ? DeskResponse.Redirect($"{links}?{TakenBack}=ja") : TooLateResponse(links);
             case ConsentButtons.AskAgain:
                 UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
@@ -105,7 +105,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         var isWithdrawn = found.Value?.State == UpdateState.Withdrawn;
         if (!isWithdrawn && !unread.Any(it => it.Number > latestShown))
         {
-            await update.Read(request.CreateCommand(), request.Organisation, cancellation);
+            await update.MarkNoticesAsRead(request.CreateCommand(), request.Organisation, cancellation);
         }
     }
 
@@ -124,7 +124,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         };
         var outcome = await grains
             .Update(id)
-            .Answer(
+            .AnswerInvitation(
                 request.CreateCommand(),
                 new(
                     request.Organisation,

@@ -74,7 +74,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             // A colleague was faster.
             UpdateState.Withdrawn or UpdateState.Deleted => update,
             UpdateState.Published => await grain.Withdraw(request.CreateCommand(), ReadReason(request), cancellation),
-            _ => await grain.Delete(request.CreateCommand(expected: update.Version), cancellation),
+            _ => await grain.DeleteDraft(request.CreateCommand(expected: update.Version), cancellation),
         };
     }
 
@@ -154,7 +154,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> Restore(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        var restored = await grains.Update(update.Id).Restore(request.CreateCommand(), cancellation);
+        var restored = await grains.Update(update.Id).RestoreDraft(request.CreateCommand(), cancellation);
         return restored.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Update(update.Id))
             : await RenderRemovedUpdate(request.WithError(restored.Refusal), update, cancellation);
@@ -180,7 +180,7 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             CopyOf = update.Id,
         };
         var id = request.DeriveId<UpdateId>("upd");
-        var drafted = await grains.Update(id).Draft(request.CreateCommand(), copy, cancellation);
+        var drafted = await grains.Update(id).CreateDraft(request.CreateCommand(), copy, cancellation);
         return drafted.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Update(id), UpdateMessages.Copied)
             : await RenderRemovedUpdate(request.WithError(drafted.Refusal), update, cancellation);

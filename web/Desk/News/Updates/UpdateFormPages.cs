@@ -183,7 +183,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         if (update is not null && request.Context.MayEdit && update.Unread.Contains(request.Organisation))
         {
             var command = request.CreateCommand(string.Create(CultureInfo.InvariantCulture, $":read-{update.Version}"));
-            await grains.Update(update.Id).Read(command, request.Organisation, cancellation);
+            await grains.Update(update.Id).MarkNoticesAsRead(command, request.Organisation, cancellation);
         }
     }
 
@@ -283,7 +283,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 ? DeskWords.InvalidInputRefusal(request.Context.Words.GiveTime)
                 : await (
                     model.StoredUpdate is null
-                        ? update.Draft(request.CreateCommand(), draft, cancellation)
+                        ? update.CreateDraft(request.CreateCommand(), draft, cancellation)
                         : update.Revise(edit.Command, change, cancellation)
                 );
         var address =
@@ -365,9 +365,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var hasChanged =
             update.State != UpdateState.Withdrawn && update.Unconfirmed.Any(it => it.Centre == request.Organisation);
         var accepted = hasChanged
-            ? (await grain.AcceptedBy(request.By, request.Organisation, cancellation)).Value
+            ? (await grain.GetContentAcceptedBy(request.By, request.Organisation, cancellation)).Value
             : null;
-        var changes = await grain.ChangesFor(request.By, request.Organisation, cancellation);
+        var changes = await grain.ListChangesSinceConsent(request.By, request.Organisation, cancellation);
         var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken)
             ? request.Context.Words.HasNewContent
             : null;

@@ -140,7 +140,13 @@ internal sealed class CentreForm : Form
         var command = request.CreateCommand(expected: ExpectedVersion(edit, model.ProfileForm));
         var centre = request.Context.Grains.Centre(model.Centre.Id);
         return (
-            await centre.Edit(command, profile, edit.PictureAltText, request.ErasesEarlierVersions, cancellation)
+            await centre.EditProfileAndContact(
+                command,
+                profile,
+                edit.PictureAltText,
+                request.ErasesEarlierVersions,
+                cancellation
+            )
         ).Refusal;
     }
 

@@ -79,8 +79,12 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
         var isCancelling = RegistrationId.TryFrom(request.ReadText("meld-av"), out var leaving);
         var message = isCancelling ? SignUpMessages.ParticipantCancelled : SignUpMessages.ParticipantAdded;
         var outcome = isCancelling
-            ? await activity.Cancel(request.CreateCommand(), leaving, cancellation)
-            : await activity.Enter(request.CreateCommand(), entered, cancellation);
+            ? await activity.CancelRegistration(
+                request.CreateCommand(),
+                new RegistrationCancellation(leaving),
+                cancellation
+            )
+            : await activity.RegisterByName(request.CreateCommand(), entered, cancellation);
         return outcome.Succeeded
             ? DeskResponse.Redirect(request.Path, message)
             : await renderer.RenderDeskPage<PartnerListPage>(request.Context.WithError(outcome.Refusal), model);

@@ -155,11 +155,11 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
         }
         else if (request.RouteId<ActivityId>("item") is { } activity)
         {
-            await grains.Activity(activity).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
+            await grains.Activity(activity).AcknowledgeNetworkRemoval(request.CreateCommand(), network, cancellation);
         }
         else if (request.RouteId<UpdateId>("item") is { } update)
         {
-            await grains.Update(update).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
+            await grains.Update(update).AcknowledgeNetworkRemoval(request.CreateCommand(), network, cancellation);
         }
 
         return DeskResponse.Redirect(request.Context.HomePath);

@@ -56,7 +56,7 @@ public class HavingSignedUpTwice(RunningGateway gateway)
         Assert.Equal(await Ask(gateway.Mailbox("ingen")), await Ask(hers.ToUpperInvariant()));
         Assert.Equal(kari.Path, await gateway.WaitForMailedLink(hers, 2));
 
-        await SendingPeopleWhoSignedUp.Grain(gateway, path).ResendLink(hers, default);
+        await SendingPeopleWhoSignedUp.Grain(gateway, path).ResendPrivateLinks(hers, default);
         await editor.Post($"{path}/shape", new { to = "cancelled", reason = "Snø" }, IfMatch.Any).IsStatus(200);
         Assert.StartsWith("Avlyst", (await gateway.WaitForMail(hers, 3)).Subject, StringComparison.Ordinal);
         Assert.Equal(

@@ -203,10 +203,9 @@ public class LosingAPrivateLink(RunningGateway gateway)
         var link = PrivateLink.Of(visitor.Path.Split('/')[^1]);
         var corrected = await SendingPeopleWhoSignedUp
             .Grain(gateway, path)
-            .Correct(
+            .CorrectRegistration(
                 new(link, gateway.UniqueName("correct"), ""),
-                new(made.Text("id")),
-                new(null, hers, null, null, null),
+                new RegistrationCorrection(new(made.Text("id")), new(null, hers, null, null, null)),
                 default
             );
         Assert.Equal("registration.seat_only", corrected.Refusal?.Code);

@@ -16,7 +16,7 @@ public class SharingAMailbox(RunningGateway gateway)
         using var stranger = await gateway.SignUp(there, "Kari", gateway.Mailbox("annen"));
         await gateway.WaitForMail(address, 2);
 
-        await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendLink(address.ToUpperInvariant(), default);
+        await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendPrivateLinks(address.ToUpperInvariant(), default);
 
         var links = Regex
             .Matches((await gateway.WaitForMail(address, 3)).Text, @"/pamelding/\S+")

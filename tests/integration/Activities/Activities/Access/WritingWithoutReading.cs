@@ -77,7 +77,7 @@ public class WritingWithoutReading(RunningGateway gateway)
         var made = await gateway
             .Services.GetRequiredService<IGrainFactory>()
             .Activity(new(path.Split('/')[^1]))
-            .Enter(
+            .RegisterByName(
                 new(program, gateway.UniqueName("enter"), ""),
                 new(AttendanceMode.Physical, 1, null, null, null, new("Eva", null, null, null, null)),
                 default

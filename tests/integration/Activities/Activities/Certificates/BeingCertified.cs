@@ -25,30 +25,46 @@ public class BeingCertified
         var (hers, his) = (await Come(activity, 1), await Come(activity, 2));
         clock.Now = Starts.AddHours(1);
         Assert.Equal("certificate.not_attended", await Code(activity, Person(1), hers));
-        await activity.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
+        await activity.RecordAttendance(new(Editor(Sagatun), "attend", ""), new AttendanceMark(hers), none).Succeeds();
 
-        var file = (await activity.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
+        var file = (
+            await activity.IssueCertificate(Person(1), new CertificateQuery(hers, ActivityFileFormat.Markdown), none)
+        ).Value!;
         var text = Encoding.UTF8.GetString([.. file.Content]);
         Assert.Contains("**Deltaker:** Kari Nordmann\n", text, StringComparison.Ordinal);
         Assert.Contains("**Arrangører:** Sagatun", text, StringComparison.Ordinal);
         Assert.Equal(
             text,
             Encoding.UTF8.GetString([
-                .. (await activity.Certificate(Editor(Kbt), hers, ActivityFileFormat.Markdown, none)).Value!.Content,
+                .. (
+                    await activity.IssueCertificate(
+                        Editor(Kbt),
+                        new CertificateQuery(hers, ActivityFileFormat.Markdown),
+                        none
+                    )
+                )
+                    .Value!
+                    .Content,
             ])
         );
         foreach (var by in new[] { Person(2), Editor(Bikuben), Reader(Sagatun), Caller.Public })
         {
             Assert.Equal(
-                (await activity.Certificate(by, new("reg-nnnnnnnnnnnn"), ActivityFileFormat.Html, none)).Refusal,
-                (await activity.Certificate(by, hers, ActivityFileFormat.Html, none)).Refusal
+                (
+                    await activity.IssueCertificate(
+                        by,
+                        new CertificateQuery(new("reg-nnnnnnnnnnnn"), ActivityFileFormat.Html),
+                        none
+                    )
+                ).Refusal,
+                (await activity.IssueCertificate(by, new CertificateQuery(hers, ActivityFileFormat.Html), none)).Refusal
             );
             Assert.Equal("registration.not_found", await Code(activity, by, hers));
         }
 
         Assert.Equal("certificate.not_attended", await Code(activity, Editor(Sagatun), his));
         clock.Now = Ends.AddDays(SeatRules.Usual.RetentionDays).AddSeconds(30);
-        await activity.Act(none);
+        await activity.RunDueWork(none);
         Assert.Equal("certificate.erased", await Code(activity, Editor(Sagatun), hers));
         Assert.Equal("registration.not_found", await Code(activity, Person(1), hers));
     }
@@ -73,14 +89,22 @@ public class BeingCertified
         foreach (var day in new[] { 0, 1 })
         {
             clock.Now = Starts.AddDays(day);
-            await activity.Attend(new(Editor(Sagatun), $"attend-{day}", ""), hers, none).Succeeds();
+            await activity
+                .RecordAttendance(new(Editor(Sagatun), $"attend-{day}", ""), new AttendanceMark(hers), none)
+                .Succeeds();
         }
 
         Assert.Equal("certificate.too_few_days", await Code(activity, Person(1), hers));
-        await activity.AttendOn(new(Editor(Sagatun), "attend-late", ""), hers, new(2026, 9, 15), none).Succeeds();
+        await activity
+            .RecordAttendance(new(Editor(Sagatun), "attend-late", ""), new AttendanceMark(hers, new(2026, 9, 15)), none)
+            .Succeeds();
         clock.Now = Starts.AddDays(5);
-        await activity.Attend(new(Editor(Sagatun), "attend-last", ""), hers, none).Succeeds();
-        var file = (await activity.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
+        await activity
+            .RecordAttendance(new(Editor(Sagatun), "attend-last", ""), new AttendanceMark(hers), none)
+            .Succeeds();
+        var file = (
+            await activity.IssueCertificate(Person(1), new CertificateQuery(hers, ActivityFileFormat.Markdown), none)
+        ).Value!;
         Assert.Contains(
             "**Til stede:** 3 av 4 dager\n",
             Encoding.UTF8.GetString([.. file.Content]),
@@ -99,7 +123,7 @@ public class BeingCertified
         await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none).Succeeds();
         var hers = await Come(activity, 1);
         clock.Now = Starts.AddHours(1);
-        await activity.Attend(new(Editor(Sagatun), "attend", ""), hers, none).Succeeds();
+        await activity.RecordAttendance(new(Editor(Sagatun), "attend", ""), new AttendanceMark(hers), none).Succeeds();
         Assert.Null(await Code(activity, Editor(Sagatun), hers));
 
         await person.Erase(new(Person(1), "erase", "e"), none).Succeeds();
@@ -108,15 +132,15 @@ public class BeingCertified
     }
 
     private static async Task<string?> Code(IActivityGrain activity, Caller by, RegistrationId id) =>
-        (await activity.Certificate(by, id, ActivityFileFormat.Html, none)).Refusal?.Code;
+        (await activity.IssueCertificate(by, new CertificateQuery(id, ActivityFileFormat.Html), none)).Refusal?.Code;
 
     private static async Task<IActivityGrain> Open(SiloHost silo, NewActivity? plan = null)
     {
         var activity = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
         await activity.Propose(Does("propose"), plan ?? Conference, none).Succeeds();
-        await activity.Accept(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
-        await activity.Confirm(Does("confirm"), null, none).Succeeds();
-        await activity.Open(Does("open"), null, none).Succeeds();
+        await activity.AcceptInvitation(new(Editor(Kbt), "accept", ""), Kbt, none).Succeeds();
+        await activity.ConfirmAndPublish(Does("confirm"), new ActivityConfirmation(BasedOn: null), none).Succeeds();
+        await activity.OpenRegistration(Does("open"), null, none).Succeeds();
         return activity;
     }
 

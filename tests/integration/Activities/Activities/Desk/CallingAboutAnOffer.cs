@@ -282,7 +282,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
     {
         gateway.Clock.Now += TimeSpan.FromHours(hours);
         var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new ActivityId(_id));
-        await activity.AsReference<IActsWhenDue>().Act(CancellationToken.None);
+        await activity.AsReference<IActsWhenDue>().RunDueWork(CancellationToken.None);
         await _centre.WaitForMail();
     }
 

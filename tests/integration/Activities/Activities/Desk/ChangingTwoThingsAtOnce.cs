@@ -67,14 +67,16 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
         await gateway.Operator.Post($"{path}/confirm", new { announce = false }, IfMatch.Any).IsStatus(200);
         await gateway.Operator.Post($"{path}/open", null, IfMatch.Any).IsStatus(200);
         var activity = SendingPeopleWhoSignedUp.Grain(gateway, path);
-        var entered = await activity.Enter(
+        var entered = await activity.RegisterByName(
             command,
             new(AttendanceMode.Physical, 1, new(centre), Organisation: null, Person: null, kari),
             default
         );
 
-        var admitted = (await activity.Admit(command, new(centre), kari, party: 1, day: null, default)).Value;
-        var later = await activity.Admit(
+        var admitted = (
+            await activity.RegisterAndRecordAttendance(command, new(centre), kari, party: 1, day: null, default)
+        ).Value;
+        var later = await activity.RegisterAndRecordAttendance(
             NewCommand(),
             new(centre),
             kari with

@@ -147,13 +147,13 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
         _hasMember = !_hasMember;
         if (!_hasMember)
         {
-            Assert.Null((await course.Grain.Leave(NewCommand(), new(_member), default)).Refusal);
+            Assert.Null((await course.Grain.DeclineOrLeave(NewCommand(), new(_member), default)).Refusal);
             return;
         }
 
         var invitation = ActivityChange.None with { InviteMembers = [new(_member)] };
-        Assert.Null((await course.Grain.Change(NewCommand(), null, invitation, default)).Refusal);
-        Assert.Null((await course.Grain.Accept(NewCommand(), new(_member), default)).Refusal);
+        Assert.Null((await course.Grain.Edit(NewCommand(), null, invitation, default)).Refusal);
+        Assert.Null((await course.Grain.AcceptInvitation(NewCommand(), new(_member), default)).Refusal);
     }
 
     private async Task<string> NewNetwork()

@@ -103,7 +103,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
     private async Task RingEverybody()
     {
         foreach (
-            var call in (await Grain.FollowUps(Caller.System, hasMail: true, default)).Where(it =>
+            var call in (await Grain.ListFollowUps(Caller.System, hasMail: true, default)).Where(it =>
                 it.Kind == FollowUpKind.Change
             )
         )

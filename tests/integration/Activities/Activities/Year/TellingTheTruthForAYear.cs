@@ -92,9 +92,9 @@ public class TellingTheTruthForAYear
     {
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
         var rows = gateway.Services.GetRequiredService<IReadModel>();
-        await course.Grain.Act(default);
+        await course.Grain.RunDueWork(default);
         await grains.HouseWatch.CatchUp(default);
-        await Waiting.Until(() => course.Grain.Tell(default));
+        await Waiting.Until(() => course.Grain.DispatchOutbox(default));
         await Waiting.Until(async () =>
         {
             await grains.Mailer.Start(default);
@@ -185,7 +185,7 @@ public class TellingTheTruthForAYear
             it => it.Id.Value,
             it => it.State
         );
-        var calls = (await course.Grain.FollowUps(Caller.System, hasMail: true, default)).RemoveAll(it =>
+        var calls = (await course.Grain.ListFollowUps(Caller.System, hasMail: true, default)).RemoveAll(it =>
             it.Kind != FollowUpKind.Change
         );
         var tasks = (await gateway.Operator.Get($"/v1/centres/{course.Centre}/waiting")).Items.Select(it =>

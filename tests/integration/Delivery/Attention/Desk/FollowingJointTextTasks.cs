@@ -37,7 +37,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Register(JointTextKind.Response);
         await Begin(leadFinishes: true);
         await SuggestAnEnding();
-        await _grain.BeginSigning(By(_lead), default).Succeeds();
+        await _grain.RequestSignatures(By(_lead), new ReplyDate(Day: null), default).Succeeds();
         using var lead = await Visitor.SignInAt(gateway, _lead, "leader");
 
         await lead.Follow(Example.Profile.Title);
@@ -55,26 +55,32 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         await Begin(leadFinishes: true);
         await _follower.Follow(_party, WaitingTypes.Reading, "Avsnitt 1 ");
         await _follower.Follow(_lead, WaitingTypes.Signing, "0 av 1 har svart");
-        await _grain.Comment(By(_party), section: 1, thread: null, "Hva med bolig?", default).Succeeds();
+        await _grain.AddComment(By(_party), new NewComment(1, null, "Hva med bolig?"), default).Succeeds();
         await _follower.Follow(_lead, WaitingTypes.Discussion, "Hva med bolig?");
-        await _grain.Comment(By(_lead), section: 1, thread: 1, "Det kommer.", default).Succeeds();
+        await _grain.AddComment(By(_lead), new NewComment(1, 1, "Det kommer."), default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Discussion, "Det kommer.");
         await SuggestAnEnding();
         await _follower.Follow(_lead, WaitingTypes.Discussion, "Hilsen");
         await _follower.Follow(_lead, WaitingTypes.Discussion, _party, role: "reader");
-        await _grain.AcceptAmendment(By(_lead), 1, default).Succeeds();
+        await _grain
+            .AcceptAndMergeAmendment(
+                By(_lead),
+                new AmendmentAcceptance(1, BasedOn: null, Text: null, Confirmed: []),
+                default
+            )
+            .Succeeds();
         await _follower.Follow(_party, WaitingTypes.Decided, "godtatt");
 
         var added = await gateway.CreateCentre();
         await _grain.AddParty(By(_lead), new(added), default).Succeeds();
         await _follower.Follow(added, WaitingTypes.Joined, "Avsnitt 1 ");
-        Assert.Null(await _grain.Leave(By(added), new(added), default));
+        Assert.Null(await _grain.RemoveParty(By(added), new(added), default));
         await _follower.Follow(_lead, WaitingTypes.Parties, added);
     }
 
     private async Task FollowSigning()
     {
-        await _grain.BeginSigning(By(_lead), default).Succeeds();
+        await _grain.RequestSignatures(By(_lead), new ReplyDate(Day: null), default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Signature, "Avsnitt 1 ");
         await _follower.Follow(_lead, WaitingTypes.Signature, "Avsnitt 1 ");
         await Answer(_lead, Verdict.Sign);
@@ -101,8 +107,8 @@ public class FollowingJointTextTasks(RunningGateway gateway)
         var replacement = section with { Text = "Ring 912 34 567.", Replaces = true };
         await _grain.WriteSection(By(_lead), 2, basedOn: 2, replacement, default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Replaced, _lead);
-        await _grain.Freeze(By(_lead), default).Succeeds();
-        await _grain.BeginSigning(By(_lead), default).Succeeds();
+        await _grain.FreezeDraft(By(_lead), default).Succeeds();
+        await _grain.RequestSignatures(By(_lead), new ReplyDate(Day: null), default).Succeeds();
         await Answer(_lead, Verdict.Sign);
         await Answer(_party, Verdict.Sign);
         await _follower.Follow(_lead, WaitingTypes.Findings, "912 34 567");
@@ -112,9 +118,9 @@ public class FollowingJointTextTasks(RunningGateway gateway)
     {
         await Register(JointTextKind.OralHearing);
         await Begin(leadFinishes: true);
-        await _grain.Abandon(By(_lead), "Vi rekker det ikke.", default).Succeeds();
+        await _grain.AbandonResponse(By(_lead), "Vi rekker det ikke.", default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.GivenUp, "Vi rekker det ikke.");
-        await _grain.Reopen(By(_lead), "Ny frist", default).Succeeds();
+        await _grain.ReturnToDrafting(By(_lead), "Ny frist", default).Succeeds();
         await _follower.Follow(_party, WaitingTypes.Resumed, "igjen");
         var move = ConsultationChange.None with { HeldAt = new(TestClock.Now.AddDays(70), null) };
         await _grain.Change(By(_lead), basedOn: null, move, default).Succeeds();
@@ -132,7 +138,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
             .Consultation(new($"con-{Guid.NewGuid():N}"[..24]));
         var profile = Example.Profile with { Kind = kind, Reference = null };
         NewConsultation consultation = new(new(_lead), profile, new(TestClock.Now.AddDays(60), null), PlanRule.Usual);
-        await _grain.Discover(By(_lead), consultation, default).Succeeds();
+        await _grain.Register(By(_lead), consultation, default).Succeeds();
     }
 
     private async Task Begin(bool leadFinishes)
@@ -151,13 +157,15 @@ public class FollowingJointTextTasks(RunningGateway gateway)
     private async Task SuggestAnEnding()
     {
         ProposedAmendment ending = new(BasedOn: 1, letter.Length - "Slutt.".Length, letter.Length, "Hilsen oss.");
-        await _grain.Propose(By(_party), section: 1, ending, default).Succeeds();
+        await _grain.ProposeAmendment(By(_party), section: 1, ending, default).Succeeds();
     }
 
     private async Task Answer(string centre, Verdict verdict, string? statement = null)
     {
         var response = await _grain.Response(Example.Leader(new(centre)), default);
         var read = response.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash));
-        await _grain.Judge(By(centre), new(centre), new(verdict, Except: [], statement, [.. read]), default).Succeeds();
+        await _grain
+            .GiveVerdict(By(centre), new(centre), new(verdict, Except: [], statement, [.. read]), default)
+            .Succeeds();
     }
 }

@@ -76,7 +76,7 @@ public partial class ReadingFeedFiles
             [new OrganisationId(other)],
             new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero)
         );
-        await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default).Succeeds();
+        await story.CreateDraft(new(Caller.System, $"{id}-1", "1"), draft, default).Succeeds();
         await story.Publish(new(Caller.System, $"{id}-2", "2"), default).Succeeds();
         foreach (var answer in new[] { "accept", "withdraw" })
         {

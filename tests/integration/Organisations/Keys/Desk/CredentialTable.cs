@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
 using NetworkBackend.Keys;
 using NetworkBackend.Tests.Attention.SignInByMail;
 using NetworkBackend.Tests.Desk;
@@ -147,7 +148,10 @@ internal sealed class CredentialTable(Func<RunningGateway> server, StaffMember s
         var link = (await api.Post($"/v1/activities/{activity}/door-link", null)).IsStatus(201).Text("link");
         _rows.Add(($"door link of {session}", Works));
 
-        async Task<bool> Works() => (await Grains.Activity(new(activity)).Door(link.Split('/')[^1], default)).Succeeded;
+        async Task<bool> Works() =>
+            (
+                await Grains.Activity(new(activity)).GetCheckInList(new CheckInQuery(link.Split('/')[^1]), default)
+            ).Succeeded;
     }
 
     private async Task AddIdentity(string name, Caller by)

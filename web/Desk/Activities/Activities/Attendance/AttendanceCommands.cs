@@ -57,23 +57,18 @@ internal sealed class AttendanceCommands(
     )
     {
         var mode = request.ReadChoice("hvordan", AttendanceMode.Physical);
-        return (Button, day) switch
+        AttendanceMark mark = new(id, day);
+        RegistrationState? shownState = request.ReadChoices<RegistrationState>(ShownStateField) is [var shown]
+            ? shown
+            : null;
+        return Button switch
         {
-            (AttendanceButtons.AcceptOffer, _) => await activity.AcceptOffer(command, id, cancellation),
-            (AttendanceButtons.KeepSeat, _) => await activity.Choose(command, id, mode, cancellation),
-            (AttendanceButtons.TickOff, { } date) => await activity.AttendOn(command, id, date, cancellation),
-            (AttendanceButtons.TickOff, null) => await activity.Attend(command, id, cancellation),
-            (AttendanceButtons.UndoTick, { } date) => await activity.TakeBackAttendanceOn(
-                command,
-                id,
-                date,
-                cancellation
-            ),
-            (AttendanceButtons.UndoTick, null) => await activity.TakeBackAttendance(command, id, cancellation),
-            (AttendanceButtons.Erase, _) => await activity.EraseEntry(command, id, cancellation),
-            (AttendanceButtons.Remove, _) when request.ReadChoices<RegistrationState>(ShownStateField) is [var shown] =>
-                await activity.CancelIfUnchanged(command, new(id, shown), cancellation),
-            (AttendanceButtons.Remove, _) => await activity.Cancel(command, id, cancellation),
+            AttendanceButtons.AcceptOffer => await activity.AcceptSeatOffer(command, id, cancellation),
+            AttendanceButtons.KeepSeat => await activity.ChooseAttendanceMode(command, id, mode, cancellation),
+            AttendanceButtons.TickOff => await activity.RecordAttendance(command, mark, cancellation),
+            AttendanceButtons.UndoTick => await activity.RevertAttendance(command, mark, cancellation),
+            AttendanceButtons.Erase => await activity.EraseParticipantDetails(command, id, cancellation),
+            AttendanceButtons.Remove => await activity.CancelRegistration(command, new(id, shownState), cancellation),
             _ => request.Context.Words.UnknownButton,
         };
     }
@@ -81,7 +76,7 @@ internal sealed class AttendanceCommands(
     private async Task<Refusal?> AddParticipant(Command command, CancellationToken cancellation)
     {
         var party = request.PartySize ?? 1;
-        var added = await activity.Admit(
+        var added = await activity.RegisterAndRecordAttendance(
             command,
             request.Organisation,
             request.ReadRegistrant(),
@@ -95,7 +90,7 @@ internal sealed class AttendanceCommands(
     private async Task<Refusal?> SendMessage(Command command, CancellationToken cancellation)
     {
         var text = request.ReadText("beskjed", CommandTextLimits.Message);
-        var sent = await activity.SendMessage(command, text, cancellation);
+        var sent = await activity.SendMessageToParticipants(command, text, cancellation);
         await request.Context.Grains.Mailer.LookNow(cancellation);
         return sent.Refusal;
     }

@@ -41,7 +41,13 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
         request.RouteId<ActivityId>() is { } id
         && RegistrationId.TryFrom(request.RouteValues["hvem"], out var registrationId)
         && (
-            await grains.Activity(id).Certificate(request.By, registrationId, ActivityFileFormat.Docx, cancellation)
+            await grains
+                .Activity(id)
+                .IssueCertificate(
+                    request.By,
+                    new CertificateQuery(registrationId, ActivityFileFormat.Docx),
+                    cancellation
+                )
         ).Value
             is { } file
             ? DeskResponse.WordDocument(file.Content)
@@ -64,7 +70,7 @@ internal sealed class AttendanceDownloads(IGrainFactory grains) : IDeskSection
         {
             var file = await grains
                 .Activity(id)
-                .Certificate(request.By, person.Id, ActivityFileFormat.Html, cancellation);
+                .IssueCertificate(request.By, new CertificateQuery(person.Id, ActivityFileFormat.Html), cancellation);
             sheets.AddRange(file.Succeeded ? [file.Value.Content] : []);
         }
 

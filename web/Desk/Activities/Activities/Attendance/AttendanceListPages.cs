@@ -144,11 +144,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
         var corrected = await grains
             .Activity(id)
-            .CorrectParty(
+            .CorrectRegistration(
                 request.CreateCommand(),
-                registrationId,
-                request.ReadCorrectedRegistrant(),
-                request.PartySize,
+                new RegistrationCorrection(registrationId, request.ReadCorrectedRegistrant(), request.PartySize),
                 cancellation
             );
         if (corrected.Refusal is { } refusal)

@@ -23,7 +23,7 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
         {
             CanSendMail = mail.IsAvailable,
             CheckInLink = await grain.DoorLink(request.By, cancellation),
-            FollowUps = await grain.FollowUps(request.By, mail.IsAvailable, cancellation),
+            FollowUps = await grain.ListFollowUps(request.By, mail.IsAvailable, cancellation),
         };
     }
 

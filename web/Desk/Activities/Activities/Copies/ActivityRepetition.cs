@@ -44,7 +44,7 @@ internal static class ActivityRepetition
             null,
             owner
         );
-        var plan = await grains.Activity(activity.Id).Again(request.By, again, cancellation);
+        var plan = await grains.Activity(activity.Id).PlanCopy(request.By, again, cancellation);
         if (!plan.Succeeded)
         {
             return await refused(request.WithError(plan.Refusal));

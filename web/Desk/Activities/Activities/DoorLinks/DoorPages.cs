@@ -48,7 +48,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
         var code = request.RouteValues["kode"];
         return
             request.RouteId<ActivityId>() is { } id
-            && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
+            && (await grains.Activity(id).GetCheckInList(new CheckInQuery(code), cancellation)).Value is { } door
             ? await renderer.RenderDeskPage<DoorPage>(
                 request.Context,
                 new CheckInModel(door, code) { IsListOpened = request.HasPressedOpenPageButton }
@@ -77,7 +77,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
 
         var refusal = await grains
             .Activity(id)
-            .TickOff(
+            .SetAttendanceByDoorLink(
                 request.CreateCommand(),
                 request.RouteValues["kode"],
                 registrationId,
@@ -108,7 +108,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var code = request.RouteValues["kode"];
         var entry = AttendanceButtons.WantsOnlyRow(request)
-            ? await grains.Activity(id).DoorEntry(code, registrationId, cancellation)
+            ? await grains.Activity(id).GetCheckInList(new CheckInQuery(code, registrationId), cancellation)
             : null;
         return entry?.Value is { } door
             ? await renderer.RenderDeskPage<DoorList>(request.Context, new CheckInModel(door, code))

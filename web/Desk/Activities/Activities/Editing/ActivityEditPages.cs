@@ -136,7 +136,7 @@ internal sealed class ActivityEditPages(
         var storedNetworks = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
         var open = activity is null
             ? await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)
-            : await grains.Activity(activity.Id).OpenNetworks(request.By, cancellation);
+            : await grains.Activity(activity.Id).ListAvailableNetworks(request.By, cancellation);
         var networks = await NetworkChoice.LoadFromAllowedNetworks(request, open, storedNetworks, cancellation);
         if (activity is null && request.RouteValues.ContainsKey("id"))
         {
@@ -194,13 +194,14 @@ internal sealed class ActivityEditPages(
         var moved = request.PressedButton switch
         {
             ActivityButtons.GoAhead
-            or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day => await grain.GoOn(
-                request.CreateCommand(),
-                day,
-                goesOn: request.PressedButton == ActivityButtons.GoAhead,
-                cancellation
-            ),
-            ActivityButtons.Open or ActivityButtons.Confirm => await grain.Change(
+            or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day =>
+                await grain.OverruleClosing(
+                    request.CreateCommand(),
+                    day,
+                    goesOn: request.PressedButton == ActivityButtons.GoAhead,
+                    cancellation
+                ),
+            ActivityButtons.Open or ActivityButtons.Confirm => await grain.Edit(
                 request.CreateCommand(),
                 null,
                 ActivityChange.None with
@@ -261,7 +262,7 @@ internal sealed class ActivityEditPages(
         {
             if (chosenOption is not null)
             {
-                return await grain.ChooseDate(request.CreateCommand(), chosenOption.Starts, cancellation);
+                return await grain.ChooseProposedDate(request.CreateCommand(), chosenOption.Starts, cancellation);
             }
 
             if (request.HasField("velg"))
@@ -271,7 +272,7 @@ internal sealed class ActivityEditPages(
 
             if (request.HasField("dato-fra"))
             {
-                return await grain.AddDate(
+                return await grain.AddProposedDate(
                     request.CreateCommand(),
                     new ActivityTime(
                         request.ReadLocalDateTime("dato-fra"),
@@ -285,7 +286,12 @@ internal sealed class ActivityEditPages(
             var suitable = activity
                 .Dates.Select(date => date.Starts)
                 .Where(date => request.SubmittedFields["passer"].Contains(NorwegianDates.FormatRfc3339(date)));
-            return await grain.AnswerDates(request.CreateCommand(), request.Organisation, [.. suitable], cancellation);
+            return await grain.RecordSuitableDates(
+                request.CreateCommand(),
+                request.Organisation,
+                [.. suitable],
+                cancellation
+            );
         }
     }
 

@@ -51,7 +51,7 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKin
                             ),
                         ],
                         async (command, expected) =>
-                            (await grains.Activity(id).Change(command, expected, Back(earlier), cancellation)).Refusal
+                            (await grains.Activity(id).Edit(command, expected, Back(earlier), cancellation)).Refusal
                     ),
         };
 

@@ -20,7 +20,7 @@ internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
         var words = request.Context.Words;
         if (
             request.RouteId<ActivityId>() is not { } id
-            || (await grains.Activity(id).Standing(request.By, cancellation)).Value
+            || (await grains.Activity(id).GetStatusForCaller(request.By, cancellation)).Value
                 is not { NotArranging: null } standing
             || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } current
         )

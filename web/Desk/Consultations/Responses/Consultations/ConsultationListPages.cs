@@ -140,7 +140,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         var leads = ImmutableDictionary.CreateBuilder<ConsultationId, ResponseLead?>();
         foreach (var consultation in consultations.Where(it => it.State == ConsultationState.Open))
         {
-            leads[consultation.Id] = (await grains.Consultation(consultation.Id).Lead(by, cancellation)).Value;
+            leads[consultation.Id] = (await grains.Consultation(consultation.Id).GetLead(by, cancellation)).Value;
         }
 
         return leads.ToImmutable();
@@ -158,7 +158,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         foreach (var some in ownConsultations.Chunk(SearchedAtOnce))
         {
             var matches = await Task.WhenAll(
-                some.Select(it => grains.Consultation(it.Id).Mentions(request.By, words, cancellation))
+                some.Select(it => grains.Consultation(it.Id).ContainsWords(request.By, words, cancellation))
             );
             consultations.AddRange(some.Where((_, index) => matches[index]));
         }
@@ -166,7 +166,9 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         Dictionary<ConsultationId, ImmutableArray<TextPart>> parts = [];
         foreach (var jointText in consultations)
         {
-            parts[jointText.Id] = await grains.Consultation(jointText.Id).Parts(request.By, words, cancellation);
+            parts[jointText.Id] = await grains
+                .Consultation(jointText.Id)
+                .FindPartsWithWords(request.By, words, cancellation);
         }
 
         ConsultationListModel list = new([.. consultations], OtherOpenConsultations: [])
@@ -285,7 +287,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         };
         var saved = model.Consultation is not null
             ? await grain.Change(request.CreateCommand(), edit.ExpectedVersion, change, cancellation)
-            : await grain.Discover(request.CreateCommand(), added, cancellation);
+            : await grain.Register(request.CreateCommand(), added, cancellation);
         return saved.Select(it =>
             DeskResponse.Redirect(request.Context.Links.Response(it.Id), ResponseMessages.DetailsSaved)
         );

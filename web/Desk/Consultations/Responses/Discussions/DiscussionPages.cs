@@ -40,14 +40,12 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page) 
                 cancellation
             ),
             _ when words is null => null,
-            (DiscussionButtons.Resolve, { } thread) => await grain.ConcludeThread(
+            (DiscussionButtons.Resolve, { } thread) => await grain.AddComment(
                 command,
-                section,
-                thread,
-                words,
+                new NewComment(section, thread, words, ResolvesThread: true),
                 cancellation
             ),
-            (_, var thread) => await grain.Comment(command, section, thread, words, cancellation),
+            (_, var thread) => await grain.AddComment(command, new NewComment(section, thread, words), cancellation),
         };
         if (outcome?.Refusal is { } refusal)
         {

@@ -60,7 +60,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             return await page.Show(request.WithError(acceptance.Refusal), cancellation);
         }
 
-        var accepted = await grain.SettleAmendment(request.CreateCommand(), acceptance.Value, cancellation);
+        var accepted = await grain.AcceptAndMergeAmendment(request.CreateCommand(), acceptance.Value, cancellation);
         var followUp = accepted.Refusal?.Code switch
         {
             "response.findings_open" => await AskAboutPersonalData(request, grain, acceptance.Value, cancellation),
@@ -141,7 +141,12 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             return acceptance;
         }
 
-        var section = await grain.SectionAt(request.By, request.ReadNumber("del") ?? 0, version ?? 0, cancellation);
+        var section = await grain.SectionAtVersion(
+            request.By,
+            request.ReadNumber("del") ?? 0,
+            version ?? 0,
+            cancellation
+        );
         if (!section.Succeeded)
         {
             return section.Refusal;

@@ -19,11 +19,11 @@ internal static class PartyCommands
         {
             PartyButtons.Add => await AddParties(request, grain, cancellation),
             PartyButtons.HandOver when ReadChosenOrganisations(request, "ny-leder") is [var lead] => (
-                await grain.HandOver(command, lead, cancellation)
+                await grain.HandOverLead(command, lead, cancellation)
             ).Refusal,
             PartyButtons.TakeOff
                 when ReadChosenOrganisations(request, "feil-part") is [var party] && party != request.Organisation =>
-                await grain.Leave(command, party, cancellation),
+                await grain.RemoveParty(command, party, cancellation),
             PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.InvalidInputRefusal(
                 $"{request.Context.Words.ChooseParty}."
             ),
@@ -31,14 +31,14 @@ internal static class PartyCommands
                 await grain.ChooseSpeakers(command, ReadChosenOrganisations(request, "ordet"), cancellation)
             ).Refusal,
             PartyButtons.Acknowledge => (
-                await grain.SeePartyChanges(
+                await grain.AcknowledgePartyChanges(
                     command,
                     request.Organisation,
                     request.ReadNumber("antall") ?? 0,
                     cancellation
                 )
             ).Refusal,
-            PartyButtons.Leave => await grain.Leave(command, request.Organisation, cancellation),
+            PartyButtons.Leave => await grain.RemoveParty(command, request.Organisation, cancellation),
             _ => request.Context.Words.UnknownButton,
         };
     }

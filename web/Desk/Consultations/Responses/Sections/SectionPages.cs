@@ -198,7 +198,7 @@ internal sealed class SectionPages(
     {
         var seen = await grains
             .Consultation(model.Consultation.Id)
-            .SeeReplaced(request.CreateCommand(), request.Organisation, model.SectionNumber, cancellation);
+            .AcknowledgeReplacedText(request.CreateCommand(), request.Organisation, model.SectionNumber, cancellation);
         return seen.Succeeded
             ? DeskResponse.Redirect(request.Path)
             : await RenderPage(request.Context.WithError(seen.Refusal), model);
@@ -271,11 +271,11 @@ internal sealed class SectionPages(
             ? await grains.SectionWriters(id, number).Come(request.Organisation, request.By.Key, cancellation)
             : [];
         var waiting = request.Context.MayEdit
-            ? (await grain.WaitingFor(request.By, request.Organisation, cancellation)).Value
+            ? (await grain.ListNextStepsForParty(request.By, request.Organisation, cancellation)).Value
             : null;
         var findings =
             response.Value.OpenFindings > 0
-                ? (await grain.Findings(request.By, false, 0, MaxFindings, cancellation)).Value
+                ? (await grain.ListPersonalDataFindings(request.By, false, 0, MaxFindings, cancellation)).Value
                 : [];
         return new SectionModel(consultation.Value, response.Value, number, section)
         {

@@ -64,7 +64,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IVersionedTextKind
 
         async Task<EarlierText?> Read(long version)
         {
-            var found = await consultation.SectionAt(request.By, number, (int)version, cancellation);
+            var found = await consultation.SectionAtVersion(request.By, number, (int)version, cancellation);
             if (found.Value is not { } earlier || IsErased(earlier))
             {
                 return null;

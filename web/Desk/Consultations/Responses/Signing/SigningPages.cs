@@ -44,7 +44,7 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
             }
         }
 
-        var judged = await grain.Judge(request.CreateCommand(), request.Organisation, verdict, cancellation);
+        var judged = await grain.GiveVerdict(request.CreateCommand(), request.Organisation, verdict, cancellation);
         return await page.RedirectOrShowRefusal(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
     }
 

@@ -42,7 +42,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
             return await page.Show(request, cancellation);
         }
 
-        var lead = (await grain.Lead(request.By, cancellation)).Value?.Centre;
+        var lead = (await grain.GetLead(request.By, cancellation)).Value?.Centre;
         if (lead is not null && lead != request.Organisation)
         {
             return await page.Show(

@@ -1,0 +1,65 @@
+namespace NetworkBackend.Activities;
+
+/// <summary>Invitations to organise an activity, and the choice of its date.</summary>
+[Alias("activity-co-organising")]
+public interface IActivityCoOrganising : IGrainWithStringKey
+{
+    /// <summary>Accepts an invitation, and agrees to be named as partner or host. Idempotent.</summary>
+    [Alias("accept-invitation")]
+    Task<Outcome<ActivityView>> AcceptInvitation(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Declines an invitation, or withdraws an organisation as organiser, partner and host.</summary>
+    [Alias("decline-or-leave")]
+    Task<Outcome<ActivityView>> DeclineOrLeave(Command command, OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>Answers only as partner or host, which makes nobody an organiser. Idempotent.</summary>
+    [Alias("answer-as-partner-or-host")]
+    Task<Refusal?> AnswerAsPartnerOrHost(
+        Command command,
+        OrganisationId organisation,
+        bool agrees,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Records that an organiser has seen a change of format or schedule. Does nothing for an older revision.
+    /// </summary>
+    [Alias("acknowledge-reshape")]
+    Task<Outcome<ActivityView>> AcknowledgeReshape(
+        Command command,
+        OrganisationId centre,
+        long revision,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Proposes one more date, up to 20. For organisers, until the activity is confirmed. Idempotent.
+    /// </summary>
+    [Alias("add-proposed-date")]
+    Task<Outcome<ActivityView>> AddProposedDate(Command command, ActivityTime time, CancellationToken cancellation);
+
+    /// <summary>
+    /// Records which of the proposed dates suit a centre, by their start times. For organisers and invited centres.
+    /// </summary>
+    [Alias("record-suitable-dates")]
+    Task<Outcome<ActivityView>> RecordSuitableDates(
+        Command command,
+        OrganisationId centre,
+        ImmutableArray<DateTimeOffset> suiting,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Moves the activity and its programme to the proposed date with this start. For organisers. Idempotent.
+    /// </summary>
+    [Alias("choose-proposed-date")]
+    Task<Outcome<ActivityView>> ChooseProposedDate(
+        Command command,
+        DateTimeOffset starts,
+        CancellationToken cancellation
+    );
+}

@@ -1,0 +1,58 @@
+namespace NetworkBackend.Activities;
+
+/// <summary>E-mails and calls to an activity's participants.</summary>
+[Alias("activity-notifying")]
+public interface IActivityNotifying : IGrainWithStringKey
+{
+    /// <summary>
+    /// Sends an e-mail to everybody who has a seat. Those without an address have to be called. For organisers.
+    /// </summary>
+    [Alias("send-message-to-participants")]
+    Task<Outcome<ActivityView>> SendMessageToParticipants(Command command, string text, CancellationToken cancellation);
+
+    /// <summary>
+    /// Records that an organiser has contacted a participant. <paramref name="changesSeen"/> is the
+    /// <see cref="ParticipantChanges.Count"/> that the organiser knew of: a later change stays to be told.
+    /// </summary>
+    [Alias("complete-follow-up")]
+    Task<Refusal?> CompleteFollowUp(
+        Command command,
+        ParticipantFollowUp followUp,
+        int changesSeen,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Called by the mailer when an offer's delayed e-mail has left. Gives the offer the deadline that it states. Safe
+    /// to repeat.
+    /// </summary>
+    [Alias("extend-offer")]
+    Task ExtendOffer(MailedOffer offer, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the participants whom the caller should contact. Empty for callers who may not see them.
+    /// </summary>
+    /// <param name="hasMail">False if the installation sends no e-mail.</param>
+    [Alias("list-follow-ups")]
+    Task<ImmutableArray<ParticipantFollowUp>> ListFollowUps(Caller by, bool hasMail, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the notifications of a registration, oldest first, after a cursor, at most <paramref name="limit"/>. For
+    /// the participant and organisers.
+    /// </summary>
+    [Alias("list-registration-notices")]
+    Task<Outcome<ImmutableArray<RegistrationNotice>>> ListRegistrationNotices(
+        Caller by,
+        RegistrationId id,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// When an offer would expire if its time to answer began now; null without an offer. For the mailer. It changes
+    /// nothing.
+    /// </summary>
+    [Alias("restarted-offer-deadline")]
+    Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation);
+}

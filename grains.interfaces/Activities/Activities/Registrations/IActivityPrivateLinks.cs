@@ -1,0 +1,37 @@
+namespace NetworkBackend.Activities;
+
+/// <summary>The links with which participants open their own registrations.</summary>
+[Alias("activity-private-links")]
+public interface IActivityPrivateLinks : IGrainWithStringKey
+{
+    /// <summary>
+    /// Returns the code of a participant's seat link, and records who saw it. For organisers who see the participant's
+    /// details.
+    /// </summary>
+    [Alias("show-private-link")]
+    Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
+
+    /// <summary>
+    /// Ends the private links of a registration, and returns it with the code of a new one. The participant gets a new
+    /// link by e-mail. For all who may erase the registration; whoever has only the seat link replaces only that.
+    /// </summary>
+    [Alias("replace-private-link")]
+    Task<Outcome<RegistrationView>> ReplacePrivateLink(
+        Command command,
+        RegistrationId id,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Sends an address its private links in one e-mail, at most once in 24 hours. Nothing tells whether it has any.
+    /// </summary>
+    [Alias("resend-private-links")]
+    Task ResendPrivateLinks(string email, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the code of the link with which this very command replaced the caller's; null if it did not. A form that
+    /// is sent twice has the old link.
+    /// </summary>
+    [Alias("find-private-link-created-by-command")]
+    Task<string?> FindPrivateLinkCreatedByCommand(Command command, CancellationToken cancellation);
+}

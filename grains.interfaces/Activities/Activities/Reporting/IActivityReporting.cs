@@ -1,0 +1,37 @@
+namespace NetworkBackend.Activities;
+
+/// <summary>The head count and the report of an activity that has taken place.</summary>
+[Alias("activity-reporting")]
+public interface IActivityReporting : IGrainWithStringKey
+{
+    /// <summary>
+    /// Records that the activity has taken place, or corrects its head count later. A course runs on until its last day
+    /// has begun.
+    /// </summary>
+    [Alias("mark-as-held")]
+    Task<Outcome<ActivityView>> MarkAsHeld(
+        Command command,
+        ActivityCompletion completion,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Marks the activity as reported and makes its minutes public.</summary>
+    [Alias("mark-as-reported")]
+    Task<Outcome<ActivityView>> MarkAsReported(Command command, long? basedOn, CancellationToken cancellation);
+
+    /// <summary>
+    /// Marks the activity as held with its head count, and publishes its report if asked to, all or nothing. A draft
+    /// does not end a running activity, and a corrected count opens no evaluation. Idempotent.
+    /// </summary>
+    [Alias("save-report")]
+    Task<Outcome<ActivityView>> SaveReport(Command command, ReportStep report, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the number of participants from each organisation, until that is erased. For organisers.
+    /// </summary>
+    [Alias("count-participants-by-organisation")]
+    Task<Outcome<ImmutableArray<OriginCount>>> CountParticipantsByOrganisation(
+        Caller by,
+        CancellationToken cancellation
+    );
+}

@@ -1,0 +1,60 @@
+namespace NetworkBackend.Consultations;
+
+/// <summary>Sign-off: freezing the text, and collecting the parties' verdicts.</summary>
+[Alias("consultation-signing")]
+public interface IConsultationSigning : IGrainWithStringKey
+{
+    /// <summary>Freezes the text; from then on it changes only by amendments. Idempotent.</summary>
+    [Alias("freeze-draft")]
+    Task<Outcome<ResponseView>> FreezeDraft(Command command, CancellationToken cancellation);
+
+    /// <summary>
+    /// Starts sign-off, in which centres give their verdicts, and sets any reply date in the same transaction.
+    /// Idempotent.
+    /// </summary>
+    [Alias("request-signatures")]
+    Task<Outcome<ResponseView>> RequestSignatures(Command command, ReplyDate replyDate, CancellationToken cancellation);
+
+    /// <summary>
+    /// Confirms findings and freezes the text or starts sign-off, in one transaction. While a section has other
+    /// findings, only the confirmations are recorded, and it returns <c>response.findings_open</c>. Idempotent.
+    /// </summary>
+    [Alias("confirm-findings-and-advance")]
+    Task<Outcome<ResponseView>> ConfirmFindingsAndAdvance(
+        Command command,
+        ReviewedStep review,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Records a centre's verdict on the text that was read. For its leaders. Idempotent.</summary>
+    [Alias("give-verdict")]
+    Task<Outcome<ResponseView>> GiveVerdict(
+        Command command,
+        OrganisationId centre,
+        GivenVerdict verdict,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Ends sign-off when the quorum is reached, without the verdicts that are missing. For the lead. Idempotent.
+    /// </summary>
+    [Alias("end-signing")]
+    Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the response to drafting, with a reason. Verdicts remain, but a signature lapses when a section changes.
+    /// </summary>
+    [Alias("return-to-drafting")]
+    Task<Outcome<ResponseView>> ReturnToDrafting(Command command, string reason, CancellationToken cancellation);
+
+    /// <summary>
+    /// Compares the sections that a centre signed with the current ones, to show why its signature lapsed. Empty while
+    /// the signature is valid.
+    /// </summary>
+    [Alias("difference-since-verdict")]
+    Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    );
+}

@@ -1,0 +1,68 @@
+namespace NetworkBackend.Consultations;
+
+/// <summary>Exporting and submitting a response, and recording its outcome.</summary>
+[Alias("consultation-submission")]
+public interface IConsultationSubmission : IGrainWithStringKey
+{
+    /// <summary>
+    /// Submits the response and stores permanently the exact bytes, their hash, the time and the channel. A joint
+    /// update announces it once in the feeds of all signatories, also after a crash. A second submission gives
+    /// <c>response.is_submitted</c>.
+    /// </summary>
+    [Alias("submit")]
+    Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation);
+
+    /// <summary>
+    /// Deletes the fixed file with its contact person, so that the work goes on. For the lead. Idempotent.
+    /// </summary>
+    [Alias("discard-unsent-file")]
+    Task<Outcome<ResponseView>> DiscardUnsentFile(Command command, CancellationToken cancellation);
+
+    /// <summary>
+    /// Updates the details of how the response was sent and received. <paramref name="basedOn"/> is the consultation's
+    /// expected revision, or null for any.
+    /// </summary>
+    [Alias("change-submission")]
+    Task<Outcome<SubmissionView>> ChangeSubmission(
+        Command command,
+        long? basedOn,
+        SubmissionChange change,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Records which of the response's proposals were adopted; replaces what was recorded before.
+    /// <paramref name="basedOn"/> is the consultation's expected revision, or null for any.
+    /// </summary>
+    [Alias("record-outcome")]
+    Task<Outcome<SubmissionView>> RecordOutcome(
+        Command command,
+        long? basedOn,
+        ImmutableArray<OutcomePoint> points,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Renders the text and its signatories as a file. For participants, and for everybody after submission. Equal
+    /// state gives equal bytes; after submission, the submitted file is returned.
+    /// </summary>
+    [Alias("export")]
+    Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the submission, or <c>submission.not_found</c>. The lead's editors also get a fixed file that waits to
+    /// be sent.
+    /// </summary>
+    [Alias("submission")]
+    Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation);
+
+    /// <summary>Returns the exact bytes of the <see cref="Submission"/>.</summary>
+    [Alias("submitted-file")]
+    Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation);
+
+    /// <summary>
+    /// The submitted text in Markdown: its title and sections, without letterhead or verdicts. Public.
+    /// </summary>
+    [Alias("submitted-text")]
+    Task<Outcome<string>> SubmittedText(CancellationToken cancellation);
+}

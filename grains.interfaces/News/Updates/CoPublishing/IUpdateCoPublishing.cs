@@ -1,0 +1,53 @@
+namespace NetworkBackend.Updates;
+
+/// <summary>Invitations to co-publish, and their answers.</summary>
+[Alias("update-co-publishing")]
+public interface IUpdateCoPublishing : IGrainWithStringKey
+{
+    /// <summary>
+    /// Records an invited centre's answer. Accepting a version that has got new content since is refused
+    /// (<c>consent.new_content</c>). Idempotent.
+    /// </summary>
+    [Alias("answer-invitation")]
+    Task<Outcome<UpdateView>> AnswerInvitation(
+        Command command,
+        InvitationAnswer answer,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Takes back an invitation that the centre has not answered. Idempotent.</summary>
+    [Alias("take-back-invitation")]
+    Task<Outcome<UpdateView>> TakeBackInvitation(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Records that a centre has read the answers or corrections in <see cref="UpdateView.Unread"/>. Idempotent.
+    /// </summary>
+    [Alias("mark-notices-as-read")]
+    Task<Outcome<UpdateView>> MarkNoticesAsRead(Command command, OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>
+    /// Erases everything that a centre ever wrote with its answers. For that centre and the owner. Idempotent.
+    /// </summary>
+    [Alias("redact-comments")]
+    Task<Outcome<UpdateView>> RedactComments(Command command, OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>
+    /// Compares the text that a co-publisher accepted last with the current one, by language. Empty if it is the same.
+    /// </summary>
+    [Alias("list-changes-since-consent")]
+    Task<Outcome<ImmutableArray<TextChange>>> ListChangesSinceConsent(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Returns the content that a co-publisher accepted last; the current one if nothing has changed since.
+    /// </summary>
+    [Alias("get-content-accepted-by")]
+    Task<Outcome<UpdateContent>> GetContentAcceptedBy(Caller by, OrganisationId centre, CancellationToken cancellation);
+}

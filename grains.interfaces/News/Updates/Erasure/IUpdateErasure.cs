@@ -1,0 +1,34 @@
+using NetworkBackend.Pictures;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The permanent erasure of an update's texts and pictures.</summary>
+[Alias("update-erasure")]
+public interface IUpdateErasure : IGrainWithStringKey
+{
+    /// <summary>
+    /// Deletes the texts of a revision permanently and everywhere; the hash and the reason remain. A text that the
+    /// current revision still contains must be redacted there as well (<c>update.text_still_stands</c>). An update
+    /// without any remaining current text leaves its feeds until it is revised. Idempotent.
+    /// </summary>
+    [Alias("redact")]
+    Task<Outcome<UpdateView>> Redact(Command command, RedactionRequest redaction, CancellationToken cancellation);
+
+    /// <summary>
+    /// Erases what an earlier revision says or shows and the update no longer does; with null, of all revisions and
+    /// drafts, in one transaction. A picture stays if something else shows it. Idempotent.
+    /// </summary>
+    [Alias("erase-earlier-revisions")]
+    Task<Outcome<UpdateView>> EraseEarlierRevisions(Command command, int? revision, CancellationToken cancellation);
+
+    /// <summary>Drops a deleted picture, and erases its captions and credits in all revisions. Idempotent.</summary>
+    [Alias("forget-picture")]
+    Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation);
+
+    /// <summary>
+    /// Withdraws the update if it is not withdrawn yet, and redacts all its revisions. A repeated command completes an
+    /// interrupted one. With the version that the caller has read, a draft that was published meanwhile is not erased.
+    /// </summary>
+    [Alias("erase"), ResponseTimeout("00:00:30")]
+    Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation);
+}

@@ -1,0 +1,63 @@
+namespace NetworkBackend.Updates;
+
+/// <summary>Updates that follow a post of another website.</summary>
+[Alias("update-mirroring")]
+public interface IUpdateMirroring : IGrainWithStringKey
+{
+    /// <summary>
+    /// Creates or revises an update from an external source. Edits by the centre are never overwritten, and a withdrawn
+    /// or merged update is never restored. Only the centre's import grain calls it. Idempotent.
+    /// </summary>
+    [Alias("import")]
+    Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation);
+
+    /// <summary>
+    /// Creates or corrects the update from a post of another website, unless staff have taken it over. Idempotent.
+    /// </summary>
+    [Alias("mirror")]
+    Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation);
+
+    /// <summary>
+    /// Brings in a WordPress post's tags, files and pictures, and its text unless a mirror writes that. Refused if
+    /// staff have changed more than labels. Only the import calls it. Idempotent.
+    /// </summary>
+    [Alias("revise-from-word-press-export")]
+    Task<Outcome<UpdateView>> ReviseFromWordPressExport(
+        Command command,
+        UpdateChange change,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Gives an existing update a mirror's id, instead of any earlier one, unless its texts are erased. A new update
+    /// with that external id would have been <paramref name="derived"/>. Only the owner's intake calls it.
+    /// </summary>
+    [Alias("assign-external-id")]
+    Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation);
+
+    /// <summary>Withdraws a mirrored update until it is mirrored again. Idempotent.</summary>
+    [Alias("withdraw-at-source")]
+    Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation);
+
+    /// <summary>
+    /// Records a mirrored post without its words: as merged into an update that staff wrote, or as withdrawn if
+    /// <paramref name="into"/> is null. Only the owner's intake calls it. It does nothing if the update exists.
+    /// </summary>
+    [Alias("suppress-mirrored-post")]
+    Task SuppressMirroredPost(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation);
+
+    /// <summary>
+    /// Merges an imported update permanently into the centre's own update with the same content, and redirects to that.
+    /// Idempotent.
+    /// </summary>
+    [Alias("merge-into-own-update")]
+    Task<Outcome<UpdateView>> MergeIntoOwnUpdate(Command command, UpdateId into, CancellationToken cancellation);
+
+    /// <summary>Merges it into another copy of the same post. Only the owner's intake calls it. Idempotent.</summary>
+    [Alias("merge-copy")]
+    Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation);
+
+    /// <summary>Returns a mirrored update to its owner, in any state.</summary>
+    [Alias("get-external")]
+    Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation);
+}

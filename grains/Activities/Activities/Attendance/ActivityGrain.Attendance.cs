@@ -1,0 +1,63 @@
+using NetworkBackend.Activities.Participants;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Attendance, check-in at the door, and certificates.</summary>
+internal sealed partial class ActivityGrain : IActivityAttendance
+{
+    public async Task<Outcome<RegistrationView>> RecordAttendance(
+        Command command,
+        AttendanceMark mark,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await Record(
+            command,
+            it => it.RecordAttendance(command.By, mark.Id, Clock.Now(), mark.Day),
+            cancellation
+        );
+        return outcome.Select(it => it.ToView(mark.Id));
+    }
+
+    public async Task<Outcome<RegistrationView>> RevertAttendance(
+        Command command,
+        AttendanceMark mark,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await Record(command, it => it.TakeBackAttendance(command.By, mark.Id, mark.Day), cancellation);
+        return outcome.Select(it => it.ToView(mark.Id));
+    }
+
+    public Task<Outcome<DoorLink>> MakeDoorLink(Command command, CancellationToken cancellation) =>
+        GetOrCreateParticipants().CheckIn.CreateDoorLink(command, cancellation);
+
+    public Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation) =>
+        GetOrCreateParticipants().CheckIn.WithdrawDoorLink(command, cancellation);
+
+    public Task<Refusal?> SetAttendanceByDoorLink(
+        Command command,
+        string code,
+        RegistrationId id,
+        bool isHere,
+        CancellationToken cancellation
+    ) => GetOrCreateParticipants().CheckIn.SetAttendanceByDoorLink(command, code, id, isHere, cancellation);
+
+    public Task<DoorLink?> DoorLink(Caller by, CancellationToken cancellation) =>
+        GetOrCreateParticipants().CheckIn.FindCurrentLink(by, cancellation);
+
+    public Task<Outcome<DoorView>> GetCheckInList(CheckInQuery query, CancellationToken cancellation) =>
+        GetOrCreateParticipants().CheckIn.GetCheckInViewByCode(query.Code, query.Only, cancellation);
+
+    public Task<Outcome<ActivityFile>> IssueCertificate(
+        Caller by,
+        CertificateQuery request,
+        CancellationToken cancellation
+    )
+    {
+        var certificates = GetOrCreateParticipants().Certificates;
+        return request.Companion is { } name
+            ? certificates.IssueToCompanion(by, request.Id, name, request.Format, cancellation)
+            : certificates.Issue(by, request.Id, companion: null, request.Format, cancellation);
+    }
+}

@@ -1,0 +1,74 @@
+namespace NetworkBackend.Activities;
+
+/// <summary>Invitations to organise an activity, and the choice of its date.</summary>
+internal sealed partial class ActivityGrain : IActivityCoOrganising
+{
+    public Task<Outcome<ActivityView>> AcceptInvitation(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) => RecordAcceptanceOrDecline(command, centre, agrees: true, cancellation);
+
+    public Task<Outcome<ActivityView>> DeclineOrLeave(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) => RecordAcceptanceOrDecline(command, centre, agrees: false, cancellation);
+
+    public async Task<Refusal?> AnswerAsPartnerOrHost(
+        Command command,
+        OrganisationId organisation,
+        bool agrees,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await RecordOrganiserCommand(
+            command,
+            it => it.AnswerAsPartnerOrHost(command.By, organisation, agrees, Clock.Now()),
+            cancellation
+        );
+        return outcome.Refusal;
+    }
+
+    public Task<Outcome<ActivityView>> AcknowledgeReshape(
+        Command command,
+        OrganisationId centre,
+        long revision,
+        CancellationToken cancellation
+    ) => RecordOrganiserCommand(command, it => it.AcknowledgeReshape(command.By, centre, revision), cancellation);
+
+    public Task<Outcome<ActivityView>> AddProposedDate(
+        Command command,
+        ActivityTime time,
+        CancellationToken cancellation
+    ) => RecordOrganiserCommand(command, it => it.AddProposedDate(command.By, time), cancellation);
+
+    public Task<Outcome<ActivityView>> RecordSuitableDates(
+        Command command,
+        OrganisationId centre,
+        ImmutableArray<DateTimeOffset> suiting,
+        CancellationToken cancellation
+    ) => RecordOrganiserCommand(command, it => it.RecordSuitableDates(command.By, centre, suiting), cancellation);
+
+    public Task<Outcome<ActivityView>> ChooseProposedDate(
+        Command command,
+        DateTimeOffset starts,
+        CancellationToken cancellation
+    ) => RecordOrganiserCommand(command, it => it.ChooseProposedDate(command.By, starts, Clock.Now()), cancellation);
+
+    private async Task<Outcome<ActivityView>> RecordAcceptanceOrDecline(
+        Command command,
+        OrganisationId organisation,
+        bool agrees,
+        CancellationToken cancellation
+    )
+    {
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        return await RecordOrganiserCommand(
+            command,
+            checks,
+            it => it.AnswerInAllRoles(command.By, organisation, agrees, checks.Venues, Clock.Now()),
+            cancellation
+        );
+    }
+}

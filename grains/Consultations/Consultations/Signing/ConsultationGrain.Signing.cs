@@ -1,0 +1,168 @@
+using NetworkBackend.Centres;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>Sign-off: freezing the text, and collecting the parties' verdicts.</summary>
+internal sealed partial class ConsultationGrain : IConsultationSigning
+{
+    public Task<Outcome<ResponseView>> FreezeDraft(Command command, CancellationToken cancellation) =>
+        RecordAndViewResponse(
+            command,
+            it => it.Response.FreezeDraft(WorkContextFor(it, command)),
+            AppendExtras.None,
+            cancellation
+        );
+
+    public Task<Outcome<ResponseView>> RequestSignatures(
+        Command command,
+        ReplyDate replyDate,
+        CancellationToken cancellation
+    ) =>
+        RecordAndViewResponse(
+            command,
+            it =>
+                it.BeginSigning(WorkContextFor(it, command))
+                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, replyDate.Day)),
+            AppendExtras.None,
+            cancellation
+        );
+
+    public async Task<Outcome<ResponseView>> ConfirmFindingsAndAdvance(
+        Command command,
+        ReviewedStep review,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await RecordAndViewResponse(
+            command,
+            it =>
+                it.Response.ConfirmFindingsAndAdvance(WorkContextFor(it, command), review)
+                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, review.ReplyBy)),
+            AppendExtras.None,
+            cancellation
+        );
+        return JointResponse.CheckStepWasTaken(review.Step, outcome.Value?.State) ?? outcome;
+    }
+
+    public async Task<Outcome<ResponseView>> GiveVerdict(
+        Command command,
+        OrganisationId centre,
+        GivenVerdict verdict,
+        CancellationToken cancellation
+    )
+    {
+        var (words, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(verdict.Text);
+        var refusal = invalid
+            ?? CheckCanRead(command.By)
+            ?? Committed.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        // Stored texts are salted. An unchanged statement keeps its hash, so that a repeated verdict changes nothing.
+        var before = Committed.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
+        if (words is not null && before is not null && await texts.ReadText(before, cancellation) == words)
+        {
+            storedTexts = [];
+        }
+
+        var read = verdict
+            .Hashes.OrderBy(it => it.Number)
+            .Select(it => new SignedSection(it.Number, Version: 0, it.Hash))
+            .ToImmutableArray();
+        CentreVerdict givenVerdict = new(
+            centre,
+            verdict.Verdict,
+            [.. verdict.Except.Distinct().Order()],
+            words is null ? null : storedTexts.FirstOrDefault()?.Hash ?? before,
+            read,
+            verdict.At?.ToUniversalTime() ?? Clock.Now()
+        )
+        {
+            IsBackdated = verdict.At is not null,
+            Findings = words is null ? [] : await findings.ScanForSaving(Id, centre, words),
+        };
+        var closed = await GrainFactory.ClosedAmong(
+            Consultation.IsSignatureGivenNow(verdict) ? [centre] : [],
+            command.By,
+            cancellation
+        );
+        return await RecordAndViewResponse(
+            command,
+            it =>
+                it.GiveVerdictAndConfirmFindings(
+                    WorkContextFor(it, command) with
+                    {
+                        ClosedCentres = closed,
+                    },
+                    verdict,
+                    givenVerdict,
+                    words
+                ),
+            ExtrasWithTexts(storedTexts),
+            cancellation
+        );
+    }
+
+    public Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation) =>
+        RecordAndViewResponse(
+            command,
+            it => it.Response.EndSigning(WorkContextFor(it, command)),
+            AppendExtras.None,
+            cancellation
+        );
+
+    public Task<Outcome<ResponseView>> ReturnToDrafting(
+        Command command,
+        string reason,
+        CancellationToken cancellation
+    ) =>
+        Committed.Response.FixedFile is null
+            ? RecordWithReason(
+                command,
+                reason,
+                (it, hash) => it.Reopen(command.By, reason, hash!, Clock.Now()),
+                cancellation
+            )
+            : DiscardUnsentFile(command, cancellation);
+
+    public async Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        if (CheckCanReadResponse(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var response = Committed.Response;
+        if (response.VerdictShownTo(by, centre) is not { } verdict)
+        {
+            return ConsultationRefusals.NoVerdictGiven;
+        }
+
+        var differences = ImmutableArray.CreateBuilder<SectionDifference>();
+        foreach (var number in response.LapsedSectionsOf(verdict with { IsForEarlierHeadline = false }))
+        {
+            var current = response.Sections[number - 1];
+            var read = verdict.Read.FirstOrDefault(it => it.Number == number) is { } previousSection
+                ? await SectionHistory.ReadVersion(readModel, Id, number, previousSection.Version, cancellation)
+                : null;
+            var before = read is null ? "" : await ReadTextCoveredBySignature(read, cancellation);
+            var after = response.IsCurrentSection(number)
+                ? await ReadTextCoveredBySignature(current, cancellation)
+                : "";
+            differences.Add(new(number, Difference.RunsBetween(before, after)));
+        }
+
+        return differences.ToImmutable();
+    }
+
+    /// <summary>The text that a signature covers: the section's title and body.</summary>
+    private async Task<string> ReadTextCoveredBySignature(Section section, CancellationToken cancellation) =>
+        $"{section.Title}\n\n{await texts.ReadText(section.Stored, cancellation)}";
+}

@@ -1,0 +1,248 @@
+using System.Globalization;
+using NetworkBackend.Files;
+using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.UnsavedTexts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The permanent erasure of an update's texts and pictures.</summary>
+internal sealed partial class UpdateGrain : IUpdateErasure
+{
+    public async Task<Outcome<UpdateView>> Redact(
+        Command command,
+        RedactionRequest redaction,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await OptimisticWrite.RetryWhileOutdated(() => TryRedact(command, redaction, cancellation));
+        if (outcome.Succeeded)
+        {
+            await EraseMergedCopies();
+        }
+
+        return outcome;
+    }
+
+    public Task<Outcome<UpdateView>> EraseEarlierRevisions(
+        Command command,
+        int? revision,
+        CancellationToken cancellation
+    ) => EraseEarlier(command, (_, _) => Decision.AlreadySo, [], revision, cancellation);
+
+    public async Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation)
+    {
+        Command command = new(Caller.System, $"{Id}:forget:{picture}", Fingerprint: "");
+        var outcome = await RecordAndErase(command, _ => Decision.AlreadySo, Plan, it => it.Writings, cancellation);
+        return outcome.Succeeded;
+
+        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            var reason = StoredTextFactory.FromBody("Et bilde er slettet.");
+            var writings = (await history.ListWritings(cancellation)).Select(it => it.Said);
+            return before.RedactionEventForDeletedPicture(picture, writings, reason.Hash, Clock.Now()) is { } redaction
+                ? new(redaction, new AppendExtras([reason], [.. ErasureStatementsFor(redaction)]))
+                : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
+        }
+    }
+
+    public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)
+    {
+        var outcome = Committed.IsAlreadyWithdrawnFor(command)
+            ? await Get(command.By, cancellation)
+            : await WithdrawForErasure(command, reason, cancellation);
+
+        // Before the texts: a deleted draft is due until these are gone, so a crash leaves no comment behind.
+        if (outcome.Succeeded && !(await history.CommentHashesOf(null, cancellation)).IsEmpty)
+        {
+            var stepCommand = command with { Id = $"{command.Id}:comments", Expected = null };
+            outcome = await RedactComments(stepCommand, (OrganisationId?)null, cancellation);
+        }
+
+        if (outcome.Succeeded)
+        {
+            await GrainFactory
+                .Recommendations(Id)
+                .Erase(command with { Id = $"{command.Id}:recommendations", Expected = null }, cancellation);
+        }
+
+        var lastRevision = outcome.Succeeded ? outcome.Value.Revision : 0;
+        for (var revision = lastRevision; outcome.Succeeded && revision > 0; revision--)
+        {
+            var stepCommand = command with
+            {
+                Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{revision}"),
+                Expected = null,
+            };
+            outcome = await Redact(stepCommand, new RedactionRequest(revision, [], reason), cancellation);
+        }
+
+        return outcome;
+    }
+
+    private async Task<WriteAttempt<UpdateView>> TryRedact(
+        Command command,
+        RedactionRequest redaction,
+        CancellationToken cancellation
+    )
+    {
+        var reason = StoredTextFactory.FromBody(redaction.Reason);
+        var context = await history.LoadRedactionContext(redaction.Revision, redaction.Languages, cancellation);
+        var before = Committed;
+        context = context with { OriginsToErase = before.OriginHashesErasedWith(context.TextsToErase) };
+        ImmutableArray<string> hashes =
+        [
+            .. context.TextsToErase.Select(it => it.Hash),
+            .. context.OriginsToErase,
+            .. context.AttachmentHashesToErase,
+        ];
+        AppendExtras extras = new(
+            [reason],
+            [
+                ErasedTexts.EraseStatement(Journal.Stream, hashes),
+                .. context.PicturesToErase.SelectMany(it =>
+                    StoredPictures.EraseIfUnusedStatements(it, Id, Clock.Now())
+                ),
+                .. FileTables.EraseUnusedFilesStatements(context.FilesToErase, Id),
+                .. before.State == UpdateState.Withdrawn
+                    ? new[] { UnsavedCopies.DeleteFormsStatement(Journal.Stream) }
+                    : [],
+            ]
+        );
+        var outcome = await RecordAndView(
+            command,
+            (it, viewer) => it.Redact(viewer, redaction, context, reason.Hash, Clock.Now()),
+            extras,
+            cancellation
+        );
+        var wasEdited = Committed.Writings != context.SearchedWritingCount;
+        return new(outcome, IsOutdated: wasEdited || outcome.Refusal == UpdateRefusals.WrittenMeanwhile);
+    }
+
+    private async Task<Outcome<UpdateView>> EraseEarlier(
+        Command command,
+        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
+        ImmutableArray<StoredText> texts,
+        int? revision,
+        CancellationToken cancellation
+    )
+    {
+        var viewer = await LoadViewer(command.By, cancellation);
+        var outcome = await RecordAndErase(
+            command,
+            it => decide(it, viewer).Then(_ => it.CheckCanEraseRevision(viewer, revision)),
+            Plan,
+            it => (it.Writings, it.State, it.Redactions.Length),
+            cancellation
+        );
+        if (outcome.Succeeded)
+        {
+            await EraseMergedCopies();
+        }
+
+        return await ToViewOutcome(command, outcome, cancellation);
+
+        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            var reason = StoredTextFactory.FromBody(ErasedTexts.AfterCorrection);
+            var redactions = await RedactionsOfEarlierContent(before.With(events), revision, reason.Hash, cancellation);
+            return new(
+                redactions.ToImmutableArray<UpdateEvent>(),
+                new AppendExtras([.. texts, reason], [.. redactions.SelectMany(ErasureStatementsFor)])
+            );
+        }
+    }
+
+    /// <summary>
+    /// Merged copies have the same text and photographs, and the desk does not show them. They stay merged, so that
+    /// their URLs still lead here. A caller who leaves does not stop this, and a repeated erasure completes it.
+    /// </summary>
+    private async Task EraseMergedCopies()
+    {
+        var update = Committed;
+        if (update.Published is null || update.Redactions.IsEmpty)
+        {
+            return;
+        }
+
+        foreach (var copy in await lookup.FindCopiesMergedInto(Id, update.Owner, CancellationToken.None))
+        {
+            // An erasure takes the external id along, which the mirror needs to delete the post.
+            if (copy.IsMirrored && update.State != UpdateState.Withdrawn)
+            {
+                continue;
+            }
+
+            for (var revision = copy.Revision; revision > 0; revision--)
+            {
+                Command command = new(update.SystemEditor, $"{Id}:erase-copy:{Guid.CreateVersion7()}", Fingerprint: "");
+                RedactionRequest redaction = new(revision, [], "Noe er slettet fra saken som denne er en kopi av.");
+                await GrainFactory.Update(copy.Id).Redact(command, redaction, CancellationToken.None);
+            }
+        }
+    }
+
+    /// <summary>The events that erase what a revision, or any, has and the update lacks.</summary>
+    private async Task<TextsRedacted[]> RedactionsOfEarlierContent(
+        Update update,
+        int? revision,
+        string reasonHash,
+        CancellationToken cancellation
+    )
+    {
+        var all = await history.ListWritings(cancellation);
+        var writings = all.RemoveAll(it => revision is not null && it.Revision != revision);
+        var shownPictures = writings.SelectMany(it => it.Said.PictureIds()).Distinct();
+        var pictures = await GrainFactory.PictureQueries.Find([.. shownPictures], cancellation);
+        return [.. update.RedactionsOfEarlierContent(writings, pictures.Select(it => it.Id), reasonHash, Clock.Now())];
+    }
+
+    private IEnumerable<Statement> ErasureStatementsFor(TextsRedacted redaction) =>
+        [
+            ErasedTexts.EraseStatement(Journal.Stream, redaction.Hashes),
+            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseIfUnusedStatements(it, Id, Clock.Now())),
+            .. FileTables.EraseUnusedFilesStatements(redaction.Files ?? [], Id),
+        ];
+
+    private async Task<Outcome<UpdateView>> CorrectWithdrawalReason(
+        Command command,
+        StoredText reason,
+        CancellationToken cancellation
+    )
+    {
+        var viewer = await LoadViewer(command.By, cancellation);
+        var outcome = await RecordAndErase(
+            command,
+            it => it.CorrectWithdrawalReason(viewer, reason.Body, reason.Hash),
+            (before, events) =>
+                Task.FromResult(
+                    new ErasurePlan<UpdateEvent>(
+                        Decision.AlreadySo,
+                        new AppendExtras(
+                            [reason],
+                            ErasedTexts.DeleteReplacedStatements(
+                                Journal.Stream,
+                                events.IsEmpty ? [] : [before.ReasonHash!]
+                            )
+                        )
+                    )
+                ),
+            it => it.ReasonHash!,
+            cancellation
+        );
+        return await ToViewOutcome(command, outcome, cancellation);
+    }
+
+    /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
+    private Task<Outcome<UpdateView>> WithdrawForErasure(Command command, string reason, CancellationToken cancellation)
+    {
+        var storedText = StoredTextFactory.FromBody(reason);
+        var extras = AppendExtras.None with { Texts = [storedText] };
+        return RecordAndView(
+            command,
+            (it, viewer) => it.WithdrawForErasure(viewer, reason, storedText.Hash, Clock.Now()),
+            extras,
+            cancellation
+        );
+    }
+}
