@@ -4,7 +4,7 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Architecture;
 
-/// <summary>Code is as wide as .editorconfig allows. Only a long text in quotes may go beyond that.</summary>
+/// <summary>Code is as wide as .editorconfig allows. Only a long text in quotes in a C# file may be wider.</summary>
 public partial class LineLengths
 {
     private static readonly int maxLength = int.Parse(
@@ -46,6 +46,30 @@ public partial class LineLengths
             TooLong([code, $"{code}x", text, "\"\"\"", $"{code} within a raw string", "\"\"\";", $"{code}; // {code}"])
         );
     }
+
+    [Fact]
+    public void no_page_line_exceeds_the_length_limit()
+    {
+        var pages = Directory.GetFiles(Path.Combine(Repository.Root, "web"), "*.razor", SearchOption.AllDirectories);
+
+        Assert.NotEmpty(pages);
+        Assert.Empty(
+            from page in pages
+            from number in TooLongInPage(File.ReadAllLines(page))
+            select $"{Path.GetRelativePath(Repository.Root, page)}:{number}"
+        );
+    }
+
+    [Fact]
+    public void a_page_line_with_a_long_attribute_is_reported()
+    {
+        var text = new string('x', maxLength);
+        Assert.Equal([2, 3], TooLongInPage([text, $"{text}x", $"<a href=\"{text}\">"]));
+    }
+
+    /// <summary>Pages have no exemption for text in quotes, because their attributes would match it.</summary>
+    private static IEnumerable<int> TooLongInPage(string[] lines) =>
+        lines.Index().Where(it => it.Item.Length > maxLength).Select(it => it.Index + 1);
 
     private static IEnumerable<int> TooLong(string[] lines)
     {
