@@ -34,8 +34,8 @@ internal sealed class Reachable
     private static readonly Type[] types = [.. ours.SelectMany(it => it.GetTypes())];
 
     // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of
-    // a refusal is no refusal. Only the desk sends an alternative text with another command, cancels with the state
-    // that it showed, and resolves a thread with a comment.
+    // a refusal is no refusal. Only forms send an alternative text with another command, ask for a companion's
+    // certificate, cancel with the state that they showed, and resolve a thread with a comment.
     private static readonly string[] left =
     [
         "DeadlineTimer",
@@ -45,6 +45,7 @@ internal sealed class Reachable
         nameof(RefusalProblems),
         "OutagePages.GetLivePageUnlessOutage",
         "AltTextChange",
+        "CertificateIssuer.IssueToCompanion",
         "Registrar.CancelIfUnchanged",
         "ConsultationGrain.CommentAndResolveThread",
         "IMailerGrain.LookNow",
