@@ -149,7 +149,7 @@ run_only() {
   projects=$(projects_with "$only") || exit 2
   filter=$(filter_for "$only")
   [ -n "${NETWORK_TEST_LONG:-}" ] || filter+='&Size!=long'
-  for project in $projects; do build_changed "tests/$project"; done
+  for project in $projects; do build_tests "$project"; done
   if [ -n "${NETWORK_TEST_LONG:-}" ] && [[ $only =~ UpgradingOneByOne|Cluster|system/?$ ]]; then build_previous_release; fi
   for project in $projects; do
     start_tests "$project" "$project" "$filter"
