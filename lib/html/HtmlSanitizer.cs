@@ -47,7 +47,7 @@ internal static class HtmlSanitizer
     {
         var markdown = UserText.AsMarkdown(written);
         var cost = ParsingCost.Of(markdown);
-        if (cost.InlineMarkCount > MaxMarks && cost.MostMarksInParagraph > MaxMarksOfLongTexts)
+        if (HasTooManyMarks(cost))
         {
             return RenderAsEscapedParagraph(written);
         }
@@ -55,10 +55,7 @@ internal static class HtmlSanitizer
         try
         {
             return SanitizeHtml(
-                UserText.RenderUnsanitisedHtml(
-                    markdown,
-                    cost.MostTableCells <= Math.Max(MaxCells, markdown.Length / 2)
-                ),
+                UserText.RenderUnsanitisedHtml(markdown, !HasTooManyCells(cost, markdown)),
                 linksAddresses: true
             );
         }
@@ -87,6 +84,19 @@ internal static class HtmlSanitizer
 
     /// <summary>Sanitises HTML. Idempotent.</summary>
     public static string SanitizeHtml(string html) => SanitizeHtml(html, linksAddresses: false);
+
+    /// <summary>False if the text is so expensive to parse that its tables would be shown as they are typed.</summary>
+    public static bool CanRenderTables(string markdown)
+    {
+        var cost = ParsingCost.Of(markdown);
+        return !HasTooManyMarks(cost) && !HasTooManyCells(cost, markdown);
+    }
+
+    private static bool HasTooManyMarks(ParsingCost cost) =>
+        cost.InlineMarkCount > MaxMarks && cost.MostMarksInParagraph > MaxMarksOfLongTexts;
+
+    private static bool HasTooManyCells(ParsingCost cost, string markdown) =>
+        cost.MostTableCells > Math.Max(MaxCells, markdown.Length / 2);
 
     private static string RenderAsEscapedParagraph(string written) =>
         SanitizeHtml(

@@ -47,7 +47,7 @@ internal sealed record SectionRequest
 
     /// <summary>
     /// The text in Markdown, up to 200,000 bytes as UTF-8. It is normalised to Unicode NFC and line feeds, without
-    /// trailing white space. Omit it to copy the text of the source.
+    /// trailing white space. <c>^[…]</c> is a footnote. Omit it to copy the text of the source.
     /// </summary>
     [StringLength(SectionTextLimits.Text)]
     public string? Text { get; init; }

@@ -17,6 +17,12 @@ public sealed partial record PublicationTexts(
     /// <summary>True to find names too, because the texts say what happened at an activity.</summary>
     [Id(0)]
     public bool FindsNames { get; init; }
+
+    /// <summary>
+    /// True to find only what the addresses of links encode, because a joint text has its own findings for the rest.
+    /// </summary>
+    [Id(1)]
+    public bool FindsOnlyInLinks { get; init; }
 }
 
 /// <summary>A passage that may be personal data, and that a person should review before publication.</summary>

@@ -169,7 +169,12 @@ public sealed partial record SectionSummary(
     string Hash,
     int Bytes,
     Provenance? Source = null
-);
+)
+{
+    /// <summary>True if <c>^[…]</c> in its text is a footnote. In versions from before 0.13.0, it is text.</summary>
+    [Id(0)]
+    public bool AllowsFootnotes { get; init; }
+}
 
 /// <summary>A section with its text.</summary>
 /// <param name="Text">Markdown.</param>

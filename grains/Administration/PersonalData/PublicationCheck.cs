@@ -24,13 +24,13 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
         var alreadyPublic = texts
-            .Public.SelectMany(text => PersonalDataCheck.FindPersonalDataPassages(text, isNews: true))
+            .Public.SelectMany(text => FindPassages(text, texts))
             .Concat(texts.FindsNames ? texts.Public.SelectMany(PersonalDataCheck.FindNamesInMinutes) : [])
             .Select(it => it.What)
             .ToHashSet(StringComparer.Ordinal);
         var found = (
             from text in texts.Texts.Index()
-            from passage in PersonalDataCheck.FindPersonalDataPassages(text.Item, isNews: true, texts.FindsNames)
+            from passage in FindPassages(text.Item, texts)
             where !alreadyPublic.Contains(passage.What)
             let span = passage.Passage
             let id = PersonalDataCheck.FindingIdOf(passage.What, secret)
@@ -45,6 +45,14 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
 
         return [.. found.Take(MaxFindings).Select(it => it.Finding)];
     }
+
+    private static IEnumerable<(PossibleFinding Passage, string What)> FindPassages(
+        string text,
+        PublicationTexts texts
+    ) =>
+        texts.FindsOnlyInLinks
+            ? PersonalDataInLinks.FindEncoded(text)
+            : PersonalDataInLinks.FindInTextAndLinks(text, texts.FindsNames);
 
     private async Task<KnownContacts> ReadKnownContacts(OrganisationId publisher, CancellationToken cancellation)
     {

@@ -511,6 +511,9 @@ internal sealed partial record JointResponse
                 : writtenSection.Contributors,
             Version = (current?.Version ?? 0) + 1,
             Source = writtenSection.Source ?? current?.Source,
+
+            // Signatures outlast a new version with the same text, so that must look the same.
+            AllowsFootnotes = (current?.Hash == writtenSection.Hash ? current : writtenSection).AllowsFootnotes,
         };
 
     /// <summary>The same text is a change if it brings back an erased or deleted section.</summary>

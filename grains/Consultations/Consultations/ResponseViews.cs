@@ -242,7 +242,10 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
         var parts = response.CurrentSections.RemoveAll(it => it.Bytes == 0);
         var bodies = await texts.ReadTexts([.. parts.Select(it => it.Stored).Distinct()], cancellation);
         return OpEdDocumentModel.CountCharacters([
-            .. parts.Select(it => new ResponseSection(it.Number, it.Title, bodies[it.Stored])),
+            .. parts.Select(it => new ResponseSection(it.Number, it.Title, bodies[it.Stored])
+            {
+                AllowsFootnotes = it.AllowsFootnotes,
+            }),
         ]);
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Shared.Texts;
 
@@ -27,9 +28,12 @@ internal static partial class SentenceSplitter
     private const string Openers = "*_«\"“‘'([";
     private const string Closers = "*_»\"”’')]";
 
-    /// <summary>The forms in which a footnote's mark is typed or pasted: [1], [^1], a link, or raised digits.</summary>
+    /// <summary>Stands for each character of a footnote, so that no sentence ends inside one.</summary>
+    private const char FootnoteMask = '\uE010';
+
+    /// <summary>A masked footnote, or a mark as it is typed or pasted: [1], [^1], a link, or raised digits.</summary>
     private const string FootnoteMark =
-        @"(?:(?:\\?\[){1,2}\^?(?:\d{1,3}|[ivx]{1,5})(?:\\?\]){1,2}(?:\([^()]{1,200}\))?|<sup>[^<]{1,40}</sup>|[⁰¹²³⁴-⁹])";
+        @"(?:(?<!\uE010)(?>\uE010+)|(?:\\?\[){1,2}\^?(?:\d{1,3}|[ivx]{1,5})(?:\\?\]){1,2}(?:\([^()]{1,200}\))?|<sup>[^<]{1,40}</sup>|[⁰¹²³⁴-⁹])";
 
     /// <summary>Those that their form does not give away, in Norwegian and English.</summary>
     private static readonly FrozenSet<string> abbreviations = """
@@ -50,9 +54,10 @@ internal static partial class SentenceSplitter
         var start = 0;
         var wordStart = 0;
         var space = " ";
-        foreach (var gap in WhiteSpaceGapPattern().Matches(text).AsEnumerable())
+        var masked = FootnoteSyntax.Replace(text, note => new(FootnoteMask, FootnoteSyntax.Format(note).Length));
+        foreach (var gap in WhiteSpaceGapPattern().Matches(masked).AsEnumerable())
         {
-            var word = text.AsSpan(wordStart..gap.Index);
+            var word = masked.AsSpan(wordStart..gap.Index);
             wordStart = gap.Index + gap.Length;
             var rest = text.AsSpan(wordStart..);
             var isNewLine = gap.ValueSpan.Contains('\n');

@@ -22,6 +22,9 @@ internal sealed record DocumentModel(
     public ImmutableArray<Heading> ContentsHeadings { get; init; } =
     [.. Blocks.SelectMany(HeadingsIn).Where(it => it.Level <= MaxListedLevel)];
 
+    /// <summary>False for a Word file that has its title only among its properties.</summary>
+    public bool PrintsTitle { get; init; } = true;
+
     /// <summary>All headings, in order.</summary>
     public IEnumerable<Heading> AllHeadings => Blocks.SelectMany(HeadingsIn);
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Exports;
@@ -24,6 +25,7 @@ internal sealed partial class DocumentPhrases(string language)
     public string LanguageTag => _say["nb-NO", "nn-NO", "en-GB"];
 
     public string ContentsHeading => _say["Innhold", "Innhald", "Contents"];
+    public string FootnotesLabel => _say["Fotnoter", "Fotnotar", "Footnotes"];
     public string RecipientLabel => _say["Til", "To"];
     public string ReferenceLabel => _say["Deres referanse", "Dykkar referanse", "Your reference"];
     public string SenderLabel => _say["Avsender", "Avsendar", "Sender"];
@@ -77,6 +79,14 @@ internal sealed partial class DocumentPhrases(string language)
         var subject = ConsultationPrefixPattern().Replace(consultation.Trim(), "");
         return _say[$"Høringssvar: {subject}", $"Høyringssvar: {subject}", $"Consultation response: {subject}"];
     }
+
+    public string TitleOf(ConsultationProfile profile) =>
+        profile.Kind switch
+        {
+            JointTextKind.OpEd => profile.Title,
+            JointTextKind.OralHearing => HearingNotesTitle(profile.Title),
+            _ => ResponseTitle(profile.Title),
+        };
 
     public string HearingNotesTitle(string hearing)
     {

@@ -49,7 +49,11 @@ internal sealed record ResponseDocumentDate(bool IsSubmitted, DateTimeOffset At)
 /// <summary>
 /// A section of the joint text, numbered from 1. Headings within its text are placed below the section's own.
 /// </summary>
-internal sealed record ResponseSection(int Number, string Title, string Text);
+internal sealed record ResponseSection(int Number, string Title, string Text)
+{
+    /// <summary>False for a version from before footnotes and long cells, whose exports must keep their bytes.</summary>
+    public bool AllowsFootnotes { get; init; }
+}
 
 /// <summary>
 /// An organisation's verdict on the joint text, with the numbers of the sections that it does not sign. Its statement

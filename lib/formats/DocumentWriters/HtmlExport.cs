@@ -1,4 +1,5 @@
 using NetworkBackend.Html;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Exports.Pages;
 using NetworkBackend.Shared.Exports.Passages;
 
@@ -18,7 +19,10 @@ internal static class HtmlExport
         WriteTableOfContents(model, writer);
         writer.OpenElement("main", []);
         new HtmlBlocks(writer).Write(model.Blocks);
-        writer.CloseElement("main");
+        FootnoteList footnotes = new();
+        var text = footnotes.TakeNotesFrom(writer.ToString());
+        var notes = footnotes.Render(model.Phrases.FootnotesLabel);
+        var styles = notes.Length == 0 ? StyleSheet.Text : $"{StyleSheet.Text}\n{StyleSheet.Footnotes}";
         return $"""
             <!doctype html>
             <html lang="{model.Phrases.LanguageTag}">
@@ -29,11 +33,11 @@ internal static class HtmlExport
             {(
                 model.AuthorName.Length == 0 ? "" : $"<meta name=\"author\" content=\"{Escape(model.AuthorName)}\">\n"
             )}<style>
-            {StyleSheet.Text}
+            {styles}
             </style>
             </head>
             <body>
-            {writer}</body>
+            {text}{notes}</main></body>
             </html>
 
             """.ReplaceLineEndings(

@@ -37,12 +37,14 @@ internal static class OfficeExport
     private static void WriteMainPart(MainDocumentPart main, DocumentModel model)
     {
         OfficeLists lists = new();
+        OfficeFootnotes footnotes = new();
+        Paragraph[] title = model.PrintsTitle ? [OfficeParagraphs.CreateStyled("Title", model.Title)] : [];
         main.Document = new Document(
             new Body([
-                OfficeParagraphs.CreateStyled("Title", model.Title),
+                .. title,
                 .. model.HeaderFacts.Select(it => OfficeParagraphs.CreateFactLine(it.Name, it.Value)),
                 .. OfficeContents.Render(model),
-                .. new OfficeBlocks(lists, new OfficeLinks(main)).Render(model.Blocks),
+                .. new OfficeBlocks(lists, new OfficeLinks(main), footnotes).Render(model.Blocks),
                 OfficeFooter.PageLayoutWithFooter(FooterName),
             ])
         );
@@ -55,5 +57,6 @@ internal static class OfficeExport
             new Compatibility(OfficeStyles.CurrentWordCompatibility()),
             new ThemeFontLanguages { Val = model.Phrases.LanguageTag }
         );
+        footnotes.WriteTo(main);
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
-using NetworkBackend.Html;
+using NetworkBackend.Html.Footnotes;
+using NetworkBackend.Html.Reading;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports;
@@ -50,9 +51,8 @@ internal static class OpEdDocumentModel
     /// </summary>
     public static int CountCharacters(ImmutableArray<ResponseSection> sections) =>
         sections
-            .SelectMany(it =>
-                HtmlSanitizer.RenderMarkdownAsPlainText(it.Text).Split('\n', StringSplitOptions.TrimEntries)
-            )
+            .Select(it => FootnoteHtml.RenderMarkdown(it.Text, it.AllowsFootnotes))
+            .SelectMany(html => PlainTextRenderer.Render(html).Split('\n', StringSplitOptions.TrimEntries))
             .Concat(sections.Skip(1).Select(it => it.Title))
             .Sum(it => new StringInfo(it).LengthInTextElements);
 
@@ -83,13 +83,13 @@ internal static class OpEdDocumentModel
         var anchor = FormattableString.Invariant($"section-{index + 1}");
         if (index == 0)
         {
-            return [new HorizontalRule(), .. PassageParser.Parse(section.Text, 1, anchor)];
+            return [new HorizontalRule(), .. PassageParser.Parse(section, 1, anchor)];
         }
 
         return
         [
             new Heading(2, anchor, [new TextInline(PlainText.ToCleanSingleLine(section.Title))]),
-            .. PassageParser.Parse(section.Text, 2, anchor),
+            .. PassageParser.Parse(section, 2, anchor),
         ];
     }
 }

@@ -80,6 +80,21 @@ internal static class ResponseDocumentModel
         return document with { ContentsHeadings = [] };
     }
 
+    /// <summary>Nothing but a section's text, so that all of the file can be pasted back in its place.</summary>
+    public static DocumentModel OfWorkingCopy(ResponseSection section, string language, DateTimeOffset at)
+    {
+        var blocks = PassageParser.Parse(section, above: 1, "section");
+        var document = DocumentModel.Of(
+            new DocumentPhrases(language),
+            section.Title,
+            author: "",
+            at,
+            facts: [],
+            blocks
+        );
+        return document with { ContentsHeadings = [], PrintsTitle = false };
+    }
+
     private static IEnumerable<(string Name, string Value)> HeaderFacts(
         ExportedResponse response,
         DocumentPhrases phrases
@@ -136,7 +151,7 @@ internal static class ResponseDocumentModel
     {
         if (HasOnlyUntitledSection(response, kind))
         {
-            return [new HorizontalRule(), .. PassageParser.Parse(response.Sections[0].Text, above: 1, "section-1")];
+            return [new HorizontalRule(), .. PassageParser.Parse(response.Sections[0], above: 1, "section-1")];
         }
 
         var isNumbered = HasNumberedSections(response);
@@ -157,7 +172,7 @@ internal static class ResponseDocumentModel
         return
         [
             new Heading(2, anchor, [new TextInline(PlainText.ToCleanSingleLine(title))]),
-            .. PassageParser.Parse(section.Text, 2, anchor),
+            .. PassageParser.Parse(section, 2, anchor),
         ];
     }
 }

@@ -17,9 +17,11 @@ internal static partial class ClipboardStyle
             hidden.Remove();
         }
 
+        ClassStyles.CopyEmphasisOntoElements(body);
         ListLabels.WriteLabelsIntoItemText(body);
         ConvertWordParagraphsToLists(body);
         ListLabels.IndentNestedItems(body);
+        ConvertQuotations(body);
         foreach (var element in body.QuerySelectorAll("b, strong, span[style]").ToArray())
         {
             var weight = FontWeightPattern()
@@ -36,6 +38,16 @@ internal static partial class ClipboardStyle
             {
                 element.Replace([.. element.ChildNodes]);
             }
+        }
+    }
+
+    /// <summary>Word names the style of a quotation. LibreOffice only draws the bar beside it.</summary>
+    private static void ConvertQuotations(IElement body)
+    {
+        foreach (var paragraph in body.QuerySelectorAll("p").Where(it => it.Closest("blockquote, li") is null))
+        {
+            var hasBar = QuotationBarPattern().IsMatch(paragraph.GetAttribute("style") ?? "");
+            WrapContentInElementIf(paragraph, "blockquote", hasBar || paragraph.ClassList.Contains("MsoQuote"));
         }
     }
 
@@ -151,6 +163,9 @@ internal static partial class ClipboardStyle
 
     [GeneratedRegex(@"mso-list:\s*Ignore", RegexOptions.IgnoreCase)]
     private static partial Regex ListLabelStylePattern();
+
+    [GeneratedRegex(@"border-left:[^;]{0,20}solid[^;]{0,20};\s*border-right:\s*none")]
+    private static partial Regex QuotationBarPattern();
 
     [GeneratedRegex("Symbol|Wingdings|Webdings", RegexOptions.IgnoreCase)]
     private static partial Regex SymbolFontPattern();

@@ -2,8 +2,13 @@ using System.Text;
 using System.Text.RegularExpressions;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Html.Converting;
+
+/// <summary>The result of converting copied HTML.</summary>
+/// <param name="Markdown">Null if the text is too long or nested too deeply, or has a table that is too large.</param>
+internal sealed record ConvertedPaste(string? Markdown, IReadOnlyCollection<ConversionLoss> Losses);
 
 /// <summary>
 /// Converts HTML that people copied from Word, an e-mail or a web page to Markdown as people type it.
@@ -15,18 +20,60 @@ internal static partial class ClipboardText
     /// </summary>
     private const int MaxLength = 2_000_000;
 
-    /// <summary>The Markdown; null if the text is too long or nested too deeply.</summary>
-    public static string? ToMarkdown(string html)
+    private const string EmbeddedContent =
+        "audio, video, iframe, object, embed, canvas, svg text, form, select, textarea, input:not([type=hidden])";
+
+    /// <summary>The <see cref="ConvertedPaste.Markdown"/> for a text that has no footnotes.</summary>
+    public static string? ToMarkdown(string html) => Convert(html, allowsFootnotes: false).Markdown;
+
+    public static ConvertedPaste Convert(string html, bool allowsFootnotes)
     {
-        if (ParseBody(html) is not { } body)
+        if (ParseBody(html.Replace(FootnoteHtml.CursorStop, "", StringComparison.Ordinal)) is not { } body)
         {
-            return null;
+            return new(Markdown: null, Losses: []);
         }
 
-        ReviewMarks.AcceptChangesAndRemoveComments(body);
+        HtmlToMarkdownConverter converter = new(baseUrl: null, allowsFootnotes);
+        var conversion = converter.Conversion;
+        if (ReviewMarks.ExistIn(body))
+        {
+            conversion.Losses.Add(ConversionLoss.ReviewMarks);
+            ReviewMarks.AcceptChangesAndRemoveComments(body);
+        }
+
         ClipboardStyle.ConvertStylesToElements(body);
-        HtmlToMarkdownConverter converter = new(null);
+        if (allowsFootnotes)
+        {
+            PastedFootnotes.MoveIntoSentences(body);
+        }
+
+        conversion.Losses.UnionWith(FindUnconvertibleContent(body, allowsFootnotes));
         converter.AppendBlocksFrom(body);
+        return conversion.HasRefusedTable
+            ? new(Markdown: null, [ConversionLoss.RefusedTable])
+            : new(InsertFootnotes(JoinBlocks(converter), conversion.Footnotes), conversion.Losses);
+    }
+
+    private static IEnumerable<ConversionLoss> FindUnconvertibleContent(IHtmlElement body, bool allowsFootnotes)
+    {
+        if (PastedFootnotes.FindMarks(body).Any(it => it.TextContent.Length > 0))
+        {
+            yield return allowsFootnotes ? ConversionLoss.MissingFootnote : ConversionLoss.FootnoteAsText;
+        }
+
+        if (body.QuerySelector("math") is not null)
+        {
+            yield return ConversionLoss.Formula;
+        }
+
+        if (body.QuerySelector(EmbeddedContent) is not null)
+        {
+            yield return ConversionLoss.EmbeddedContent;
+        }
+    }
+
+    private static string JoinBlocks(HtmlToMarkdownConverter converter)
+    {
         StringBuilder markdown = new();
         var wasItem = false;
         int[] levels = [.. converter.Blocks.Select(it => it.HeadingLevel).Where(it => it > 0).Distinct()];
@@ -45,8 +92,17 @@ internal static partial class ClipboardText
         return markdown.ToString();
     }
 
-    /// <summary>True if the text has comments or tracked changes, which <see cref="ToMarkdown"/> settles.</summary>
-    public static bool HasReviewMarks(string html) => ParseBody(html) is { } body && ReviewMarks.ExistIn(body);
+    private static string InsertFootnotes(string markdown, List<TextBlock> notes)
+    {
+        var written = notes.Select(it => FootnoteSyntax.Format(ToEditableFootnote(it))).Append("");
+        return string.Concat(markdown.Split(HtmlConversion.FootnoteMark).Zip(written, string.Concat));
+    }
+
+    /// <summary>Escapes stay in a note with characters that could end it, or the cell around it.</summary>
+    private static string ToEditableFootnote(TextBlock note) =>
+        note.Plain.AsSpan().ContainsAny(@"[]|`\")
+            ? SimplifyLinks(note.Markdown)
+            : ToEditableMarkdown(note, headingMark: "");
 
     private static IHtmlElement? ParseBody(string html) =>
         html.Length > MaxLength || HtmlNestingDepth.IsTooDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
@@ -69,12 +125,31 @@ internal static partial class ClipboardText
         // An item that stands alone shows its marker as it is written, and the author saw a full stop.
         exact = BracketMarkerPattern().Replace(exact, "$1. ");
         var links = BreakBeforeLetterPattern().Replace(exact, "  \n").Replace("\\\n", "\n", StringComparison.Ordinal);
-        links = AutolinkPattern().Replace(LinkTargetPattern().Replace(links, "]($1)"), "$1");
-        var plain = WithoutMarkersAndWhiteSpace(block.Plain);
-        return new[] { EscapePattern().Replace(links, "$1"), links }.FirstOrDefault(it =>
-            WithoutMarkersAndWhiteSpace(HtmlSanitizer.RenderMarkdownAsPlainText(it)) == plain
-        )
-            ?? exact;
+        links = SimplifyLinks(links);
+
+        // The plain text of a table lacks the bullets and numbers in its cells.
+        var plain = WithoutMarkersAndWhiteSpace(
+            exact.StartsWith('|') ? HtmlSanitizer.RenderMarkdownAsPlainText(exact) : block.Plain
+        );
+        return new[] { EscapePattern().Replace(links, "$1"), links }.FirstOrDefault(ReadsTheSame) ?? exact;
+
+        bool ReadsTheSame(string simpler) =>
+            HasOnlyIntendedFootnotes(simpler)
+            && WithoutMarkersAndWhiteSpace(HtmlSanitizer.RenderMarkdownAsPlainText(simpler)) == plain;
+    }
+
+    /// <summary>An escaped at sign would hide an e-mail address from the check for personal data.</summary>
+    private static string SimplifyLinks(string markdown)
+    {
+        var simpler = AutolinkPattern().Replace(LinkTargetPattern().Replace(markdown, "]($1)"), "$1");
+        return EscapedAtSignPattern().Replace(simpler, "@");
+    }
+
+    private static bool HasOnlyIntendedFootnotes(string markdown)
+    {
+        var mark = $"{HtmlConversion.FootnoteMark}";
+        var withNotes = markdown.Replace(mark, FootnoteSyntax.Format(mark), StringComparison.Ordinal);
+        return FootnoteSyntax.Replace(withNotes, note => note) == markdown;
     }
 
     /// <summary>The numbers of list items are no part of a block's plain text.</summary>
@@ -90,6 +165,9 @@ internal static partial class ClipboardText
     /// <summary>Such a break has to be marked, or "b)" would be read as the rest of a wrapped line.</summary>
     [GeneratedRegex(@"\\\n(?=[ >]*\(?(?:\p{Ll}|[ivx]{2,6})[.)] )")]
     private static partial Regex BreakBeforeLetterPattern();
+
+    [GeneratedRegex(@"(?<=\w)\\@")]
+    private static partial Regex EscapedAtSignPattern();
 
     [GeneratedRegex("^### ")]
     private static partial Regex HeadingPattern();

@@ -7,10 +7,12 @@ namespace NetworkBackend.Html.Converting;
 internal static class HtmlStyle
 {
     public static bool IsHidden(IElement element) =>
-        element.HasAttribute("hidden")
-        || HasStyle(element, "display:none")
+        TakesNoSpace(element)
         || HasStyle(element, "visibility:hidden")
         || element.ClassList.Contains("screen-reader-text");
+
+    public static bool TakesNoSpace(IElement element) =>
+        element.HasAttribute("hidden") || HasStyle(element, "display:none");
 
     /// <summary>True for struck-out text, which is no longer valid.</summary>
     public static bool IsStruckOut(IElement element) =>

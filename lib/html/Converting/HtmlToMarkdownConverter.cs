@@ -2,6 +2,9 @@ using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
+using NetworkBackend.Html.Converting.Tables;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Html.Converting;
 
@@ -9,8 +12,7 @@ namespace NetworkBackend.Html.Converting;
 /// Converts HTML to Markdown, block by block. Hidden elements, trackers and scripts are left out, and pictures are
 /// collected.
 /// </summary>
-/// <param name="baseUrl">The base URL. Without it, relative links are removed.</param>
-internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
+internal sealed partial class HtmlToMarkdownConverter
 {
     /// <summary>Deeper elements are reduced to their text.</summary>
     private const int MaxDepth = 60;
@@ -32,7 +34,6 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
         "fieldset", "details", "summary", "body", "html");
 
     private readonly ImmutableArray<TextBlock>.Builder _blocks = ImmutableArray.CreateBuilder<TextBlock>();
-    private readonly HtmlPictures _pictures = new(baseUrl);
     private readonly ListNumbers _numbers = new();
     private InlineText _text = new();
 
@@ -56,6 +57,19 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
     /// <summary>The <see cref="HtmlStyle.SupOrSubTagName"/> of the current text.</summary>
     private string? _shift;
 
+    /// <summary>True for the converter of a cell or a footnote.</summary>
+    private bool _isNested;
+
+    private bool _isInFootnote;
+
+    /// <param name="baseUrl">The base URL. Without it, relative links are removed.</param>
+    public HtmlToMarkdownConverter(Uri? baseUrl, bool allowsFootnotes = false) =>
+        Conversion = new(baseUrl) { AllowsFootnotes = allowsFootnotes };
+
+    private HtmlToMarkdownConverter(HtmlConversion conversion) => Conversion = conversion;
+
+    public HtmlConversion Conversion { get; }
+
     public IReadOnlyList<TextBlock> Blocks
     {
         get
@@ -66,11 +80,11 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
     }
 
     /// <summary>The URLs of the pictures.</summary>
-    public ImmutableArray<string> PictureUrls => [.. _pictures.Urls.Distinct()];
+    public ImmutableArray<string> PictureUrls => [.. Conversion.Pictures.Urls.Distinct()];
 
     /// <summary>The alternative texts of the pictures, one block each.</summary>
     public ImmutableArray<TextBlock> PictureDescriptions =>
-        [.. _pictures.AltTextBlocks.DistinctBy(it => it.Plain).Take(MaxDescriptions)];
+        [.. Conversion.Pictures.AltTextBlocks.DistinctBy(it => it.Plain).Take(MaxDescriptions)];
 
     public void AppendBlocksFrom(INode body) => WriteChildren(body, 0);
 
@@ -122,7 +136,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
                 EndBlock();
                 break;
             case "img":
-                WriteText(_pictures.Add(element));
+                WriteText(Conversion.Pictures.Add(element));
                 break;
             case "a":
                 WriteLink(element, depth);
@@ -155,9 +169,11 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
             case "li":
                 WriteWithLinePrefix("  ", "- ", element, depth);
                 break;
-            case "table" when MarkdownTable.ConvertDataTable(element, baseUrl) is { } table:
-                EndBlock();
-                Add(table.Markdown.Split('\n'), table.Plain);
+            case "table" when element is IHtmlTableElement table:
+                WriteTable(table, depth);
+                break;
+            case FootnoteHtml.Element when FootnoteHtml.IsFootnote(element):
+                WriteFootnote(element, depth);
                 break;
             case "td" or "th":
                 WriteChildren(element, depth);
@@ -187,6 +203,86 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
         WriteChildren(element, depth);
         EndBlock();
         _mark = mark is null ? _mark : null;
+    }
+
+    private void WriteTable(IHtmlTableElement table, int depth)
+    {
+        EndBlock();
+        if (Conversion.HasRefusedTable)
+        {
+            return;
+        }
+
+        if (!LayoutTables.IsLayout(table))
+        {
+            WriteDataTable(table, depth);
+            return;
+        }
+
+        if (LayoutTables.CountRowsWithSeveralTexts(table) > 0)
+        {
+            Conversion.Losses.Add(ConversionLoss.LayoutTable);
+        }
+
+        WriteBlock(table, null, depth);
+    }
+
+    private void WriteDataTable(IHtmlTableElement table, int depth)
+    {
+        if (table.Caption is { } caption)
+        {
+            WriteBlock(caption, null, depth);
+        }
+
+        if (_isNested)
+        {
+            Conversion.Losses.Add(ConversionLoss.NestedTable);
+        }
+
+        var converted = new MarkdownTable(Conversion, cell => ConvertNested(cell, depth + 1)).Convert(table, _isNested);
+        if (converted is null)
+        {
+            Conversion.Losses.Add(ConversionLoss.RefusedTable);
+        }
+        else if (converted.Plain.Length > 0)
+        {
+            Add(converted.Markdown.Split('\n'), converted.Plain);
+        }
+    }
+
+    private void WriteFootnote(IElement element, int depth)
+    {
+        if (!Conversion.AllowsFootnotes || _isInFootnote)
+        {
+            Conversion.Losses.Add(ConversionLoss.FootnoteAsText);
+            WriteText(" (");
+            WriteChildren(element, depth);
+            WriteText(")");
+        }
+        else if (ConvertNested(element, depth) is { Plain.Length: > 0 } note)
+        {
+            Conversion.Footnotes.Add(note);
+            _text.Add($"{HtmlConversion.FootnoteMark}");
+        }
+    }
+
+    /// <summary>Converts the content of a cell or a footnote to one line.</summary>
+    private TextBlock ConvertNested(IElement element, int depth)
+    {
+        var isStruckOut =
+            _struck > 0 || HtmlStyle.IsStruckOut(element) || HtmlStyle.IsStruckOut(element.ParentElement!);
+        HtmlToMarkdownConverter nested = new(Conversion)
+        {
+            _isNested = true,
+            _isInFootnote = _isInFootnote || FootnoteHtml.IsFootnote(element),
+            _struck = isStruckOut ? 1 : 0,
+        };
+        if (!HtmlStyle.IsHidden(element))
+        {
+            nested.WriteBlock(element, null, depth);
+        }
+
+        return TextBlock.JoinAsLines(nested.Blocks);
     }
 
     private void WritePreformatted(IElement element, int depth)
@@ -288,10 +384,10 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
             return;
         }
 
-        var address = _isInLink ? null : LinkCleaner.ResolveWithoutTracking(reference, baseUrl);
+        var address = _isInLink ? null : LinkCleaner.ResolveWithoutTracking(reference, Conversion.BaseUrl);
         var text = _text;
         var place = _text.BeginMark(InlineMark.Link);
-        var pictures = _pictures.Count;
+        var pictures = Conversion.Pictures.Count;
         var isInLink = _isInLink;
         _isInLink |= address is not null;
         WriteChildren(link, depth);
@@ -299,7 +395,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
         if (address is null || _text != text || text.ToPlainText(place).Length == 0)
         {
             text.RemoveMarkAt(place);
-            _pictures.LinkAltTextsFromIndex(pictures, address);
+            Conversion.Pictures.LinkAltTextsFromIndex(pictures, address);
             return;
         }
 
@@ -329,6 +425,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
     {
         var text = WhiteSpacePattern()
             .Replace(new string([.. data.Where(c => !char.IsControl(c) || c is '\n' or '\r' or '\t')]), " ");
+        text = text.Replace(HtmlConversion.FootnoteMark, '¶'); // a rare form of the same sign
         text = char.IsWhiteSpace(_text.LastCharacter) ? text.TrimStart(' ') : text;
         if (_isInLink)
         {
@@ -369,7 +466,7 @@ internal sealed partial class HtmlToMarkdownConverter(Uri? baseUrl)
             _text.BeginMark(InlineMark.Struck);
         }
 
-        if (text.IsEmpty)
+        if (text.IsEmpty || Conversion.HasRefusedTable)
         {
             return;
         }

@@ -78,7 +78,10 @@ internal sealed class InlineText
     public void EndLink(string address)
     {
         _addresses.Add(address);
-        EndMark(InlineMark.Link);
+
+        // A link's text loses its last space or line break, which must still separate it from the next word.
+        var end = _characters.FindLastIndex(it => !char.IsWhiteSpace(it)) + 1;
+        _characters.Insert(end, (char)(InlineMark.Link + 1));
     }
 
     /// <summary>Removes the beginning of formatting at an index.</summary>

@@ -5,7 +5,8 @@ namespace NetworkBackend.Html.Converting;
 /// <summary>Removes tracking from URLs.</summary>
 internal static class LinkCleaner
 {
-    private const int MaxWrappings = 3;
+    /// <summary>Each forwarding of an e-mail can wrap its links once more.</summary>
+    private const int MaxWrappings = 10;
 
     // csharpier-ignore
     private static readonly FrozenSet<string> tracking = FrozenSet.Create(
@@ -117,6 +118,14 @@ internal static class LinkCleaner
             .Select(it => Uri.UnescapeDataString(it.Value.Replace('+', ' ')))
             .FirstOrDefault();
 
+    /// <summary>
+    /// True for Microsoft's Safe Links, which hold their reader's e-mail address. Each region and national cloud has
+    /// its own host, and Teams and Outlook on the web use a page.
+    /// </summary>
+    public static bool IsSafeLink(Uri address) =>
+        $".{address.Host}".Contains(".safelinks.protection.", StringComparison.OrdinalIgnoreCase)
+        || address.Segments is [.., "atp-safelinks.html" or "safelink.html"];
+
     private static Uri? UnwrapRedirect(Uri address)
     {
         var parameter = (address.Host.ToLowerInvariant(), address.AbsolutePath) switch
@@ -134,11 +143,16 @@ internal static class LinkCleaner
                 ? "url"
                 : "q",
             ("out.reddit.com" or "www.youtube.com", "/redirect") => "q",
+            _ when IsSafeLink(address) => "url",
             _ => null,
         };
         return
             parameter is not null
-            && Uri.TryCreate(QueryParameter(address, parameter), UriKind.Absolute, out var wrapped)
+            && Uri.TryCreate(
+                AddMissingScheme(QueryParameter(address, parameter) ?? ""),
+                UriKind.Absolute,
+                out var wrapped
+            )
             && IsWebUrl(wrapped)
             ? wrapped
             : null;

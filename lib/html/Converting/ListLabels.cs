@@ -33,6 +33,7 @@ internal static partial class ListLabels
         ListStyles styles = new(body.Owner!);
         Dictionary<IElement, ListNumbers.Numbering> numberings = [];
         Dictionary<string, string> counterOfLevel = [];
+        List<string> headingCounters = [];
         foreach (var item in body.QuerySelectorAll("ol > li, ul > li").Where(it => !HtmlStyle.IsHidden(it)))
         {
             var list = item.ParentElement!;
@@ -49,10 +50,14 @@ internal static partial class ListLabels
             else if (CounterStyle.Format(number, style) is { } counter)
             {
                 counterOfLevel[$"%{NestingLevelOf(item)}"] = counter;
-                var pattern = styles.LabelPatternOf(item) ?? $"{counter}.";
+                var isHeading = InnermostFirstBlock(item).Matches(Headings);
+                var usualLabel = isHeading
+                    ? NumberHeading(headingCounters, NestingLevelOf(item), counter)
+                    : $"{counter}.";
+                var pattern = styles.LabelPatternOf(item) ?? usualLabel;
                 var label = CounterPlaceholderPattern()
                     .Replace(pattern, it => counterOfLevel.GetValueOrDefault(it.Value, counter));
-                if (label != $"{number}." || list.LocalName == "ul" || InnermostFirstBlock(item).Matches(Headings))
+                if (label != $"{number}." || list.LocalName == "ul" || isHeading)
                 {
                     PrependLabel(item, label);
                 }
@@ -92,6 +97,18 @@ internal static partial class ListLabels
     {
         item.SetAttribute(Labelled, "");
         InnermostFirstBlock(item).Prepend(item.Owner!.CreateTextNode($"{label} "));
+    }
+
+    /// <summary>LibreOffice writes the heading 2.1 as item 1 of a list within a list.</summary>
+    /// <param name="counters">Those of the previous heading, from the outermost. They become this one's.</param>
+    private static string NumberHeading(List<string> counters, int level, string counter)
+    {
+        var outerCount = Math.Max(0, level - 1);
+        string[] outer = [.. counters.Concat(Enumerable.Repeat("", outerCount)).Take(outerCount)];
+        counters.Clear();
+        counters.AddRange([.. outer, counter]);
+        var known = counters.FindAll(it => it.Length > 0);
+        return known.Count > 1 && char.IsAsciiDigit(counter[0]) ? string.Join('.', known) : $"{counter}.";
     }
 
     /// <summary>The innermost block that an item begins with.</summary>

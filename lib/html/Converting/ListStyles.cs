@@ -14,12 +14,9 @@ internal sealed partial class ListStyles
 
     public ListStyles(IDocument document)
     {
-        foreach (var rule in document.QuerySelectorAll("style").SelectMany(it => it.TextContent.Split('}')))
+        foreach (var (selectors, declarations) in ClassStyles.ReadRules(document))
         {
-            if (rule.Split('{') is [var selectors, var declarations])
-            {
-                ReadCssRule(selectors, declarations);
-            }
+            ReadCssRule(selectors, declarations);
         }
     }
 

@@ -1,18 +1,44 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Html.Converting;
 
-/// <summary>Keeps the labels of lists that were copied without any format, as from a PDF or on a phone.</summary>
+/// <summary>Keeps the paragraphs and lists of a text that was copied without any format, as from a PDF or on a phone.</summary>
 internal static partial class PlainClipboardText
 {
+    public static string ToMarkdown(string text)
+    {
+        if (text.Contains("```", StringComparison.Ordinal))
+        {
+            return text;
+        }
+
+        return SeparateLabelledItems(PrintedLines.Unwrap(UnwrapSafeLinks(text).ReplaceLineEndings("\n")));
+    }
+
+    private static string UnwrapSafeLinks(string text)
+    {
+        StringBuilder unwrapped = new();
+        Index end = 0;
+        foreach (var (place, target) in MarkdownSyntax.FindUrls(text))
+        {
+            if (Uri.TryCreate(text[place], UriKind.Absolute, out var written) && LinkCleaner.IsSafeLink(written))
+            {
+                unwrapped.Append(text[end..place.Start]).Append(target);
+                end = place.End;
+            }
+        }
+
+        return unwrapped.Append(text[end..]).ToString();
+    }
+
     /// <summary>
     /// The text, with a paragraph for each item whose label Markdown lacks. All other lines stay as they are.
     /// </summary>
-    public static string ToMarkdown(string text)
+    private static string SeparateLabelledItems(string text)
     {
-        var lines = text.ReplaceLineEndings("\n").Split('\n');
-        var hasCode = text.Contains("```", StringComparison.Ordinal);
-        if (hasCode || lines.Count(it => LabelledItemPattern().IsMatch(it)) < 2)
+        var lines = text.Split('\n');
+        if (lines.Count(it => LabelledItemPattern().IsMatch(it)) < 2)
         {
             return text;
         }

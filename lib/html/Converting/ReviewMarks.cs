@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Html.Converting;
 
@@ -23,12 +24,25 @@ internal static partial class ReviewMarks
     /// <summary>Leaves the text as it is when all changes are accepted, and all comments deleted.</summary>
     public static void AcceptChangesAndRemoveComments(IElement body)
     {
+        var footnoteMarks = PastedFootnotes.FindMarks(body).Where(it => it.TextContent.Length > 0).ToList();
         HashSet<IElement?> shortened = [];
         foreach (var mark in FindCommentsAndDeletions(body))
         {
             shortened.Add(mark.Closest("p, h1, h2, h3, h4, h5, h6"));
-            mark.Remove();
+            if (mark.LocalName == "tr")
+            {
+                mark.SetAttribute("hidden", ""); // cells that span rows still count it
+            }
+            else
+            {
+                mark.Remove();
+            }
         }
+
+        PastedFootnotes.RemoveNotesOf(
+            footnoteMarks.Where(it => it.Closest("body") is null || it.TextContent.Length == 0),
+            body
+        );
 
         foreach (var paragraph in shortened.OfType<IElement>().Where(HasOnlyItsLabel))
         {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html.Converting;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Html.Editing;
 
@@ -24,8 +25,9 @@ public sealed partial class EditableText
     /// <summary>The parts, in order and without the empty lines between them.</summary>
     private readonly ImmutableArray<(Range Place, string Html)> _parts;
 
-    private EditableText(string written)
+    private EditableText(string written, bool allowsFootnotes)
     {
+        AllowsFootnotes = allowsFootnotes;
         _written = written;
         _parts = SplitIntoParts(written);
     }
@@ -33,12 +35,20 @@ public sealed partial class EditableText
     /// <summary>Each part as it looks, as sanitised HTML.</summary>
     public IEnumerable<string> Html => _parts.Select(it => it.Html);
 
+    internal bool AllowsFootnotes { get; }
+
     internal string Written => _written;
 
     internal ImmutableArray<(Range Place, string Html)> Parts => _parts;
 
     /// <param name="written">The text as it is stored, with line feeds.</param>
-    public static EditableText Of(string written) => new(written);
+    public static EditableText Of(string written) => new(written, allowsFootnotes: false);
+
+    /// <summary>The same for a text whose HTML can have the footnotes of <see cref="FootnoteHtml"/>.</summary>
+    internal static EditableText Of(string written, bool allowsFootnotes) => new(written, allowsFootnotes);
+
+    /// <summary>Renders any Markdown by the rules of this text.</summary>
+    internal string Render(string markdown) => FootnoteHtml.RenderMarkdown(markdown, AllowsFootnotes);
 
     /// <summary>The index of the part that has this offset, or else of the last part before it.</summary>
     internal int IndexOfPartAt(int offset) => Math.Max(0, _parts.Count(it => it.Place.Start.Value <= offset) - 1);
@@ -86,9 +96,15 @@ public sealed partial class EditableText
         return text.ToString();
     }
 
-    private static string ToMarkdown(string html)
+    private string ToMarkdown(string html)
     {
-        var markdown = ClipboardText.ToMarkdown(html) ?? "";
+        var converted = ClipboardText.Convert(html, AllowsFootnotes);
+        if (converted.Losses.Contains(ConversionLoss.RefusedTable))
+        {
+            return html; // a text can have HTML, so its writer loses nothing
+        }
+
+        var markdown = converted.Markdown ?? "";
 
         // The conversion gives a lone heading level 2. One that was only corrected keeps its own.
         return
@@ -98,7 +114,7 @@ public sealed partial class EditableText
             : markdown;
     }
 
-    private static ImmutableArray<(Range Place, string Html)> SplitIntoParts(string written)
+    private ImmutableArray<(Range Place, string Html)> SplitIntoParts(string written)
     {
         ImmutableArray<Range> paragraphs =
         [
@@ -117,7 +133,7 @@ public sealed partial class EditableText
     /// Divides paragraphs where the parts look alike on their own and together. Items of one list with empty lines
     /// between them, for example, stay together.
     /// </summary>
-    private static void DivideParagraphs(
+    private void DivideParagraphs(
         string written,
         ImmutableArray<Range> paragraphs,
         ImmutableArray<(Range Place, string Html)>.Builder parts
@@ -129,8 +145,8 @@ public sealed partial class EditableText
         }
 
         Range whole = paragraphs[0].Start..paragraphs[^1].End;
-        var html = HtmlSanitizer.RenderMarkdown(written[whole]).Trim();
-        ImmutableArray<string> each = [.. paragraphs.Select(it => HtmlSanitizer.RenderMarkdown(written[it]).Trim())];
+        var html = Render(written[whole]).Trim();
+        ImmutableArray<string> each = [.. paragraphs.Select(it => Render(written[it]).Trim())];
         if (paragraphs.Length == 1 || RendersSameAsParts(html, each))
         {
             parts.AddRange(paragraphs.Zip(each));
@@ -143,7 +159,7 @@ public sealed partial class EditableText
             var at = 1 + ((((paragraphs.Length - 2) / 2) + i) % (paragraphs.Length - 1));
             var before = written[whole.Start..paragraphs[at - 1].End];
             var after = written[paragraphs[at].Start..whole.End];
-            if (RendersSameAsParts(html, [HtmlSanitizer.RenderMarkdown(before), HtmlSanitizer.RenderMarkdown(after)]))
+            if (RendersSameAsParts(html, [Render(before), Render(after)]))
             {
                 DivideParagraphs(written, paragraphs[..at], parts);
                 DivideParagraphs(written, paragraphs[at..], parts);

@@ -35,7 +35,7 @@ internal sealed partial class OriginalMarkup
 
         var restored = HeadingMarkPattern()
             .Replace(pasted, it => new('#', originalLevels[pastedLevels.IndexOf(it.Length)]));
-        var isCopy = FindUnchangedParts(EditableText.Of(restored)).Any();
+        var isCopy = FindUnchangedParts(EditableText.Of(restored, _original.AllowsFootnotes)).Any();
         return isCopy ? restored : pasted;
     }
 
@@ -46,7 +46,7 @@ internal sealed partial class OriginalMarkup
         StringBuilder text = new();
         var originalEnd = 0;
         var editedEnd = 0;
-        foreach (var (inOriginal, inEdited) in FindUnchangedParts(EditableText.Of(edited)))
+        foreach (var (inOriginal, inEdited) in FindUnchangedParts(EditableText.Of(edited, _original.AllowsFootnotes)))
         {
             var isMovedUp = inOriginal.Start.Value < originalEnd;
             var passage = edited[editedEnd..inEdited.Start];
@@ -98,7 +98,7 @@ internal sealed partial class OriginalMarkup
     }
 
     /// <summary>Keeps the original before the first changed word and after the last one.</summary>
-    private static string RestoreInPassage(string original, string edited)
+    private string RestoreInPassage(string original, string edited)
     {
         if (string.IsNullOrWhiteSpace(original) && string.IsNullOrWhiteSpace(edited))
         {
@@ -145,9 +145,8 @@ internal sealed partial class OriginalMarkup
         return 2 * words.TakeWhile(it => it.First == it.Second).Count();
     }
 
-    private static bool LookAlike(string one, string other) =>
-        one == other
-        || AppearanceOf(HtmlSanitizer.RenderMarkdown(one)) == AppearanceOf(HtmlSanitizer.RenderMarkdown(other));
+    private bool LookAlike(string one, string other) =>
+        one == other || AppearanceOf(_original.Render(one)) == AppearanceOf(_original.Render(other));
 
     /// <summary>The HTML without what a conversion loses: kinds of white space, and the spacing of lists.</summary>
     private static string AppearanceOf(string html)

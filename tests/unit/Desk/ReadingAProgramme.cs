@@ -73,7 +73,7 @@ public class ReadingAProgramme
 
     [Theory]
     [InlineData("Oppmøte ved stasjonen"), InlineData("Dørene åpner halv ti"), InlineData("Fagdag for pårørende")]
-    [InlineData("Tirsdag 27. april, Storstua"), InlineData("Program for barna"), InlineData("Start\tved stasjonen")]
+    [InlineData("Tirsdag 27. april, Storstua"), InlineData("Programleder er Kari"), InlineData("Start\tved stasjonen")]
     [InlineData("Dag 2: Veien videre"), InlineData("3. samling"), InlineData("Fagdag 1000")]
     public void other_text_before_a_days_first_session_is_reported(string line)
     {
@@ -161,6 +161,17 @@ public class ReadingAProgramme
     public void further_columns_follow_the_title(string text) =>
         Assert.Equal(["27.4. 10.00-11.00 Kaffe, Kari, Stua"], Read(text));
 
+    [Theory]
+    [InlineData("Program for temadagen", 27), InlineData("PROGRAM – Håp og mening 2027", 27)]
+    [InlineData("Programme for the day", 27), InlineData("Program for samlingen 27. og 28. april", 27)]
+    [InlineData("Program for temadagen onsdag", 28), InlineData("Program for temadagen 28.04.2027", 28)]
+    public void a_heading_is_left_out_only_on_the_first_line_and_can_name_the_day(string heading, int day)
+    {
+        Assert.Equal([$"{day}.4. 10.00-11.00 Kaffe"], Read($"{heading}\n10.00–11.00 Kaffe"));
+        Assert.Empty(Read($"10.00 Kaffe\nOnsdag\n{heading}\n10.00 Tur"));
+    }
+
+    [InlineData("Program for dagen kl. 9"), InlineData("Program for dagen 10–14")]
     [Theory, InlineData("10 på topp"), InlineData("Kaffe kl. 9"), InlineData("Kaffe 09.30")]
     public void a_first_line_with_a_time_is_not_taken_for_a_heading(string line) =>
         Assert.Equal(line, ProgrammeParser.Parse($"{line}\n10.00–11.00 Velkommen", starts, ends, default).Wrong);

@@ -20,11 +20,13 @@ function insert(html) {
 
 /**
  * Converts a text on the server; null without an answer.
+ * @param {HTMLTextAreaElement} editor The field that the text is for.
  * @param {Record<string, string>} fields
  */
-async function convert(fields) {
+async function convert(editor, fields) {
   const desk = location.pathname.split('/').slice(0, 3).join('/');
   const body = new URLSearchParams(fields);
+  if (editor.dataset.footnotes) body.set('fotnoter', 'ja');
   const uploadMilliseconds = Math.min(`${body}`.length / 2, 26_000); // many pages from Word, on a slow line
   const request = { method: 'POST', body, signal: abortAfter(4000 + Math.round(uploadMilliseconds)) };
   const answer = await fetch(`${desk}/innliming`, request).catch(() => null);
@@ -59,10 +61,10 @@ function resetEmptyBlock(text) {
  * @param {ClipboardEvent} event
  * @param {HTMLElement} into
  * @param {string} as `html` for a text as it looks.
- * @param {string} stored The Markdown that the page was opened with.
+ * @param {HTMLTextAreaElement} editor The field with the Markdown that the page was opened with.
  * @returns {Promise<'cleaned' | 'plain' | 'other'>} `plain` if a text had to stay as it was first inserted.
  */
-async function paste(event, into, as, stored) {
+async function paste(event, into, as, editor) {
   const [html, copied] = ['text/html', 'text/plain'].map((it) => event.clipboardData?.getData(it) ?? '');
   const address = addressIn(copied);
   if (as && address && !selected().isCollapsed) {
@@ -88,8 +90,8 @@ async function paste(event, into, as, stored) {
   const start = field ? field.selectionStart : lengthBefore(into);
   run('insertText', plain);
   const before = state();
-  const fields = { som: as, erstatter: isWhole ? stored : '' };
-  const clean = await convert(html ? { ...fields, html: withoutFiles(html) } : { ...fields, tekst: plain, limt: 'ja' });
+  const fields = { som: as, erstatter: isWhole ? editor.defaultValue : '' };
+  const clean = await convert(editor, html ? { ...fields, html: withoutFiles(html) } : { ...fields, tekst: plain, limt: 'ja' });
   // Everything up to the cursor is replaced, so the plain text stays if somebody has typed or tapped meanwhile.
   if (!clean || state().some((it, index) => it !== before[index])) return plain ? 'plain' : 'other';
   if (field) field.setSelectionRange(start, field.selectionEnd);
@@ -200,12 +202,13 @@ function edit(field) {
    */
   const pasteAndReport = async (event, into) => {
     const html = withoutFiles(event.clipboardData?.getData('text/html') ?? '');
-    const result = await paste(event, into, into === text ? 'html' : '', field.defaultValue);
+    const result = await paste(event, into, into === text ? 'html' : '', field);
     if (!html) return;
     const notes = [];
-    if (result === 'plain') notes.push(notCleaned);
-    if (result === 'cleaned') notes.push(await convert({ html, som: 'merknader' }));
-    if (/<img\b/i.test(html)) notes.push((await convert({ html, som: 'bilder' })) ?? noPictures);
+    if (result === 'plain') say(notCleaned, 'done'); // at once, because the server may not answer
+    if (result === 'plain') notes.push(await convert(field, { html, som: 'merknader', uformatert: 'ja' }), notCleaned);
+    if (result === 'cleaned') notes.push(await convert(field, { html, som: 'merknader' }));
+    if (/<img\b/i.test(html)) notes.push((await convert(field, { html, som: 'bilder' })) ?? noPictures);
     const message = notes.filter(Boolean).join(' ');
     if (message) say(message, 'done');
   };
@@ -297,12 +300,17 @@ function edit(field) {
     if (address && selected().isCollapsed) insert(make('a', { href: address, textContent: typed }).outerHTML);
     else if (address) run('createLink', address);
   });
+  if (field.dataset.footnotes) {
+    const [footnote, question] = field.dataset.footnotes.split('|');
+    tool(footnote, '', () => !!footnoteAtCursor(), () => leaveFootnote() || addFootnote(text, question));
+    text.addEventListener('beforeinput', ({ inputType }) => inputType === 'insertParagraph' && leaveFootnote());
+  }
   // Few need the plain field, so a form may have a place for this button among its rare options.
   const toggle = button(field.form?.querySelector('[data-editor-options]') ?? below, marks, async () => {
     const isPlain = text.hidden;
     const now = () => (text.hidden ? field.value : parts());
     const before = now();
-    const other = await convert({ tekst: field.value, ...(isPlain ? { som: 'html' } : { 'tekst~html': before }) });
+    const other = await convert(field, { tekst: field.value, ...(isPlain ? { som: 'html' } : { 'tekst~html': before }) });
     say(other === null ? failed : '');
     if (other === null || now() !== before) return; // somebody went on typing
     if (isPlain) {

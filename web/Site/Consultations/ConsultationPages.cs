@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
-using NetworkBackend.Html;
+using NetworkBackend.Html.Footnotes;
+using NetworkBackend.Shared.Exports;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Consultations;
@@ -167,22 +168,29 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             ? await grains.Update(submission.Value.Update).Get(Caller.Public, cancellation)
             : null;
         var whole = text?.Value is { } markdown ? LeadingTitlePattern().Replace(markdown, "", 1) : null;
+        var language = announced?.Value?.Content.Texts.FirstOrDefault()?.Language ?? "nb";
+        var notesLabel = new DocumentPhrases(language).FootnotesLabel;
+        var allowsFootnotes = submission.Succeeded && submission.Value.Sections.Any(it => it.AllowsFootnotes);
         return await renderer.RenderSitePage<ResponsePage>(
             at,
             new ShownResponse(
                 consultation.Value,
                 submission.Value,
-                whole is null ? null : HtmlSanitizer.RenderMarkdown(whole),
-                announced?.Value?.Content.Texts.FirstOrDefault()?.Language ?? "nb"
+                whole is null ? null : FootnoteList.RenderWithNotesBelow(whole, allowsFootnotes, notesLabel),
+                language
             )
             {
                 SummaryHtml =
                     whole is not null && SummarySectionPattern().Match(whole) is { Success: true } match
-                        ? HtmlSanitizer.RenderMarkdown(match.Groups[1].Value)
+                        ? RenderSummary(match.Groups[1].Value, allowsFootnotes)
                         : null,
             }
         );
     }
+
+    /// <summary>Without its footnotes, which the whole text below it has.</summary>
+    private static string RenderSummary(string markdown, bool allowsFootnotes) =>
+        FootnoteHtml.Replace(FootnoteHtml.RenderMarkdown(markdown, allowsFootnotes), _ => "");
 
     /// <summary>Matches the section that centres call "Kort sagt" or the like, up to the next heading.</summary>
     [GeneratedRegex(

@@ -16,7 +16,8 @@ internal static class Excerpts
     {
         // The plain text lacks struck-out words and the addresses of links, which can have the name too.
         var plain = StoredTextFactory.ToPlainText(passage);
-        var isPlainEnough = term.OccursIn(plain) && !StoredTextFactory.MayHaveStruckOutWords(passage);
+        var mayHideMatches = StoredTextFactory.MayHaveStruckOutWords(passage) || term.FindMatchingLinks(passage).Any();
+        var isPlainEnough = term.OccursIn(plain) && !mayHideMatches;
         var text = JoinLinesWithDots(isPlainEnough ? plain : passage);
         List<TextMark> together = [];
         foreach (var mark in term.MatchesIn(text))

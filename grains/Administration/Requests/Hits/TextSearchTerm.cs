@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Html;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search.Words;
 
@@ -55,7 +56,31 @@ internal sealed class TextSearchTerm
     /// <summary>True if there is nothing to look for.</summary>
     public bool IsEmpty => _contact is null && _words.Length == 0;
 
+    /// <summary>True also if it is encoded in the address of a link.</summary>
     public bool OccursIn(string text)
+    {
+        var mayHaveEncodedLinks = text.AsSpan().ContainsAny('%', '&');
+        var links = mayHaveEncodedLinks ? WrittenLink.FindIn(text).Where(it => it.IsEncoded) : [];
+        return IsWrittenIn(string.Join('\n', links.Select(it => it.DecodedAddress).Prepend(text)));
+    }
+
+    /// <summary>The matches of any of the words, in order and without overlap. A link is marked whole.</summary>
+    public ImmutableArray<TextMark> MatchesIn(string text)
+    {
+        var links = FindMatchingLinks(text).ToList();
+        var outsideLinks = FindWrittenMatches(text)
+            .Where(mark => !links.Exists(it => mark.Start < it.To && it.From < mark.Start + mark.Length));
+        return
+        [
+            .. links.Select(it => new TextMark(it.From, it.To - it.From)).Concat(outsideLinks).OrderBy(it => it.Start),
+        ];
+    }
+
+    /// <summary>The links whose addresses have any of the words.</summary>
+    public IEnumerable<WrittenLink> FindMatchingLinks(string text) =>
+        WrittenLink.FindIn(text).Where(it => !FindWrittenMatches(it.DecodedAddress).IsEmpty);
+
+    private bool IsWrittenIn(string text)
     {
         if (_contact is not null)
         {
@@ -76,8 +101,7 @@ internal sealed class TextSearchTerm
         return false;
     }
 
-    /// <summary>The matches of any of the words, in order and without overlap.</summary>
-    public ImmutableArray<TextMark> MatchesIn(string text)
+    private ImmutableArray<TextMark> FindWrittenMatches(string text)
     {
         if (_contact is not null)
         {

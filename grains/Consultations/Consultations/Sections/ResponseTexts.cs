@@ -41,6 +41,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             new(number, line, writtenText.Contributors ?? [], 0, HashOf(line, text.Text), storedText.Hash, bytes)
             {
                 Source = source?.Source,
+                AllowsFootnotes = true,
             },
             storedText,
             null

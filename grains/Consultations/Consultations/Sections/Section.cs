@@ -27,8 +27,13 @@ internal sealed record Section(
     /// <summary>The source from which the text was copied. Kept when the text is edited.</summary>
     public Provenance? Source { get; init; }
 
+    /// <inheritdoc cref="SectionSummary.AllowsFootnotes"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowsFootnotes { get; init; }
+
     [JsonIgnore]
-    public SectionSummary Summary => new(Number, Title, Contributors, Version, Hash, Bytes, Source);
+    public SectionSummary Summary =>
+        new(Number, Title, Contributors, Version, Hash, Bytes, Source) { AllowsFootnotes = AllowsFootnotes };
 
     /// <summary>The hash covers title and text. Where the text is stored is no difference.</summary>
     public bool Equals(Section? other) =>

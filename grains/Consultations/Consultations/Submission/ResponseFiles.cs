@@ -132,14 +132,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         StoredTextFactory.ToSalted(Convert.ToBase64String(file.Content.AsSpan()));
 
     private static string TitleOf(Consultation consultation) =>
-        consultation.Profile.Kind switch
-        {
-            JointTextKind.OpEd => consultation.Profile.Title,
-            JointTextKind.OralHearing => new DocumentPhrases(consultation.Response.Language).HearingNotesTitle(
-                consultation.Profile.Title
-            ),
-            _ => new DocumentPhrases(consultation.Response.Language).ResponseTitle(consultation.Profile.Title),
-        };
+        new DocumentPhrases(consultation.Response.Language).TitleOf(consultation.Profile);
 
     private static DocumentModel DocumentOf(
         Consultation consultation,
@@ -292,7 +285,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
                     places[section.Number],
                     section.Title,
                     bodies[section.Stored]
-                )),
+                )
+                {
+                    AllowsFootnotes = section.AllowsFootnotes,
+                }),
             ],
             [
                 .. shownVerdicts.Select(verdict => new OrganisationVerdict(

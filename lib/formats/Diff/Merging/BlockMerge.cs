@@ -273,12 +273,17 @@ internal sealed class BlockMerge
             Report(ConflictCause.SimilarParagraphs, new BlockPair(original, BlockRange.Of(position)));
         }
 
-        if (lookalikes is [] && proposed is not [])
+        if (lookalikes is [] && proposed is not [] && !IsOnlyRecounted(original, proposed))
         {
             var position = AdditionPlace.PositionAfter(_baseToCurrent, original.Start);
             ReportUnplaced(_mine.BasedOn.TextOf(original), proposed, position);
         }
     }
+
+    /// <summary>True for an item that is written as before, in a list that now begins with another number.</summary>
+    private bool IsOnlyRecounted(BlockRange original, List<MarkdownBlock> proposed) =>
+        _mine.PairOfOld(original.Start) is { IsMoved: false }
+        && BlockText.Join(proposed) == _mine.BasedOn.TextOf(original);
 
     private void ReportUnplaced(string expected, List<MarkdownBlock> blocks, int nearestPosition)
     {

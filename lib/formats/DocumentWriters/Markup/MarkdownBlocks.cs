@@ -92,10 +92,13 @@ internal static class MarkdownBlocks
 
     private static IEnumerable<string> RenderTable(TableBlock table) =>
         [
-            RenderTableRow(table.Rows[0].Select(it => table.HasHeader ? MarkdownInlines.RenderInCell(it) : "")),
+            RenderTableRow(table.Rows[0].Select(it => table.HasHeader ? RenderCell(table, it) : "")),
             RenderTableRow(table.Rows[0].Select(_ => "---")),
-            .. table.BodyRows.Select(row => RenderTableRow(row.Select(MarkdownInlines.RenderInCell))),
+            .. table.BodyRows.Select(row => RenderTableRow(row.Select(it => RenderCell(table, it)))),
         ];
+
+    private static string RenderCell(TableBlock table, ImmutableArray<Inline> cell) =>
+        table.AllowsLongCells ? MarkdownInlines.RenderWithBreakTags(cell) : MarkdownInlines.RenderInCell(cell);
 
     private static string RenderTableRow(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
 }

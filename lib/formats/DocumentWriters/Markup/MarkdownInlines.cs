@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Html;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports.Markup;
@@ -21,6 +22,10 @@ internal static partial class MarkdownInlines
 
     public static string RenderInCell(ImmutableArray<Inline> inlines) => RenderOnOneLine(WithoutPipesInCode(inlines));
 
+    /// <summary>For a cell or a footnote, where only a tag can break a line.</summary>
+    public static string RenderWithBreakTags(ImmutableArray<Inline> inlines) =>
+        string.Join("<br>", SplitAtLineBreaks(inlines).Select(it => RenderInCell([.. it])));
+
     public static int LongestRunOfTicks(string text) =>
         BacktickRunPattern().Matches(text).Select(it => it.Length).DefaultIfEmpty(0).Max();
 
@@ -37,8 +42,33 @@ internal static partial class MarkdownInlines
     }
 
     private static bool SurvivesRoundTrip(string written, ImmutableArray<Inline> inlines) =>
-        PassageParser.Parse(string.Join('\n', SplitAndEscapeLines(written)), 2, "") is [Paragraph read]
+        PassageParser.Parse(string.Join('\n', SplitAndEscapeLines(written)), 2, "", inlines.Any(HasFootnote))
+            is [Paragraph read]
         && PlainText.Of(read.Inlines) == PlainText.Of(inlines);
+
+    private static bool HasFootnote(Inline inline) =>
+        inline is FootnoteInline || (inline is EmphasisedInline emphasised && emphasised.Inlines.Any(HasFootnote));
+
+    private static List<List<Inline>> SplitAtLineBreaks(ImmutableArray<Inline> inlines)
+    {
+        List<List<Inline>> lines =
+        [
+            [],
+        ];
+        foreach (var inline in inlines)
+        {
+            if (inline is LineBreak)
+            {
+                lines.Add([]);
+            }
+            else
+            {
+                lines[^1].Add(inline);
+            }
+        }
+
+        return lines;
+    }
 
     private static IEnumerable<string> SplitAndEscapeLines(string written) =>
         written
@@ -69,6 +99,7 @@ internal static partial class MarkdownInlines
                 ? $"<{text}>"
                 : $"[{Render(link.Inlines)}]({EscapeLinkDestination(link.Url)})",
             EmphasisedInline emphasised => RenderEmphasis(emphasised),
+            FootnoteInline note => FootnoteSyntax.Format(RenderWithBreakTags(note.Inlines)),
             _ => "\\\n",
         };
 

@@ -7,9 +7,9 @@ using Paragraph = DocumentFormat.OpenXml.Wordprocessing.Paragraph;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>Renders blocks as styled paragraphs and tables.</summary>
-internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
+internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links, OfficeFootnotes footnotes)
 {
-    private readonly OfficeInlines _inlines = new(links);
+    private readonly OfficeInlines _inlines = new(links, footnotes);
     private int _bookmarks;
 
     public IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks) => Render(blocks, BlockNesting.TopLevel);

@@ -5,7 +5,7 @@ using NetworkBackend.Shared.Exports.Passages;
 namespace NetworkBackend.Shared.Exports.Office;
 
 /// <summary>Renders inline content as runs. Emphasis becomes properties of each run.</summary>
-internal sealed class OfficeInlines(OfficeLinks links)
+internal sealed class OfficeInlines(OfficeLinks links, OfficeFootnotes footnotes)
 {
     /// <summary>The maximum length of a URL in a hyperlink. Longer ones are rendered as text only.</summary>
     private const int MaxAddressLength = 2_000;
@@ -25,6 +25,7 @@ internal sealed class OfficeInlines(OfficeLinks links)
                 CreateRun(OfficeParagraphs.CreateText(text.Text.Replace('\n', ' ').Replace('\t', ' ')), marks, style),
             ],
             Code code => [CreateRun(OfficeParagraphs.CreateText(code.Text.Replace('\t', ' ')), marks, "Code")],
+            FootnoteInline note => [footnotes.Add(note)],
             LineBreak => [CreateRun(new Break(), marks, style)],
             EmphasisedInline emphasised => emphasised.Inlines.SelectMany(word =>
                 Render(word, marks.Add(emphasised.Emphasis), style)

@@ -3,8 +3,8 @@ using DocumentFormat.OpenXml.Packaging;
 
 namespace NetworkBackend.Shared.Exports.Office;
 
-/// <summary>The external links of a document, one relationship for each URL, numbered in order.</summary>
-internal sealed class OfficeLinks(MainDocumentPart main)
+/// <summary>The external links of a document's part, one relationship for each URL, numbered in order.</summary>
+internal sealed class OfficeLinks(OpenXmlPart part)
 {
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
@@ -14,7 +14,7 @@ internal sealed class OfficeLinks(MainDocumentPart main)
         if (!_names.TryGetValue(address, out var name))
         {
             name = string.Create(CultureInfo.InvariantCulture, $"link{_names.Count + 1}");
-            main.AddHyperlinkRelationship(new Uri(address, UriKind.Absolute), true, name);
+            part.AddHyperlinkRelationship(new Uri(address, UriKind.Absolute), true, name);
             _names[address] = name;
         }
 

@@ -6,7 +6,7 @@ using Paragraph = DocumentFormat.OpenXml.Wordprocessing.Paragraph;
 
 namespace NetworkBackend.Shared.Exports.Office;
 
-/// <summary>Renders a table. Its header repeats on each page, and rows do not break across pages.</summary>
+/// <summary>Renders a table. Its header repeats on each page, and short rows do not break across pages.</summary>
 internal sealed class OfficeTable(OfficeInlines inlines)
 {
     /// <summary>The width between the margins, in twentieths of a point.</summary>
@@ -14,6 +14,11 @@ internal sealed class OfficeTable(OfficeInlines inlines)
 
     /// <summary>The maximum number of columns in Word. The last column contains all further cells.</summary>
     private const int MaxColumns = 63;
+
+    /// <summary>Word cuts off a row that is higher than the page, unless it may break.</summary>
+    private const int MaxLinesKeptTogether = 15;
+
+    private const int CharactersAcrossPage = 80;
 
     /// <summary>The table, and an empty paragraph that separates it from a following table.</summary>
     public IEnumerable<OpenXmlElement> RenderWithSpacerParagraph(TableBlock table, BlockNesting nesting)
@@ -26,7 +31,13 @@ internal sealed class OfficeTable(OfficeInlines inlines)
                 TablePropertiesFor(table.Caption, table.HasHeader, nesting.Indent, widths.Sum()),
                 new TableGrid(widths.Select(it => new GridColumn { Width = FormatNumber(it) })),
                 .. table.Rows.Select(
-                    (row, index) => RenderRow(MergeExcessColumns(row), widths, table.HasHeader && index == 0)
+                    (row, index) =>
+                        RenderRow(
+                            MergeExcessColumns(row),
+                            widths,
+                            table.HasHeader && index == 0,
+                            table.AllowsLongCells && IsLong(row)
+                        )
                 ),
             ]),
             OfficeParagraphs.CreateStyled("AfterTable", ""),
@@ -78,11 +89,31 @@ internal sealed class OfficeTable(OfficeInlines inlines)
             }.OfType<OpenXmlElement>()
         );
 
-    private TableRow RenderRow(ImmutableArray<ImmutableArray<Inline>> cells, ImmutableArray<int> widths, bool header) =>
+    private static bool IsLong(ImmutableArray<ImmutableArray<Inline>> row) =>
+        row.Any(cell =>
+        {
+            var wrappedLines = PlainText.Of(cell).Length * row.Length / CharactersAcrossPage;
+            return wrappedLines + cell.Count(it => it is LineBreak) > MaxLinesKeptTogether;
+        });
+
+    private static TableRowProperties RowPropertiesFor(bool header, bool mayBreak)
+    {
+        if (mayBreak)
+        {
+            return new();
+        }
+
+        return header ? new(new CantSplit(), new TableHeader()) : new(new CantSplit());
+    }
+
+    private TableRow RenderRow(
+        ImmutableArray<ImmutableArray<Inline>> cells,
+        ImmutableArray<int> widths,
+        bool header,
+        bool mayBreak
+    ) =>
         new([
-            header
-                ? new TableRowProperties(new CantSplit(), new TableHeader())
-                : new TableRowProperties(new CantSplit()),
+            RowPropertiesFor(header, mayBreak),
             .. cells.Select(
                 (cell, column) =>
                     new TableCell(

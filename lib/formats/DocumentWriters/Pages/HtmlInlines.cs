@@ -1,4 +1,5 @@
 using NetworkBackend.Html;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Exports.Passages;
 
 namespace NetworkBackend.Shared.Exports.Pages;
@@ -23,6 +24,9 @@ internal sealed class HtmlInlines(SanitizedHtmlWriter writer)
                 break;
             case Code code:
                 WriteElement("code", [], [new TextInline(code.Text)]);
+                break;
+            case FootnoteInline note:
+                WriteElement(FootnoteHtml.Element, [(FootnoteHtml.Attribute, "")], note.Inlines);
                 break;
             case Link link:
                 WriteElement("a", [("href", link.Url)], link.Inlines);

@@ -7,6 +7,14 @@ namespace NetworkBackend.Shared.Exports.Pages;
 /// </summary>
 internal static class StyleSheet
 {
+    /// <summary>Only for a document with footnotes, so that others keep their bytes.</summary>
+    public const string Footnotes = """
+        sup { line-height: 0; }
+        .footnotes { font-size: .9em; }
+        .footnotes p { margin-bottom: .4em; }
+        @media print { main a[role] { text-decoration: none; } main a[role]::after { content: none; } }
+        """;
+
     public const string Text = """
         :root { color-scheme: light; }
         body { margin: 0 auto; padding: 1.5rem; max-width: 44rem; color: #1a1a1a; background: #ffffff; font: 1.0625rem/1.6 system-ui, "Segoe UI", Arial, sans-serif; overflow-wrap: anywhere; }

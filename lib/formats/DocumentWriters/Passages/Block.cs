@@ -26,6 +26,9 @@ internal sealed record TableBlock(string? Caption, ImmutableArray<ImmutableArray
     /// <summary>True if the first row is the header.</summary>
     public bool HasHeader { get; init; } = true;
 
+    /// <summary>True if cells keep their lines in Markdown, and a long row can go on on the next page in Word.</summary>
+    public bool AllowsLongCells { get; init; }
+
     public ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> BodyRows => HasHeader ? Rows[1..] : Rows;
 }
 
@@ -41,6 +44,8 @@ internal sealed record EmphasisedInline(EmphasisKind Emphasis, ImmutableArray<In
 internal sealed record Link(string Url, ImmutableArray<Inline> Inlines) : Inline;
 
 internal sealed record Code(string Text) : Inline;
+
+internal sealed record FootnoteInline(ImmutableArray<Inline> Inlines) : Inline;
 
 internal sealed record LineBreak : Inline;
 

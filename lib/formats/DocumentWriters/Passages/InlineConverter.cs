@@ -1,4 +1,5 @@
 using AngleSharp.Dom;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Shared.Exports.Passages;
 
@@ -16,6 +17,10 @@ internal static class InlineConverter
             ),
             IText text => TextIfNotEmpty(text.Data),
             IElement { LocalName: "br" } => [new LineBreak()],
+            IElement element when FootnoteHtml.IsFootnote(element) =>
+            [
+                new FootnoteInline(FromNodes(element.ChildNodes)),
+            ],
             IElement { LocalName: "code" } element => SingleLineOrNull(element.TextContent) is { } text
                 ? [new Code(text)]
                 : [],

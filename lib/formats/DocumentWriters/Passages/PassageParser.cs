@@ -1,6 +1,6 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
-using NetworkBackend.Html;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Shared.Exports.Passages;
 
@@ -9,20 +9,26 @@ namespace NetworkBackend.Shared.Exports.Passages;
 /// </summary>
 /// <param name="above">The level of the heading above the text.</param>
 /// <param name="anchor">The prefix of the anchors of its headings.</param>
-internal sealed class PassageParser(int above, string anchor)
+/// <param name="allowsFootnotes">See <see cref="ResponseSection.AllowsFootnotes"/>.</param>
+internal sealed class PassageParser(int above, string anchor, bool allowsFootnotes)
 {
     private const int MaxHeadingLevel = 6;
     private readonly Stack<int> _levels = new();
     private int _headings;
 
-    public static ImmutableArray<Block> Parse(string markdown, int above, string anchor)
+    public static ImmutableArray<Block> Parse(ResponseSection section, int above, string anchor) =>
+        Parse(section.Text, above, anchor, section.AllowsFootnotes);
+
+    public static ImmutableArray<Block> Parse(string markdown, int above, string anchor, bool allowsFootnotes = false)
     {
-        var rendered = HtmlSanitizer.RenderMarkdown(PlainText.CleanMultilineText(markdown));
+        var rendered = FootnoteHtml.RenderMarkdown(PlainText.CleanMultilineText(markdown), allowsFootnotes);
 
         // Rendering decodes references such as &#3;, which can name characters that a document cannot contain.
         var html = PlainText.CleanMultilineText(rendered);
         var body = new HtmlParser().ParseDocument("").Body!;
-        return new PassageParser(above, anchor).ConvertNodes(new HtmlParser().ParseFragment(html, body));
+        return new PassageParser(above, anchor, allowsFootnotes).ConvertNodes(
+            new HtmlParser().ParseFragment(html, body)
+        );
     }
 
     /// <summary>Text between block elements becomes paragraphs, so that nothing is lost.</summary>
@@ -114,7 +120,7 @@ internal sealed class PassageParser(int above, string anchor)
 
     private static bool IsLooseListItem(IElement item) => item.Children.Any(it => it.LocalName == "p");
 
-    private static IEnumerable<Block> ConvertTable(IElement table)
+    private IEnumerable<Block> ConvertTable(IElement table)
     {
         var rows = table
             .QuerySelectorAll("tr")
@@ -128,7 +134,14 @@ internal sealed class PassageParser(int above, string anchor)
 
         var columns = rows.Max(it => it.Length);
         var hasHeader = table.QuerySelector("thead, tr:first-child > th") is not null;
-        return [new TableBlock(Caption: null, [.. rows.Select(row => PadRow(row, columns))]) { HasHeader = hasHeader }];
+        return
+        [
+            new TableBlock(Caption: null, [.. rows.Select(row => PadRow(row, columns))])
+            {
+                HasHeader = hasHeader,
+                AllowsLongCells = allowsFootnotes,
+            },
+        ];
     }
 
     private static ImmutableArray<ImmutableArray<Inline>> PadRow(

@@ -55,6 +55,7 @@ internal static class PlainText
             Code code => code.Text,
             EmphasisedInline emphasised => Of(emphasised.Inlines),
             Link link => Of(link.Inlines),
+            FootnoteInline => "",
             _ => " ",
         };
 

@@ -59,7 +59,7 @@ internal sealed record CleanText(
         markdown.AppendBlocksFrom(body);
         var blocks = markdown.Blocks;
         var text = string.Join("\n\n", blocks.Select(it => it.Markdown));
-        if (text.Length > MaxBodyLength)
+        if (text.Length > MaxBodyLength || markdown.Conversion.HasRefusedTable)
         {
             return TruncateToFit(blocks, markdown) with { EmbeddedMedia = players };
         }

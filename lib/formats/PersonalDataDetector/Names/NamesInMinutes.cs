@@ -3,7 +3,7 @@ using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Shared.PersonalData.Names;
 
-/// <summary>Finds who minutes name: full names, speakers, and every entry of a list of those present.</summary>
+/// <summary>Finds who minutes name: full names, known first names, and every entry of a list of those present.</summary>
 /// <remarks>
 /// Rejected alternative: Comparing the text with the activity's participants. Anybody who can write minutes could then
 /// try names, and learn who is on the list.
@@ -22,9 +22,7 @@ internal static partial class NamesInMinutes
     /// <summary>One line at a time, because the lines of a list would otherwise make one long name.</summary>
     private static IEnumerable<(int From, int To)> FindNames(Match line) =>
         from sentence in Sentences.Split(line.Value)
-        let hasQuotation = line.ValueSpan.ContainsAny("«»“”\"")
         from name in FindCandidates(line.Value, sentence)
-        where name.LastWordIndex > name.FirstWordIndex || IsSpeaker(sentence, name.FirstWordIndex) || hasQuotation
         let first = sentence.Words[name.FirstWordIndex]
         let last = sentence.Words[name.LastWordIndex]
         select (line.Index + first.From, line.Index + last.To);
@@ -40,13 +38,6 @@ internal static partial class NamesInMinutes
             ? names.Prepend(new PersonName(FirstWordIndex: 0, LastWordIndex: 0, HasTitleOrOffice: false))
             : names;
     }
-
-    /// <summary>At a small gathering, a given name is enough to know who is quoted.</summary>
-    private static bool IsSpeaker(Sentence sentence, int index) =>
-        sentence.Words.Take(index + 2).Skip(index - 1).Any(it => SpeechVerbPattern().IsMatch(it.Text));
-
-    [GeneratedRegex("^(sa|sier|seier|fortalte|fortalde|forteller|fortel|mente|meinte|spurte|spurde|said|says|told)$")]
-    private static partial Regex SpeechVerbPattern();
 
     [GeneratedRegex(@"[^\n]+")]
     private static partial Regex LinePattern();

@@ -43,6 +43,30 @@ public class MergingAList
         Assert.Equal(new(both, Conflict: null), MergedLetter.Of(before, one, other));
     }
 
+    [Theory]
+    [InlineData("2. Bolig\n3. Arbeid\n4. Helse", "1. Mat\n2. Bolig\n3. Arbeid", "2. Bolig\n3. Arbeid")]
+    [InlineData("2. Bolig\n3. Arbeid\n4. Helse", "1. Mat\n2. Bolig\n3. Helse", "2. Bolig\n3. Helse")]
+    [InlineData("2. Bolig\n3. Arbeid\n4. Helse", "1. Mat\n2. Bolig\n4. Helse", "2. Bolig\n3. Helse")]
+    [InlineData("2. Bolig\n3. Arbeid\n4. Helse", "1. Mat\n2. Arbeid\n3. Helse", "2. Arbeid\n3. Helse")]
+    [InlineData("2. Bolig\n3. Arbeid\n4. Helse", "1. Mat\n3. Arbeid\n4. Helse", "2. Arbeid\n3. Helse")]
+    [InlineData("3. Arbeid\n4. Helse", "1. Mat\n2. Bolig\n3. Arbeid", "3. Arbeid")]
+    public void deleting_the_first_item_without_renumbering_merges_with_another_deletion(
+        string proposed,
+        string current,
+        string expected
+    )
+    {
+        var merged = MergedLetter.Of(
+            InLetter("1. Mat\n2. Bolig\n3. Arbeid\n4. Helse"),
+            InLetter(proposed),
+            InLetter(current)
+        );
+
+        Assert.Equal(new(InLetter(expected), Conflict: null), merged);
+
+        static string InLetter(string list) => $"Vi ber om:\n\n{list}\n\nTakk.\n";
+    }
+
     private static MergedText Saved(string before, string mine, string theirs) =>
         MergedText.FromDifferences(
             SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts())

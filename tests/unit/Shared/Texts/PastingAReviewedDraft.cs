@@ -32,7 +32,7 @@ public class PastingAReviewedDraft
     public void tracked_changes_are_accepted_and_comments_are_removed(string html, string expected)
     {
         Assert.Equal(expected, ClipboardText.ToMarkdown(html));
-        Assert.True(ClipboardText.HasReviewMarks(html));
+        Assert.Contains(ConversionLoss.ReviewMarks, ClipboardText.Convert(html, allowsFootnotes: false).Losses);
     }
 
     [Theory]
@@ -43,6 +43,6 @@ public class PastingAReviewedDraft
     public void a_text_without_review_marks_is_kept_and_not_flagged(string html, string expected)
     {
         Assert.Equal(expected, ClipboardText.ToMarkdown(html));
-        Assert.False(ClipboardText.HasReviewMarks(html));
+        Assert.Empty(ClipboardText.Convert(html, allowsFootnotes: false).Losses);
     }
 }

@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using NetworkBackend.Consultations;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Tests.Faults;
@@ -44,6 +46,19 @@ public class SettlingRandomSuggestions
             }
 
             DecideSome(_open.Count);
+        }
+
+        /// <summary>Each note ends with its own page number, and must be shown once, after its sentence.</summary>
+        private static void AssertFootnotes(ModelLetter expected, string merged)
+        {
+            var sentences = expected.Blocks.SelectMany(it => it.Sentences);
+            var notes = sentences.SelectMany(it => Regex.Matches(it, @"(\w+\.?)\^\[(.+)\]")).ToList();
+            var page = FootnoteList.RenderWithNotesBelow(merged, allowsFootnotes: true, "Fotnoter");
+
+            Assert.Equal(notes.Select(it => it.Groups[1].Value), Find(@"(\w+\.?)<sup>"));
+            Assert.Equal(notes.Select(it => it.Groups[2].Value).Distinct(), Find("doc-backlink.*?</a> (.*?)</p>"));
+
+            IEnumerable<string> Find(string pattern) => Regex.Matches(page, pattern).Select(it => it.Groups[1].Value);
         }
 
         private void SuggestEdit()
@@ -97,6 +112,7 @@ public class SettlingRandomSuggestions
                 .Of(current)
                 .With([new(shown.From, shown.From + shown.Before.Length, shown.After)]);
             Assert.True(result is not null && predicted == merged.Text, story);
+            AssertFootnotes(result, merged.Text);
 
             var leavesOnlyAdditions = change is BlockDeletion && result.Find(change.Block.Id) is not null;
             if (!leavesOnlyAdditions && _random.Next(8) > 0)
@@ -178,6 +194,8 @@ public class SettlingRandomSuggestions
             {
                 0 => $" [{CreateWords(2)}](https://example.org/{CreateWords(1)}).",
                 1 => $".[{_random.Next(1, 20)}]",
+                2 => $".^[Se {CreateWords(1)}. Side {_nextId++}.]",
+                3 => $"^[Om {CreateWords(1)}! Side {_nextId++}].",
                 _ => ".",
             };
             return $"Vi {CreateWords(3)} og {CreateWords(_random.Next(3, 7))}{end}";

@@ -26,6 +26,7 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
             )
             {
                 FindsNames = form.AsksAboutPersonNames,
+                FindsOnlyInLinks = form.AsksOnlyAboutLinks,
             },
             cancellation
         );
@@ -49,6 +50,7 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
         PersonalDataQuestion question = new(request.Path, [.. request.SubmittedFields], [.. passages], asked)
         {
             FilesNeedingReview = files,
+            PrecedesNonPublishingStep = form.AsksOnlyAboutLinks,
         };
         if (asked.IsEmpty)
         {

@@ -20,6 +20,9 @@ internal sealed record TextsToPublish(ImmutableArray<PublicText> Texts, Immutabl
     /// </summary>
     public bool AsksAboutPersonNames { get; init; }
 
+    /// <summary>True for a joint text, whose own findings cover all but the encoded addresses of links.</summary>
+    public bool AsksOnlyAboutLinks { get; init; }
+
     /// <summary>Texts that are in the form.</summary>
     public static TextsToPublish FromFormTexts(ImmutableArray<string> before, params IEnumerable<string> texts) =>
         new([.. texts.Where(text => text.Length > 0).Select(text => new PublicText(text))], before);

@@ -35,6 +35,15 @@ internal static class JointTextHelp
                     $"Senteret som leder, ser teksten og forslaget sammen, skriver ordlyden og trykker på **{words.AcceptWithThisWording}**. De som foreslo, ser resultatet under **{words.YourSuggestions}**.",
                     $"Senteret som leier, ser teksten og forslaget saman, skriv ordlyden og trykkjer på **{words.AcceptWithThisWording}**. Dei som føreslo, ser resultatet under **{words.YourSuggestions}**.",
                     $"The lead sees the text beside the suggestion, edits the wording and presses **{words.AcceptWithThisWording}**. The authors see the result under **{words.YourSuggestions}**."]),
+            new(words["Fotnoter og Word", "Fotnotar og Word", "Footnotes and Word"],
+                words[
+                    $"Trykk på **{words.Footnote}** der tallet skal stå. Du retter fotnoten rett i teksten, og den følger setningen sin.",
+                    $"Trykk på **{words.Footnote}** der talet skal stå. Du rettar fotnoten rett i teksten, og han følgjer setninga si.",
+                    $"Press **{words.Footnote}** where the number belongs. You edit the note in place, and it moves with its sentence."],
+                words[
+                    "Du kan laste ned teksten, rette den i Word og lime alt inn igjen. Fra Google Dokumenter må du godta eller avvise forslagene før du kopierer.",
+                    "Du kan laste ned teksten, rette han i Word og lime alt inn att. Frå Google Dokument må du godta eller avvise forslaga før du kopierer.",
+                    "You can download the text, edit it in Word and paste it all back. In Google Docs, accept or reject suggestions before you copy."]),
             new(words[
                     "Skrive en kronikk sammen",
                     "Skrive ein kronikk saman",
@@ -44,9 +53,9 @@ internal static class JointTextHelp
                     $"Vel **{opEd.NewConsultation}**. Spør og svar som i eit høyringssvar. Datoen er berre eit mål.",
                     $"Choose **{opEd.NewConsultation}**. Invitations and signing work in the same way as for a response, but the date is only a target."],
                 words[
-                    $"Send Word-fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
-                    $"Send Word-fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",
-                    "Send the Word file to the newspaper yourself. The op-ed appears on the site when you press "
+                    $"Velg **{words.FileToSend}**, og send fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
+                    $"Vel **{words.FileToSend}**, og send fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",
+                    $"Choose **{words.FileToSend}** and send it to the newspaper yourself. The op-ed appears on the site when you press "
                     + $"**{opEd.Submit}**."]),
             new(words[
                     "Forberede en muntlig høring",

@@ -34,7 +34,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             { AllowedButtonValues = PartyButtons.All },
         new("changePlan", "POST", ResponseLinks.Route.ChangePlanDates, Role.Editor, ChangePlanDates),
         new("confirmFinding", "POST", ResponseLinks.Route.ConfirmFinding(new("{finding}")), Role.Editor, ConfirmFindingIsPublishable),
-        new("submitResponse", "POST", ResponseLinks.Route.Submit, Role.Editor, CreateSubmission),
+        new("submitResponse", "POST", ResponseLinks.Route.Submit, Role.Editor, CreateSubmission)
+            { FindPublicTexts = new LetterLinks(grains).LoadTexts },
         new("keepReceipt", "POST", ResponseLinks.Route.SaveReceipt, Role.Editor, SaveReceipt)
             { FindPublicTexts = LoadTextsToPublish, AllowedButtonValues = [ResponseButtons.MarkSent] },
     ];
@@ -427,6 +428,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         CancellationToken cancellation
     )
     {
+        if (await WorkingCopy.Download(request, grains.Consultation(id), cancellation) is { } draft)
+        {
+            return draft;
+        }
+
         var submitted = await grains.Consultation(id).SubmittedFile(request.By, cancellation);
         var file = submitted.Succeeded
             ? submitted

@@ -74,6 +74,7 @@ internal static partial class ChangedParagraphs
         yield return paragraph;
     }
 
-    [GeneratedRegex(@"(?<=[.!?]) (?=\p{Lu})")]
+    /// <summary>Not within brackets, so that a footnote is shown whole, with its sentence.</summary>
+    [GeneratedRegex(@"(?<=[.!?]) (?=\p{Lu})(?<!\[[^\[\]]{0,2000})(?![^\[\]]{0,2000}\])")]
     private static partial Regex SentenceEndPattern();
 }

@@ -44,7 +44,9 @@ internal sealed partial record ReadableText(string Words, ImmutableArray<Formatt
     /// <summary>A row of a table is one line, because a changed figure means nothing without its row.</summary>
     private static string ToWords(string html)
     {
-        var withRows = TableCellBoundaryPattern().Replace(html, " | ");
+        var withCells = TableRowPattern()
+            .Replace(html, it => it.Value.Replace("<br>", " / ", StringComparison.Ordinal));
+        var withRows = TableCellBoundaryPattern().Replace(withCells, " | ");
         return PlainTextRenderer.Render(StrikeTagPattern().Replace(withRows, "")).TrimEnd();
     }
 
@@ -65,6 +67,9 @@ internal sealed partial record ReadableText(string Words, ImmutableArray<Formatt
         RegexOptions.Singleline
     )]
     private static partial Regex FormatPattern();
+
+    [GeneratedRegex("<tr>.*?</tr>", RegexOptions.Singleline)]
+    private static partial Regex TableRowPattern();
 
     [GeneratedRegex("</?(?:del|s)>")]
     private static partial Regex StrikeTagPattern();

@@ -1,4 +1,5 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Texts.Merging;
 
 namespace NetworkBackend.Web.Desk.Comparisons;
@@ -27,6 +28,13 @@ internal static class TextComparison
     /// <summary>The two texts that a difference consists of.</summary>
     public static PassageChange ToChange(this ImmutableArray<DifferenceRun> runs) =>
         new(From: 0, TextWithout(RunKind.Added, runs), TextWithout(RunKind.Removed, runs));
+
+    public static PassageChange WithFootnotesSpelledOut(this PassageChange change, string label) =>
+        change with
+        {
+            Before = FootnoteSyntax.SpellOut(change.Before, label),
+            After = FootnoteSyntax.SpellOut(change.After, label),
+        };
 
     /// <summary>The blocks in their new order, with removed ones where they stood.</summary>
     /// <param name="includesUnchanged">False to render and return only those that differ.</param>

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Html.Editing;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Web.Desk.Pasting;
@@ -32,6 +33,13 @@ public static partial class EditedTexts
     /// <summary>A form has at most one editor for each language.</summary>
     internal const int MaxEditors = 8;
 
+    /// <summary>Tells the conversion for the desk's script that its text can have footnotes.</summary>
+    internal const string FootnotesField = "fotnoter";
+
+    /// <summary>True for the editors of joint texts: a section, and the lead's wording of a passage.</summary>
+    public static bool AllowsFootnotes(string name) =>
+        name == "tekst-del" || name.StartsWith("tekst-ordlyd-", StringComparison.Ordinal);
+
     /// <summary>True for the names that editors have. No other field is converted.</summary>
     public static bool IsEditorField(string name) =>
         name == "tekst" || name.StartsWith("tekst-", StringComparison.Ordinal);
@@ -49,9 +57,11 @@ public static partial class EditedTexts
         string[] editors = [.. fields.Keys.Where(it => IsEditorField(it) && form.ContainsKey(it + Parts))];
         foreach (var name in editors)
         {
+            var allowsFootnotes = AllowsFootnotes(name) || form.ContainsKey(FootnotesField);
             if (
                 editors.Length > MaxEditors
-                || ApplyEditedParts(form[name].ToString(), form[name + Parts].ToString()) is not { } text
+                || ApplyEditedParts(form[name].ToString(), form[name + Parts].ToString(), allowsFootnotes)
+                    is not { } text
             )
             {
                 return null;
@@ -64,22 +74,27 @@ public static partial class EditedTexts
     }
 
     /// <summary>A text as it looks, in which the desk's script knows each part by its number.</summary>
-    public static string RenderEditableHtml(string? text) =>
-        string.Concat(EditableText.Of((text ?? "").ReplaceLineEndings("\n")).Html.Select(AddPartNumber));
+    public static string RenderEditableHtml(string? text, bool allowsFootnotes = false) =>
+        string.Concat(
+            EditableText
+                .Of((text ?? "").ReplaceLineEndings("\n"), allowsFootnotes)
+                .Html.Select(FootnoteHtml.AddCursorStops)
+                .Select(AddPartNumber)
+        );
 
     /// <summary>Gives a pasted text the heading levels and marks of the whole text that it replaces.</summary>
-    public static string MatchReplacedText(string pasted, string replaced)
+    public static string MatchReplacedText(string pasted, string replaced, bool allowsFootnotes = false)
     {
         if (replaced.Length is 0 or > MaxConvertedLength || pasted.Length > MaxConvertedLength)
         {
             return pasted;
         }
 
-        OriginalMarkup markup = new(EditableText.Of(replaced.ReplaceLineEndings("\n")));
+        OriginalMarkup markup = new(EditableText.Of(replaced.ReplaceLineEndings("\n"), allowsFootnotes));
         return markup.RestoreIn(markup.RestoreHeadingLevels(pasted));
     }
 
-    private static string? ApplyEditedParts(string written, string json)
+    private static string? ApplyEditedParts(string written, string json, bool allowsFootnotes)
     {
         if (written.Length > MaxConvertedLength || json.Length > MaxPartsLength)
         {
@@ -96,7 +111,7 @@ public static partial class EditedTexts
             return null;
         }
 
-        var original = EditableText.Of(written.ReplaceLineEndings("\n"));
+        var original = EditableText.Of(written.ReplaceLineEndings("\n"), allowsFootnotes);
         var text = original.With(parts, MaxConvertedLength);
         return text.Length > MaxConvertedLength ? null : new OriginalMarkup(original).RestoreIn(text);
     }

@@ -21,7 +21,7 @@ internal sealed class PastingPages : IDeskSection
         request.ReadLine("som") switch
         {
             "bilder" => PlainTextResponse(DescribeOmittedPictures(request)),
-            "merknader" => PlainTextResponse(DescribeReviewMarks(request)),
+            "merknader" => PlainTextResponse(DescribeLosses(request)),
             _ => ConvertText(request),
         };
 
@@ -29,12 +29,20 @@ internal sealed class PastingPages : IDeskSection
         new() { PageContent = text, MediaType = "text/plain; charset=utf-8" };
 
     /// <summary>
-    /// Says what becomes of comments and tracked changes in the field <c>html</c>; nothing if it has none.
+    /// Says what the conversion of the field <c>html</c> changes or leaves out. With <c>uformatert</c>, the browser has
+    /// kept the plain text, so only the reason for a refusal applies.
     /// </summary>
-    private static string DescribeReviewMarks(DeskRequest request) =>
-        ClipboardText.HasReviewMarks(request.ReadText("html", MaxPastedLength))
-            ? request.Context.Words.ReviewMarksLeftOut
-            : "";
+    private static string DescribeLosses(DeskRequest request)
+    {
+        var converted = ConvertHtml(request);
+        var applies = converted.Markdown is null || !request.HasField("uformatert");
+        return applies ? string.Join(' ', converted.Losses.Select(it => request.Context.Words.DescribeLoss(it))) : "";
+    }
+
+    private static ConvertedPaste ConvertHtml(DeskRequest request) =>
+        ClipboardText.Convert(request.ReadText("html", MaxPastedLength), AllowsFootnotes(request));
+
+    private static bool AllowsFootnotes(DeskRequest request) => request.HasField(EditedTexts.FootnotesField);
 
     /// <summary>
     /// Says which pictures the conversion of the field <c>html</c> leaves out; nothing if it has none.
@@ -58,7 +66,11 @@ internal sealed class PastingPages : IDeskSection
     /// </summary>
     private static DeskResponse ConvertText(DeskRequest request) =>
         ReadAsMarkdown(request) is { } markdown
-            ? PlainTextResponse(request.ReadLine("som") == "html" ? EditedTexts.RenderEditableHtml(markdown) : markdown)
+            ? PlainTextResponse(
+                request.ReadLine("som") == "html"
+                    ? EditedTexts.RenderEditableHtml(markdown, AllowsFootnotes(request))
+                    : markdown
+            )
             : new()
             {
                 PageContent = "",
@@ -73,9 +85,9 @@ internal sealed class PastingPages : IDeskSection
     {
         if (!request.SubmittedFields.ContainsKey("tekst"))
         {
-            var pasted = ClipboardText.ToMarkdown(request.ReadText("html", MaxPastedLength));
+            var pasted = ConvertHtml(request).Markdown;
             var replaced = request.ReadText("erstatter", MaxPastedLength);
-            return pasted is null ? null : EditedTexts.MatchReplacedText(pasted, replaced);
+            return pasted is null ? null : EditedTexts.MatchReplacedText(pasted, replaced, AllowsFootnotes(request));
         }
 
         var text = request.ReadText("tekst", MaxPastedLength);

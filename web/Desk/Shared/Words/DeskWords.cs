@@ -60,10 +60,10 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
         NoPictures,
         NoFiles,
         PastedAsPlainText);
-    public string ReviewMarksLeftOut => this[
-        "Teksten hadde kommentarer eller sporede endringer. Kommentarer og slettet tekst ble ikke med. Det som var lagt til, står.",
-        "Teksten hadde kommentarar eller spora endringar. Kommentarar og sletta tekst vart ikkje med. Det som var lagt til, står.",
-        "The text contained comments or tracked changes. We kept the insertions and left out the comments and deletions."];
+    public string Footnote => this["Fotnote", "Fotnote", "Footnote"];
+    public string Footnotes => this["Fotnoter", "Fotnotar", "Footnotes"];
+    public string FootnoteTool => string.Join(
+        '|', Footnote, this["Hva skal stå i fotnoten?", "Kva skal stå i fotnoten?", "What should the footnote say?"]);
     private string PastedAsPlainText => this[
         "Teksten kom inn uten formatering. Se etter at kommentarer og slettet tekst ikke ble med.",
         "Teksten kom inn utan formatering. Sjå etter at kommentarar og sletta tekst ikkje vart med.",

@@ -85,6 +85,15 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
+    public async Task the_page_says_that_the_heading_of_a_programme_was_left_out()
+    {
+        await Publish(("program", "Program for temadagen\n18.00–19.00 Te"));
+
+        _staff.Shows("Den første linja i programmet var en overskrift");
+        Shows(("program", "18.00–19.00 Te"));
+    }
+
+    [Fact]
     public async Task a_move_without_participants_needs_no_confirmation_and_keeps_the_other_fields()
     {
         await Publish(("program", "18.00–19.00 Te"), ("format", "Hybrid"), ("nettplasser", "40"));

@@ -13,7 +13,8 @@ internal static class ActivitySaveFeedback
 {
     private const string Mails = "eposter",
         Calls = "ringes",
-        Erased = "slettet";
+        Erased = "slettet",
+        HeadingLeftOut = "uten-overskrift";
 
     /// <param name="request">The form that was saved.</param>
     /// <param name="savedActivity">The grain's answer.</param>
@@ -37,6 +38,11 @@ internal static class ActivitySaveFeedback
             query = query.Add(Erased, "ja");
         }
 
+        if (ProgrammeParser.BeginsWithHeading(request.SubmittedFields["program"].ToString()))
+        {
+            query = query.Add(HeadingLeftOut, "ja");
+        }
+
         var activity = request.Context.Links.Activity(savedActivity.Id);
         var page = showsList ? activity.AttendanceList : activity.Path;
         return DeskResponse.Redirect($"{page}{query}", SuccessMessageFor(request, savedActivity));
@@ -52,7 +58,8 @@ internal static class ActivitySaveFeedback
 
         var words = request.Context.Words;
         var erased = request.Query.ContainsKey(Erased) ? words.EarlierTextsAreErased : "";
-        string[] sentences = [done, words.MailAndCallCountsText(Number(Mails), Number(Calls)), erased];
+        var heading = request.Query.ContainsKey(HeadingLeftOut) ? words.ProgrammeHeadingLeftOut : "";
+        string[] sentences = [done, words.MailAndCallCountsText(Number(Mails), Number(Calls)), erased, heading];
         return request with
         {
             Context = request.Context with { SuccessMessage = string.Join(' ', sentences.Where(it => it.Length > 0)) },

@@ -10,7 +10,8 @@ namespace NetworkBackend.Web.Desk.Activities.Schedules;
 /// of their own or before a time. Further columns, and lines without a time, follow the title above them.
 /// </summary>
 /// <remarks>
-/// It skips only what says nothing new: bullets, "Program", dates, a header row and the activity's title.
+/// It skips only what says nothing new: bullets, "Program", dates, a header row and the activity's title. It also skips
+/// a first line such as "Program for temadagen", and the page says so.
 /// </remarks>
 internal static partial class ProgrammeParser
 {
@@ -51,7 +52,7 @@ internal static partial class ProgrammeParser
         var lines = text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         var dayHasSession = false;
         string? joinedLine = null;
-        foreach (var line in lines)
+        foreach (var (index, line) in lines.Index())
         {
             var undecorated = DecorationPattern().Replace(line, "");
             var content = dayHasSession ? undecorated : RemoveActivityTitle(undecorated, activityTitle, starts);
@@ -81,6 +82,11 @@ internal static partial class ProgrammeParser
                 sessions[^1] = sessions[^1] with { Title = AppendToTitle(sessions[^1].Title, line) };
                 joinedLine = line;
             }
+            else if (index == 0 && BeginsWithHeading(line))
+            {
+                day = FindDayWithin(line, starts, ends, moved) ?? day;
+                continue;
+            }
             else
             {
                 return ([], line);
@@ -101,6 +107,25 @@ internal static partial class ProgrammeParser
                 .Select(it => (DateTime?)it.Starts)
                 .Min()
             ?? (ends.Date == from.Date && ends > from ? ends : from);
+    }
+
+    /// <summary>True if the first line begins with the word "Program" and has no time.</summary>
+    public static bool BeginsWithHeading(string text)
+    {
+        var line = text.TrimStart().Split('\n')[0];
+        var withoutDates = DatesPattern().Replace(line, "");
+        var hasTime = BeginsOrHasTimePattern().IsMatch(withoutDates) || HoursPattern().IsMatch(withoutDates);
+        return HeadingPattern().IsMatch(line) && !hasTime;
+    }
+
+    /// <summary>The day that a heading names, as in "Program for temadagen onsdag"; null for none or a range.</summary>
+    private static DateTime? FindDayWithin(string heading, DateTime starts, DateTime ends, TimeSpan moved)
+    {
+        var words = heading.Split(' ', MaxTitleLength);
+        var days = words.Select(
+            (_, index) => ReadLeadingDay(string.Join(' ', words[index..]), starts.Date, starts, ends, moved).Day
+        );
+        return DayRangePattern().IsMatch(heading) ? null : days.FirstOrDefault(it => it is not null);
     }
 
     private static (DateTime Starts, DateTime? Ends, string Title)? ReadSession(string line, DateTime day)
@@ -286,6 +311,16 @@ internal static partial class ProgrammeParser
         RegexOptions.IgnoreCase
     )]
     private static partial Regex DayInWordsPattern();
+
+    [GeneratedRegex(@"^\W*program(?:met?)?\b", RegexOptions.IgnoreCase)]
+    private static partial Regex HeadingPattern();
+
+    /// <summary>"10–14" and "1000-1400", but not the years "2026–2027".</summary>
+    [GeneratedRegex(@"\b\d\d?(?:[03]0|[14]5)?\s*(?:[-–—]|til|to)\s*\d\d?(?:[03]0|[14]5)?\b")]
+    private static partial Regex HoursPattern();
+
+    [GeneratedRegex(@"\d\.?\s*(?:[-–—]|og|til|and|to)\s*\d")]
+    private static partial Regex DayRangePattern();
 
     [GeneratedRegex($"^(?:{Bullet})")]
     private static partial Regex BulletPattern();

@@ -75,6 +75,6 @@ internal sealed partial record WordingField(int Index, string Text, PassageChang
     [GeneratedRegex(@"\A(?<from>[0-9]{1,7})-(?<to>[0-9]{1,7})\z")]
     private static partial Regex RangePattern();
 
-    [GeneratedRegex(@"[*_#<>|~\\\n]|\]\(|&\w+;")]
+    [GeneratedRegex(@"[*_#<>|~\\\n]|\]\(|\^\[|&\w+;")]
     private static partial Regex MarkupPattern();
 }

@@ -8,7 +8,7 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Responses.Erasures;
 
 /// <summary>Asks about personal data in a form before the parties of a joint text get to read it.</summary>
-internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
+internal sealed class FindingQuestions(PageRenderer renderer, PersonalDataGate gate) : ISingleton
 {
     public static ImmutableArray<FindingId> ReadConfirmedIds(DeskRequest request) =>
         [
@@ -16,6 +16,19 @@ internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
             where FindingId.TryFrom(id, out _)
             select new FindingId(id),
         ];
+
+    /// <summary>Asks about personal data that new links hide; null if there is none. No finding is stored.</summary>
+    /// <param name="stored">The text that the typed one replaces.</param>
+    public Task<DeskResponse?> AskAboutLinks(
+        DeskRequest request,
+        string? typed,
+        string? stored,
+        CancellationToken cancellation
+    )
+    {
+        var texts = TextsToPublish.FromFormTexts([stored ?? ""], typed ?? "");
+        return gate.AskAboutFindings(request, texts with { AsksOnlyAboutLinks = true }, cancellation);
+    }
 
     /// <summary>Returns the page with the question; null if the form confirms all findings.</summary>
     public async Task<DeskResponse?> AskAboutUnconfirmedFindings(

@@ -6,17 +6,35 @@ namespace NetworkBackend.Web.Desk.Responses.Sections;
 /// <summary>The letter prints its own title, which a pasted draft often has as its first heading too.</summary>
 internal static partial class RepeatedTitle
 {
+    /// <summary>An addressee, a date and a reference can stand above the heading.</summary>
+    private const int MaxBlocksAbove = 8;
+
+    private const int MaxHeadLineLength = 80;
+
     /// <summary>The draft without such a heading; null if it has none, or nothing else.</summary>
     public static string? RemoveFrom(string draft, string title)
     {
-        if (BlockText.Of(draft).Blocks is not [var first, var second, ..])
+        var blocks = BlockText.Of(draft).Blocks;
+        foreach (var (block, next) in blocks.Zip(blocks.Skip(1)).Take(MaxBlocksAbove + 1))
         {
-            return null;
+            var isHeading = block.IsHeading || block is { IsItem: false, Body: ['*', '*', .., '*', '*'] };
+            if (isHeading && SubjectOf(block.Body) == SubjectOf(title))
+            {
+                return draft[..block.From].TrimStart() + draft[next.From..];
+            }
+
+            if (!MayBelongToLetterhead(block))
+            {
+                break;
+            }
         }
 
-        var isHeading = first.IsHeading || first is { IsItem: false, Body: ['*', '*', .., '*', '*'] };
-        return isHeading && SubjectOf(first.Body) == SubjectOf(title) ? draft[second.From..] : null;
+        return null;
     }
+
+    private static bool MayBelongToLetterhead(MarkdownBlock block) =>
+        block is { IsHeading: false, IsItem: false, Body: not [.., '.' or '!' or '?'] }
+        && block.Body.Split('\n').All(it => it.Length <= MaxHeadLineLength);
 
     private static string SubjectOf(string title)
     {

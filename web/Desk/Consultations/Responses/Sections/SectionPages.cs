@@ -2,6 +2,7 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Html;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Layout;
@@ -133,6 +134,11 @@ internal sealed class SectionPages(
         var request = edit.MergedRequest;
         var typedText = model.Form.ApplySubmittedChanges(edit.MergedRequest);
         var body = typedText.Text?.NormalizeLeniently() ?? "";
+        if (await questions.AskAboutLinks(request, body, model.Section?.Text, cancellation) is { } asked)
+        {
+            return asked;
+        }
+
         var isNewDraft = model.Section?.Section is { Number: 1, Version: 1, Bytes: 0 } && !model.Response.IsAsking;
         var shortened = isNewDraft ? RepeatedTitle.RemoveFrom(body, model.Consultation.Profile.Title) : null;
         var text = typedText with
@@ -215,6 +221,16 @@ internal sealed class SectionPages(
             request.ReadNumber("fra-versjon") ?? 0,
             model.Form[TextField].ReadSubmittedText(request).NormalizeLeniently()
         );
+        if (request.HasField(PersonalDataQuestion.Correct))
+        {
+            return await RenderPage(request.Context, model);
+        }
+
+        if (await questions.AskAboutLinks(request, edit.Text, model.Section?.Text, cancellation) is { } asked)
+        {
+            return asked;
+        }
+
         var proposed = await grains
             .Consultation(model.Consultation.Id)
             .ProposeEdit(request.CreateCommand(), edit, cancellation);

@@ -35,6 +35,11 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
 
         var grain = grains.Consultation(id);
         var verdict = ReadVerdict(request);
+        if (await questions.AskAboutLinks(request, verdict.Text, stored: null, cancellation) is { } asked)
+        {
+            return asked;
+        }
+
         if (verdict.Text is { } statement)
         {
             var found = await grain.FindingsInStatement(request.By, request.Organisation, statement, cancellation);

@@ -52,6 +52,11 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         }
 
         var response = await ReadNewResponse(request, profile, cancellation);
+        if (await questions.AskAboutLinks(request, response.Sections[0].Text, stored: null, cancellation) is { } asked)
+        {
+            return asked;
+        }
+
         var shortened = RepeatedTitle.RemoveFrom(response.Sections[0].Text ?? "", profile.Title);
         if (shortened is not null)
         {

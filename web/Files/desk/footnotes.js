@@ -1,0 +1,32 @@
+// Footnotes in the editor of a joint text. A note stands inside its sentence, and is changed like other words.
+
+/** Invisible. It follows a note, so that the cursor has a place outside the note. The server removes it. */
+const cursorStop = '\uFEFF';
+
+function footnoteAtCursor() {
+  const node = selected().anchorNode;
+  return (node instanceof Element ? node : node?.parentElement)?.closest('[data-footnote]');
+}
+
+/** Moves the cursor behind the note that it is in; false if it is in none. */
+function leaveFootnote() {
+  const note = footnoteAtCursor();
+  if (!note) return false;
+  if (!note.nextSibling?.nodeValue?.startsWith(cursorStop)) note.after(cursorStop);
+  selected().collapse(note.nextSibling, 1);
+  return true;
+}
+
+/**
+ * Asks for the words of a note, and inserts it at the cursor or after the selected words.
+ * @param {HTMLElement} text
+ * @param {string} question
+ */
+function addFootnote(text, question) {
+  const { endContainer, endOffset } = selected().getRangeAt(0);
+  const words = prompt(question)?.trim();
+  if (!words) return;
+  text.focus();
+  selected().collapse(endContainer, endOffset);
+  insert(make('small', { textContent: words }, { 'data-footnote': '' }).outerHTML + cursorStop);
+}
