@@ -83,7 +83,7 @@ internal static class ResponseDocumentModel
     /// <summary>Nothing but a section's text, so that all of the file can be pasted back in its place.</summary>
     public static DocumentModel OfWorkingCopy(ResponseSection section, string language, DateTimeOffset at)
     {
-        var blocks = PassageParser.Parse(section, above: 1, "section");
+        var blocks = WithWrittenHeadingOrder(PassageParser.Parse(section, above: 1, "section"));
         var document = DocumentModel.Of(
             new DocumentPhrases(language),
             section.Title,
@@ -93,6 +93,15 @@ internal static class ResponseDocumentModel
             blocks
         );
         return document with { ContentsHeadings = [], PrintsTitle = false };
+    }
+
+    /// <summary>A letter raises a heading that skips a level. Pasted back, that would be a change.</summary>
+    private static ImmutableArray<Block> WithWrittenHeadingOrder(ImmutableArray<Block> blocks)
+    {
+        var levels = blocks.OfType<Heading>().Select(it => it.WrittenLevel).Distinct().Order().ToList();
+        return [.. blocks.Select(it => it is Heading heading ? WithRankAsLevel(heading) : it)];
+
+        Heading WithRankAsLevel(Heading heading) => heading with { Level = 2 + levels.IndexOf(heading.WrittenLevel) };
     }
 
     private static IEnumerable<(string Name, string Value)> HeaderFacts(

@@ -18,6 +18,7 @@ internal static partial class ClipboardStyle
         }
 
         ClassStyles.CopyEmphasisOntoElements(body);
+        ListLabels.SeparateNumbersFromHeadings(body);
         ListLabels.WriteLabelsIntoItemText(body);
         ConvertWordParagraphsToLists(body);
         ListLabels.IndentNestedItems(body);

@@ -127,9 +127,10 @@ internal static partial class ClipboardText
         var links = BreakBeforeLetterPattern().Replace(exact, "  \n").Replace("\\\n", "\n", StringComparison.Ordinal);
         links = SimplifyLinks(links);
 
-        // The plain text of a table lacks the bullets and numbers in its cells.
+        // The plain text of a table or a footnote lacks the bullets and numbers in it.
+        var hasJoinedLines = exact.StartsWith('|') || exact.Contains("<br>", StringComparison.Ordinal);
         var plain = WithoutMarkersAndWhiteSpace(
-            exact.StartsWith('|') ? HtmlSanitizer.RenderMarkdownAsPlainText(exact) : block.Plain
+            hasJoinedLines ? HtmlSanitizer.RenderMarkdownAsPlainText(exact) : block.Plain
         );
         return new[] { EscapePattern().Replace(links, "$1"), links }.FirstOrDefault(ReadsTheSame) ?? exact;
 

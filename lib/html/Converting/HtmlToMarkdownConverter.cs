@@ -320,7 +320,7 @@ internal sealed partial class HtmlToMarkdownConverter
     private void WriteListItem(IElement list, IElement item, int level, int depth)
     {
         EndBlock();
-        while (_openItems.TryPeek(out var last) && last.Level >= level)
+        while (_openItems.TryPeek(out var last) && (last.Level >= level || ListLabels.IsNumberedHeading(item)))
         {
             _openItems.Pop();
         }
@@ -471,7 +471,7 @@ internal sealed partial class HtmlToMarkdownConverter
             return;
         }
 
-        var markdown = text.ToMarkdown().Trim();
+        var markdown = text.ToMarkdown(_isNested).Trim();
         while (markdown.EndsWith('\\') && !markdown.EndsWith(@"\\", StringComparison.Ordinal))
         {
             markdown = markdown[..^1].TrimEnd();

@@ -91,12 +91,13 @@ internal sealed class InlineText
     public string ToPlainText(int from = 0) => ToPlainText(_characters, from, _characters.Count);
 
     /// <summary>The text as Markdown, with a backslash at each line break.</summary>
-    public string ToMarkdown()
+    /// <param name="isNested">True in a cell or a footnote, where no line can begin a list.</param>
+    public string ToMarkdown(bool isNested = false)
     {
         RemoveUnclosedLinks();
         EmphasisMarks.RepositionOrRemoveMarks(_characters);
         var markdown = Render();
-        if (!_characters.Any(IsBoldOrItalic) || RendersSameVisibleText(WithoutLastBreak(markdown)))
+        if (!_characters.Any(IsBoldOrItalic) || RendersSameVisibleText(WithoutLastBreak(markdown), isNested))
         {
             return markdown;
         }
@@ -119,13 +120,14 @@ internal sealed class InlineText
     }
 
     /// <summary>True if the rendered Markdown shows exactly the plain text.</summary>
-    private bool RendersSameVisibleText(string markdown) =>
-        WithoutWhiteSpace(
-                HtmlSanitizer.RenderMarkdownAsPlainText(
-                    string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.EscapeLineStart))
-                )
-            )
-            .SequenceEqual(WithoutWhiteSpace(ToPlainText()));
+    private bool RendersSameVisibleText(string markdown, bool isNested)
+    {
+        var lines = isNested
+            ? $"<br>{markdown.Replace("\\\n", "<br>", StringComparison.Ordinal)}"
+            : string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.EscapeLineStart));
+        var shown = HtmlSanitizer.RenderMarkdownAsPlainText(lines);
+        return WithoutWhiteSpace(shown).SequenceEqual(WithoutWhiteSpace(ToPlainText()));
+    }
 
     private static IEnumerable<char> WithoutWhiteSpace(string text) => text.Where(it => !char.IsWhiteSpace(it));
 

@@ -21,6 +21,8 @@ internal static partial class ListLabels
     /// <summary>True if the item's text has its label, so that it needs no bullet or number.</summary>
     public static bool HasLabelInText(IElement item) => item.HasAttribute(Labelled);
 
+    public static bool IsNumberedHeading(IElement item) => InnermostFirstBlock(item).Matches(Headings);
+
     /// <summary>The indentation of an item below so many others. Markdown would drop ordinary spaces.</summary>
     public static string IndentForDepth(int depth) => new(EmSpace, Math.Min(2 * depth, MaxIndent));
 
@@ -50,7 +52,7 @@ internal static partial class ListLabels
             else if (CounterStyle.Format(number, style) is { } counter)
             {
                 counterOfLevel[$"%{NestingLevelOf(item)}"] = counter;
-                var isHeading = InnermostFirstBlock(item).Matches(Headings);
+                var isHeading = IsNumberedHeading(item);
                 var usualLabel = isHeading
                     ? NumberHeading(headingCounters, NestingLevelOf(item), counter)
                     : $"{counter}.";
@@ -90,6 +92,20 @@ internal static partial class ListLabels
         foreach (var paragraph in body.QuerySelectorAll("p").Where(it => it.TextContent.StartsWith(EmSpace)))
         {
             paragraph.SetAttribute(Labelled, LeadingIndent(paragraph.TextContent));
+        }
+    }
+
+    /// <summary>LibreOffice writes the number of a chapter directly before its first word.</summary>
+    public static void SeparateNumbersFromHeadings(IElement body)
+    {
+        foreach (var heading in body.QuerySelectorAll(Headings))
+        {
+            var number = JoinedNumberPattern().Match(heading.TextContent.TrimStart()).Value;
+            var first = heading.Descendants<IText>().FirstOrDefault(it => !string.IsNullOrWhiteSpace(it.Data));
+            if (number.Length > 0 && first!.Data.TrimStart().StartsWith(number, StringComparison.Ordinal))
+            {
+                first.Data = first.Data.TrimStart().Insert(number.Length, " ");
+            }
         }
     }
 
@@ -133,6 +149,9 @@ internal static partial class ListLabels
 
     [GeneratedRegex(@"^\s*(?:[0-9]{1,4}|\p{L})\s*$")]
     private static partial Regex BareLabelPattern();
+
+    [GeneratedRegex(@"^(?:[0-9]{1,2}\.)+[0-9]{0,2}(?=\p{Lu}\p{L})")]
+    private static partial Regex JoinedNumberPattern();
 
     [GeneratedRegex("%[1-9]")]
     private static partial Regex CounterPlaceholderPattern();

@@ -151,10 +151,37 @@ internal sealed partial class OriginalMarkup
     /// <summary>The HTML without what a conversion loses: kinds of white space, and the spacing of lists.</summary>
     private static string AppearanceOf(string html)
     {
-        var spaced = WhiteSpacePattern().Replace(html, " ");
+        var spaced = WhiteSpacePattern().Replace(WithEmphasisOnEachWord(html), " ");
         var trimmed = BlockTagPattern().Replace(spaced, "$1");
         return OptionalParagraphTagPattern().Replace(trimmed, "").Trim();
     }
+
+    /// <summary>Word does not remember whether bold stood within italics, or italics within bold.</summary>
+    private static string WithEmphasisOnEachWord(string html)
+    {
+        SortedSet<string> open = new(StringComparer.Ordinal);
+        return TagOrWordPattern().Replace(html, Rewrite);
+
+        string Rewrite(Match token)
+        {
+            switch (token.Value)
+            {
+                case "<strong>" or "<em>":
+                    open.Add(token.Value);
+                    return "";
+                case "</strong>" or "</em>":
+                    open.Remove(token.Value.Remove(1, 1));
+                    return "";
+                case ['<' or '&', ..]:
+                    return token.Value;
+                default:
+                    return open.Count == 0 ? token.Value : $"{string.Concat(open)}{token.Value}</>";
+            }
+        }
+    }
+
+    [GeneratedRegex(@"<[^>]*>|&#?\w+;|\w+")]
+    private static partial Regex TagOrWordPattern();
 
     /// <summary>A word, or a character that is no mark of Markdown.</summary>
     [GeneratedRegex(@"([\p{L}\p{N}]+|[^\s*_\\#<>+•|\[\]()-])")]

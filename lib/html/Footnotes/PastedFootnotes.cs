@@ -15,9 +15,13 @@ internal static partial class PastedFootnotes
     public static void MoveIntoSentences(IElement body)
     {
         var blocks = body.QuerySelectorAll("div[id], p[id]").DistinctBy(it => it.Id).ToDictionary(it => it.Id ?? "");
-        foreach (var mark in FindMarks(body))
+        var marks = FindMarks(body);
+        var noteIds = marks.Select(NoteIdOf).ToHashSet();
+
+        // Notes within notes could be nested without limit.
+        foreach (var mark in Array.FindAll(marks, it => !noteIds.Overlaps(IdsAround(it))))
         {
-            if (blocks.Remove(NoteIdOf(mark), out var block) && !block.Contains(mark))
+            if (blocks.Remove(NoteIdOf(mark), out var block))
             {
                 block.QuerySelectorAll("a[href]").FirstOrDefault(IsBackLink)?.Remove();
                 var note = body.Owner!.CreateElement(FootnoteHtml.Element);
@@ -42,6 +46,8 @@ internal static partial class PastedFootnotes
             note.Remove();
         }
     }
+
+    private static IEnumerable<string> IdsAround(IElement mark) => mark.Ancestors<IElement>().Select(it => it.Id ?? "");
 
     private static string NoteIdOf(IElement link) => MarkPattern().Match(link.GetAttribute("href")!).Groups["id"].Value;
 

@@ -6,7 +6,11 @@ internal abstract record Block;
 internal sealed record Paragraph(ImmutableArray<Inline> Inlines) : Block;
 
 /// <summary>A heading; the document's title has level 1. The anchor is unique within the document.</summary>
-internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> Inlines) : Block;
+internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> Inlines) : Block
+{
+    /// <summary>Its level in the Markdown, which can skip levels.</summary>
+    public int WrittenLevel { get; init; }
+}
 
 internal sealed record Quote(ImmutableArray<Block> Blocks) : Block;
 

@@ -170,6 +170,9 @@ internal sealed class PassageParser(int above, string anchor, bool allowsFootnot
             Math.Min(above + _levels.Count, MaxHeadingLevel),
             $"{anchor}-{_headings}",
             InlineConverter.FromNodes(element.ChildNodes)
-        );
+        )
+        {
+            WrittenLevel = level,
+        };
     }
 }

@@ -11,8 +11,10 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 internal static partial class NamesInMinutes
 {
     /// <summary>The names in sentences, and then the entries of lists. The two can overlap.</summary>
-    public static IEnumerable<PossibleFinding> FindIn(string text)
+    public static IEnumerable<PossibleFinding> FindIn(string written)
     {
+        // The lines of a cell are read as a list with commas. The padding keeps all offsets.
+        var text = CellLinePattern().Replace(written, it => ",".PadRight(it.Length));
         var names = LinePattern().Matches(text).SelectMany(FindNames);
         return names
             .Concat(AttendeeLists.FindEntries(text))
@@ -38,6 +40,9 @@ internal static partial class NamesInMinutes
             ? names.Prepend(new PersonName(FirstWordIndex: 0, LastWordIndex: 0, HasTitleOrOffice: false))
             : names;
     }
+
+    [GeneratedRegex(@"<br>(?:[•◦] |[0-9]+\. )?|(?<=\| )• ")]
+    private static partial Regex CellLinePattern();
 
     [GeneratedRegex(@"[^\n]+")]
     private static partial Regex LinePattern();

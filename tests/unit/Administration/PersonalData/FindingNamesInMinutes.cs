@@ -109,10 +109,7 @@ public partial class FindingNamesInMinutes
     {
         var missed = minutes.SelectMany(it => NamesIn(it).Where(name => !FindIn(it).Any(name.Overlaps)));
 
-        Assert.Equal(
-            "Ingrid, Hege, Tor, Ali, Odd, Lillian, Espen, Signe, Halvard",
-            string.Join(", ", missed.Select(it => it.Text))
-        );
+        Assert.Equal("Lillian", string.Join(", ", missed.Select(it => it.Text)));
     }
 
     [Fact]
@@ -131,6 +128,7 @@ public partial class FindingNamesInMinutes
     [InlineData("Til stede: Brukere: [Oddny] og [Dawit]. Ansatte: [Njål]. Vi spiste suppe.")]
     [InlineData("## Deltakere\n\n**Fra Sagatun**\n\n- [Oddny]\n\n### Ansatte\n\n- [Njål]\n\n## Planer\n\n- Tur")]
     [InlineData("Til stede (3): [Oddny], [Dawit], [Njål]"), InlineData("Deltakere ([Oddny] og [Dawit])")]
+    [InlineData("| Til stede | • [Oddny]<br>• [Dawit] |"), InlineData("| Til stede | [Oddny]<br>[Dawit] |")]
     [InlineData("Deltakere: 3 personer ([Oddny], [Dawit] og [Njål])")]
     [InlineData("Til stede – [Oddny], [Dawit]"), InlineData("Deltakere - [Oddny] - [Dawit]")]
     [InlineData("Til stede [Oddny] og [Dawit]"), InlineData("Til stede på møtet 4. mars: [Oddny]")]

@@ -25,7 +25,7 @@ public class WritingFootnotes
     [InlineData("[Loven^[1. ledd]](https://a.example/)^[- To]", "Loven{1. ledd} {- To}")]
     [InlineData("## Tall^[En\nto<br>tre]", "Tall{En to\ntre}")]
     [InlineData(@"A^[0 \] 1 ^[b] 2] \^[c]", "A{0 ] 1 ^[b] 2} ^[c]")]
-    [InlineData("A^[<script>x</script>b<p onclick=x>c]", "A{b c}")]
+    [InlineData("A^[<script>x</script>b <i onclick=x>c</i>]", "A{b c}")]
     [InlineData("| A^[b | c] |\n|---|", "A{b | c}")]
     public void a_note_keeps_its_words_and_place_through_the_editor_and_the_public_text(string written, string expected)
     {

@@ -1,3 +1,4 @@
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Words;
 
@@ -22,6 +23,8 @@ internal static class ComparisonWords
             "Ingen ord, lenker eller formatering er endret.",
             "Ingen ord, lenkjer eller formatering er endra.",
             "No words, links or formatting have changed."];
+
+        public string SpellOutFootnotes(string markdown) => FootnoteSyntax.SpellOut(markdown, words.Footnote);
 
         public string NewBlockLabel(MarkdownBlock block) => block switch
         {

@@ -1,0 +1,39 @@
+using Microsoft.Playwright;
+using NetworkBackend.Tests.Site;
+
+namespace NetworkBackend.Tests.Desk;
+
+[Trait("Size", "long")]
+public sealed class WritingFootnotesOnAPhone(RespondingOnPhones.EmptyServer server)
+    : IClassFixture<RespondingOnPhones.EmptyServer>
+{
+    [BrowserFact]
+    public async Task a_note_is_pasted_changed_and_added_in_the_editor()
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await playwright.Chromium.LaunchAsync(
+            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] }
+        );
+        var lead = await RespondingOnPhones.Phone.SignIn(browser, server, await server.CreateCentre());
+        lead.Page.Dialog += (_, dialog) => dialog.AcceptAsync("Fylket");
+        await lead.Page.GotoAsync($"{lead.Home}/svar/ny");
+        await lead.Fill("tittel", "Ny lov");
+        await lead.Fill("fra", "Departementet");
+        await lead.Fill("frist", "2099-03-01");
+        await lead.Press("Lagre");
+
+        await lead.Tap(lead.Editor);
+        await lead.Paste("<p>Mange bor alene.<a href='#_ftn1'>[1]</a><div id=ftn1><p>Side 1</div>");
+        await lead.Editor.GetByText("Side 1").WaitForAsync();
+        await lead.Page.Keyboard.PressAsync("ArrowLeft");
+        await lead.Page.Keyboard.TypeAsync("4\nVeien er lang.");
+        await lead.Press("Fotnote");
+        await lead.Page.Keyboard.TypeAsync(" Takk.");
+        await lead.Examine();
+        await lead.Tap(lead.Page.Locator("form.writing .answers button:not([name])"));
+
+        await lead.Shows("Veien er lang.2 Takk.");
+        Assert.Equal(["1. Side 14", "2. Fylket"], await lead.Page.Locator(".footnotes p").AllInnerTextsAsync());
+        await lead.Examine();
+    }
+}
