@@ -80,6 +80,30 @@ internal static class ResponseDocumentModel
         return document with { ContentsHeadings = [] };
     }
 
+    /// <summary>Nothing but a section's text, so that all of the file can be pasted back in its place.</summary>
+    public static DocumentModel OfWorkingCopy(ResponseSection section, string language, DateTimeOffset at)
+    {
+        var blocks = WithWrittenHeadingOrder(PassageParser.Parse(section, above: 1, "section"));
+        var document = DocumentModel.Of(
+            new DocumentPhrases(language),
+            section.Title,
+            author: "",
+            at,
+            facts: [],
+            blocks
+        );
+        return document with { ContentsHeadings = [], PrintsTitle = false };
+    }
+
+    /// <summary>A letter raises a heading that skips a level. Pasted back, that would be a change.</summary>
+    private static ImmutableArray<Block> WithWrittenHeadingOrder(ImmutableArray<Block> blocks)
+    {
+        var levels = blocks.OfType<Heading>().Select(it => it.WrittenLevel).Distinct().Order().ToList();
+        return [.. blocks.Select(it => it is Heading heading ? WithRankAsLevel(heading) : it)];
+
+        Heading WithRankAsLevel(Heading heading) => heading with { Level = 2 + levels.IndexOf(heading.WrittenLevel) };
+    }
+
     private static IEnumerable<(string Name, string Value)> HeaderFacts(
         ExportedResponse response,
         DocumentPhrases phrases
@@ -136,7 +160,7 @@ internal static class ResponseDocumentModel
     {
         if (HasOnlyUntitledSection(response, kind))
         {
-            return [new HorizontalRule(), .. PassageParser.Parse(response.Sections[0].Text, above: 1, "section-1")];
+            return [new HorizontalRule(), .. PassageParser.Parse(response.Sections[0], above: 1, "section-1")];
         }
 
         var isNumbered = HasNumberedSections(response);
@@ -157,7 +181,7 @@ internal static class ResponseDocumentModel
         return
         [
             new Heading(2, anchor, [new TextInline(PlainText.ToCleanSingleLine(title))]),
-            .. PassageParser.Parse(section.Text, 2, anchor),
+            .. PassageParser.Parse(section, 2, anchor),
         ];
     }
 }

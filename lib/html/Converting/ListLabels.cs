@@ -21,6 +21,8 @@ internal static partial class ListLabels
     /// <summary>True if the item's text has its label, so that it needs no bullet or number.</summary>
     public static bool HasLabelInText(IElement item) => item.HasAttribute(Labelled);
 
+    public static bool IsNumberedHeading(IElement item) => InnermostFirstBlock(item).Matches(Headings);
+
     /// <summary>The indentation of an item below so many others. Markdown would drop ordinary spaces.</summary>
     public static string IndentForDepth(int depth) => new(EmSpace, Math.Min(2 * depth, MaxIndent));
 
@@ -33,6 +35,7 @@ internal static partial class ListLabels
         ListStyles styles = new(body.Owner!);
         Dictionary<IElement, ListNumbers.Numbering> numberings = [];
         Dictionary<string, string> counterOfLevel = [];
+        List<string> headingCounters = [];
         foreach (var item in body.QuerySelectorAll("ol > li, ul > li").Where(it => !HtmlStyle.IsHidden(it)))
         {
             var list = item.ParentElement!;
@@ -49,10 +52,14 @@ internal static partial class ListLabels
             else if (CounterStyle.Format(number, style) is { } counter)
             {
                 counterOfLevel[$"%{NestingLevelOf(item)}"] = counter;
-                var pattern = styles.LabelPatternOf(item) ?? $"{counter}.";
+                var isHeading = IsNumberedHeading(item);
+                var usualLabel = isHeading
+                    ? NumberHeading(headingCounters, NestingLevelOf(item), counter)
+                    : $"{counter}.";
+                var pattern = styles.LabelPatternOf(item) ?? usualLabel;
                 var label = CounterPlaceholderPattern()
                     .Replace(pattern, it => counterOfLevel.GetValueOrDefault(it.Value, counter));
-                if (label != $"{number}." || list.LocalName == "ul" || InnermostFirstBlock(item).Matches(Headings))
+                if (label != $"{number}." || list.LocalName == "ul" || isHeading)
                 {
                     PrependLabel(item, label);
                 }
@@ -88,10 +95,36 @@ internal static partial class ListLabels
         }
     }
 
+    /// <summary>LibreOffice writes the number of a chapter directly before its first word.</summary>
+    public static void SeparateNumbersFromHeadings(IElement body)
+    {
+        foreach (var heading in body.QuerySelectorAll(Headings))
+        {
+            var number = JoinedNumberPattern().Match(heading.TextContent.TrimStart()).Value;
+            var first = heading.Descendants<IText>().FirstOrDefault(it => !string.IsNullOrWhiteSpace(it.Data));
+            if (number.Length > 0 && first!.Data.TrimStart().StartsWith(number, StringComparison.Ordinal))
+            {
+                first.Data = first.Data.TrimStart().Insert(number.Length, " ");
+            }
+        }
+    }
+
     public static void PrependLabel(IElement item, string label)
     {
         item.SetAttribute(Labelled, "");
         InnermostFirstBlock(item).Prepend(item.Owner!.CreateTextNode($"{label} "));
+    }
+
+    /// <summary>LibreOffice writes the heading 2.1 as item 1 of a list within a list.</summary>
+    /// <param name="counters">Those of the previous heading, from the outermost. They become this one's.</param>
+    private static string NumberHeading(List<string> counters, int level, string counter)
+    {
+        var outerCount = Math.Max(0, level - 1);
+        string[] outer = [.. counters.Concat(Enumerable.Repeat("", outerCount)).Take(outerCount)];
+        counters.Clear();
+        counters.AddRange([.. outer, counter]);
+        var known = counters.FindAll(it => it.Length > 0);
+        return known.Count > 1 && char.IsAsciiDigit(counter[0]) ? string.Join('.', known) : $"{counter}.";
     }
 
     /// <summary>The innermost block that an item begins with.</summary>
@@ -116,6 +149,9 @@ internal static partial class ListLabels
 
     [GeneratedRegex(@"^\s*(?:[0-9]{1,4}|\p{L})\s*$")]
     private static partial Regex BareLabelPattern();
+
+    [GeneratedRegex(@"^(?:[0-9]{1,2}\.)+[0-9]{0,2}(?=\p{Lu}\p{L})")]
+    private static partial Regex JoinedNumberPattern();
 
     [GeneratedRegex("%[1-9]")]
     private static partial Regex CounterPlaceholderPattern();

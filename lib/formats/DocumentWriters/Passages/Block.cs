@@ -6,7 +6,11 @@ internal abstract record Block;
 internal sealed record Paragraph(ImmutableArray<Inline> Inlines) : Block;
 
 /// <summary>A heading; the document's title has level 1. The anchor is unique within the document.</summary>
-internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> Inlines) : Block;
+internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> Inlines) : Block
+{
+    /// <summary>Its level in the Markdown, which can skip levels.</summary>
+    public int WrittenLevel { get; init; }
+}
 
 internal sealed record Quote(ImmutableArray<Block> Blocks) : Block;
 
@@ -26,6 +30,9 @@ internal sealed record TableBlock(string? Caption, ImmutableArray<ImmutableArray
     /// <summary>True if the first row is the header.</summary>
     public bool HasHeader { get; init; } = true;
 
+    /// <summary>True if cells keep their lines in Markdown, and a long row can go on on the next page in Word.</summary>
+    public bool AllowsLongCells { get; init; }
+
     public ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> BodyRows => HasHeader ? Rows[1..] : Rows;
 }
 
@@ -41,6 +48,8 @@ internal sealed record EmphasisedInline(EmphasisKind Emphasis, ImmutableArray<In
 internal sealed record Link(string Url, ImmutableArray<Inline> Inlines) : Inline;
 
 internal sealed record Code(string Text) : Inline;
+
+internal sealed record FootnoteInline(ImmutableArray<Inline> Inlines) : Inline;
 
 internal sealed record LineBreak : Inline;
 
