@@ -25,6 +25,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
     /// <returns>The number of analysed texts.</returns>
     public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null)
     {
+        await database.RunInTransaction(SectionTermsRebuild.RunIfDue, hasNoTimeLimit: true);
         if (!await database.RunInTransaction(IsDue, hasNoTimeLimit: true))
         {
             return 0;
@@ -99,6 +100,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         }
 
         count += await RecomputeFileTerms(session, cancellation);
+        count += await SectionTermsRebuild.RecomputeTerms(session);
         var form = SearchTerms.Form.ToString(CultureInfo.InvariantCulture);
         await session.Execute(
             $"INSERT INTO installation (name, value) VALUES ({Form}, {form}) ON CONFLICT (name) DO UPDATE SET value = excluded.value"

@@ -154,7 +154,8 @@ internal static class FeedApiRules
             responses and open consultations cannot be filtered by tag. Open consultations cannot be filtered by centre
             or place either. The kinds of open consultations are `response` and `oral-hearing`. The list of submitted
             responses includes printed op-eds only if you ask for `kind=op-ed`. For both lists, `q` searches the
-            consultation's title, its questions, and the name of the authority that issued it.
+            consultation's title, its questions, and the name of the authority that issued it. It also searches the
+            text of a submitted response.
             """
         );
 }

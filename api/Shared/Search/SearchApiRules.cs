@@ -11,7 +11,8 @@ internal static class SearchApiRules
         new(
             [SearchOperations.Search],
             """
-            Searches updates, centres, networks, activities, offerings, consultations and pages.
+            Searches updates, centres, networks, activities, offerings, consultations and pages. An offering is also
+            found by its kind and audience, and a consultation by the text of its submitted response.
 
             All words of `q` must occur in a result. Inflections, compounds and other spellings also match:
 

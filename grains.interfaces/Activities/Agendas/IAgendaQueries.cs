@@ -291,6 +291,18 @@ public interface IAgendaQueries : IGrainWithStringKey
     [Alias("held")]
     Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
 
+    /// <summary>
+    /// Returns what is listed in a centre's house during some days, whoever organises it, earliest first. What is
+    /// cancelled or over is left out.
+    /// </summary>
+    [Alias("in-house")]
+    Task<ImmutableArray<Occurrence>> InHouse(
+        OrganisationId centre,
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellation
+    );
+
     /// <summary>Returns the places of coming activities, as their organisers wrote them.</summary>
     [Alias("venues")]
     Task<ImmutableArray<string>> Venues(CancellationToken cancellation);

@@ -21,7 +21,12 @@ public sealed partial record CentreForecast(
     DateOnly? Checked,
     double? Latitude,
     double? Longitude
-);
+)
+{
+    /// <summary>The changes of hours that its page announces.</summary>
+    [Id(0)]
+    public SpecialHours SpecialHours { get; init; } = SpecialHours.None;
+}
 
 /// <summary>
 /// What the doors will be if nobody changes anything. With it, a gateway can show them while it reaches no data.

@@ -150,6 +150,10 @@ public sealed partial record CentreDoors(
     /// <summary>The nearest centre that is open now and has a telephone number. Without one, show 116 123.</summary>
     [Id(0)]
     public OtherTelephone? Answering { get; init; }
+
+    /// <summary>The changes of hours that its page announces.</summary>
+    [Id(1)]
+    public SpecialHours SpecialHours { get; init; } = SpecialHours.None;
 }
 
 /// <summary>A town or municipality that somebody names, and the centres' doors from there.</summary>

@@ -34,6 +34,26 @@ internal sealed class AgendaQueries(
         CancellationToken cancellation
     ) => (await selector.Select(selection, cancellation)).HeldActivitiesPage(before, limit);
 
+    public async Task<ImmutableArray<Occurrence>> InHouse(
+        OrganisationId centre,
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellation
+    )
+    {
+        var sources = await copy.CurrentDirectory(cancellation);
+        var now = clock.GetUtcNow();
+        var offerings = sources.Offerings.Where(it =>
+            it.IsAtCentre && it.VenueCentre?.Id == centre && !it.IsInDoubt(Oslo.DayOf(now))
+        );
+        var activities = sources.Activities.Where(it => it.DisplayedPlace.House == centre);
+        var occurrences = Agenda
+            .OccurrencesInPeriod([.. offerings], activities, sources.DatesReplacedByActivities, new(from, until), now)
+            .Where(it => it.Ends > now && it is { IsCancelled: false, Precision: TimePrecision.Exact })
+            .Where(it => it.Cause != OccurrenceCause.HostDeclined);
+        return await rows.WithCurrentSeats([.. occurrences], cancellation);
+    }
+
     public async Task<ImmutableArray<string>> Venues(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();

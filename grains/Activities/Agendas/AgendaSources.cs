@@ -12,6 +12,7 @@ namespace NetworkBackend.Agendas;
 internal sealed class AgendaSources
 {
     private readonly Lazy<Dictionary<ActivityId, PlacedActivity>> _byId;
+    private readonly Lazy<Dictionary<OfferingId, PlacedOffering>> _offeringsById;
 
     /// <param name="centres">The centres that are not closed for good.</param>
     /// <param name="offerings">The published offerings that everybody may see.</param>
@@ -43,6 +44,7 @@ internal sealed class AgendaSources
             .SelectMany(it => it.OrganisingCentres, (activity, centre) => (activity, centre))
             .ToLookup(it => it.centre, it => it.activity);
         DatesReplacedByActivities = new(Activities);
+        _offeringsById = new(() => Offerings.ToDictionary(it => it.View.Id));
         _byId = new(() => Activities.ToDictionary(it => it.View.Id));
 
         PlacedActivity ReuseOrPlace(ActivityView view)
@@ -87,6 +89,9 @@ internal sealed class AgendaSources
 
     /// <summary>Null for an activity that is in no list.</summary>
     public PlacedActivity? FindListedActivity(ActivityId id) => _byId.Value.GetValueOrDefault(id);
+
+    /// <summary>Null for an offering that is not public.</summary>
+    public PlacedOffering? FindOffering(OfferingId id) => _offeringsById.Value.GetValueOrDefault(id);
 
     /// <summary>The centre whose premises an offering names, or else its own.</summary>
     public static OrganisationId VenueCentreOf(OfferingView offering) =>

@@ -2,6 +2,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Changes;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
+using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Weekly;
@@ -159,6 +160,15 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         }
     }
 
+    /// <summary>As pages and the API name them. The town is a filter, and no text.</summary>
+    private static ImmutableArray<string> KindAndAudienceOf(OfferingFacts facts)
+    {
+        var audience = facts.ForWhom.Union(SuggestedTag.PeopleIn(facts.Tags ?? [])).ToArray();
+        var labels = audience.Select(OfferingLabel.Of).Prepend(OfferingLabel.Of(facts.Kind));
+        var names = audience.Select(SelectionRules.NameOf).Prepend(SelectionRules.NameOf(facts.Kind));
+        return [.. labels.SelectMany(it => new[] { it.Bokmal, it.Nynorsk, it.English }).Union(names)];
+    }
+
     private static SearchDocument? SearchDocumentOf(Offering offering)
     {
         if (offering is not { State: OfferingState.Published, Facts: { } facts })
@@ -173,6 +183,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             [
                 .. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, Title: null, Text: null)),
             ],
+            Keywords = facts.Texts.IsEmpty ? [] : KindAndAudienceOf(facts),
             Centres = [offering.Owner],
             Networks = facts.ShownIn ?? [],
             Topics = facts.Topics,

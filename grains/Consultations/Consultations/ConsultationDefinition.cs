@@ -249,7 +249,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
 
     /// <summary>
-    /// The search document. It does not depend on the response, so edits of the response do not rewrite it.
+    /// The search document. It has only a submitted response, so edits of a draft do not rewrite it.
     /// </summary>
     private static SearchDocument? SearchDocumentOf(Consultation consultation)
     {
@@ -264,6 +264,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             Kind = ThingKind.Consultation,
             Dated = consultation.Deadline,
             Texts = [new(Language: null, Hash: null, consultation.Profile!.Title, string.Join(" · ", searched))],
+            Keywords = ConsultationSearch.KeywordsOf(consultation),
+            Sections = ConsultationSearch.SectionHashesOf(consultation),
             Centres = [consultation.Owner],
             Networks = consultation.Profile.Network is { } network ? [network] : [],
             Topics = consultation.Profile.Topics,

@@ -43,6 +43,9 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource d
                 hours.FirstVisit,
                 hours.Checked
             )
+            {
+                SpecialHours = UpcomingSpecialHours.Compute(hours.Week, today),
+            }
             : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
         return doors with { Answering = openCentres.TelephoneOfNearestOpenCentre(centreWithHours) };
     }

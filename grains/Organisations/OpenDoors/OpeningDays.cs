@@ -96,18 +96,20 @@ internal static class OpeningDays
             .Select(it => it.Last)
             .Append(horizon)
             .Max();
-        return
-        [
-            .. from date in new Period(today, last).Days
-            let day = StatedHoursOn(hours.Week, date)
-            let planned = hours.Week.ScheduleOn(date)
-            where
-                day.IsUncertain
-                    ? hours.Week.AppliesOn(date)
-                    : planned.Exception is { IsClosing: true, Until: not null }
-                        || !planned.Times.SequenceEqual(hours.Week.UsualTimesOn(date))
-            select day,
-        ];
+        var dates = new Period(today, last).Days.Where(it => DiffersFromOtherWeeks(hours.Week, it));
+        return [.. dates.Select(it => StatedHoursOn(hours.Week, it))];
+    }
+
+    public static bool DiffersFromOtherWeeks(WeeklyTimes week, DateOnly date)
+    {
+        if (StatedHoursOn(week, date).IsUncertain)
+        {
+            return week.AppliesOn(date);
+        }
+
+        var planned = week.ScheduleOn(date);
+        return planned.Exception is { IsClosing: true, Until: not null }
+            || !planned.Times.SequenceEqual(week.UsualTimesOn(date));
     }
 
     /// <summary>
@@ -202,7 +204,7 @@ internal static class OpeningDays
             ? StatedHoursOn(hours.Week, date)
             : new(date, Openings: [], Reason: null, IsUncertain: true);
 
-    private static DoorDay StatedHoursOn(WeeklyTimes week, DateOnly date)
+    public static DoorDay StatedHoursOn(WeeklyTimes week, DateOnly date)
     {
         var day = week.ScheduleOn(date);
         var name = day.Holiday ?? (IsHolidayEveWithUnknownHours(week, date) ? PublicHolidays.EveOn(date) : null);

@@ -67,6 +67,9 @@ internal static class OpeningForecasts
             hours.Checked,
             latitude,
             longitude
-        );
+        )
+        {
+            SpecialHours = UpcomingSpecialHours.Compute(hours.Week, today),
+        };
     }
 }

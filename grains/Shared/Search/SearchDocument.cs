@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Serialization;
 using NetworkBackend.Files;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
@@ -31,6 +32,12 @@ internal sealed record SearchDocument
     public DateTimeOffset? Known { get; init; }
 
     public required ImmutableArray<SearchDocumentText> Texts { get; init; }
+
+    /// <summary>Labels and headings that are searched, but give no snippet.</summary>
+    public ImmutableArray<string> Keywords { get; init; } = [];
+
+    /// <summary>The hashes of stored texts that continue its text.</summary>
+    public ImmutableArray<string> Sections { get; init; } = [];
 
     /// <summary>Files whose text is searched, too.</summary>
     public ImmutableArray<FileId> Files { get; init; } = [];
@@ -93,11 +100,10 @@ internal sealed record SearchDocument
         dated is { } at ? Math.Clamp((long)Math.Floor((at - epoch).TotalMilliseconds), -Undated, Undated - 1) : Undated;
 
     /// <summary>
-    /// The most characters of terms that each file adds. PostgreSQL allows 1 MB of terms for a document, with up to two
-    /// bytes for each character here.
+    /// The most characters of terms that its files, or its sections, add. PostgreSQL allows 1 MB of terms for a
+    /// document, with up to two bytes for each character here.
     /// </summary>
-    private int MaxTermLengthPerFile =>
-        (MaxBytes - (SearchTerms.MaxBytes * Texts.Length)) / 2 / Math.Max(1, Files.Length);
+    private int MaxAddedTermLength => (MaxBytes - (SearchTerms.MaxBytes * Texts.Length)) / 2;
 
     private Statement InsertStatement(string stream, string id)
     {
@@ -110,6 +116,7 @@ internal sealed record SearchDocument
                         .Where(it => it.Hash is null)
                         .Select(it => SearchTerms.TermsOfTitleAndText(it.Title!, it.Text!))
                 )
+                .Concat(Keywords.Select(it => SearchTerms.TermsOfTitleAndText("", it)))
         );
         object?[] values =
         [
@@ -118,7 +125,9 @@ internal sealed record SearchDocument
             id,
             Dated,
             JournalJson.Write(Texts),
-            JournalJson.Write(new SearchDocumentLabels(Centres, Networks, Topics, Members)),
+            JournalJson.Write(
+                new SearchDocumentLabels(Centres, Networks, Topics, Members, Sections.IsEmpty ? null : Sections)
+            ),
             terms,
             stream,
             .. Texts.Where(it => it.Hash is not null).Select(it => it.Hash),
@@ -128,9 +137,18 @@ internal sealed record SearchDocument
         if (!Files.IsEmpty)
         {
             var length = values.Length;
-            values = [.. values, MaxTermLengthPerFile, .. Files.Select(it => it.Value)];
+            values = [.. values, MaxAddedTermLength / Files.Length, .. Files.Select(it => it.Value)];
             ofFiles =
                 $" || ' ' || COALESCE((SELECT string_agg(substr(f.terms, 1, {ParameterPlaceholders(length, 1)}), ' ' ORDER BY f.id) FROM file f WHERE f.id IN ({ParameterPlaceholders(length + 1, Files.Length)})), '')";
+        }
+
+        var ofSections = "";
+        if (!Sections.IsEmpty)
+        {
+            var length = values.Length;
+            values = [.. values, MaxAddedTermLength, .. Sections];
+            ofSections =
+                $" || ' ' || COALESCE((SELECT substr(string_agg(s.terms, ' ' ORDER BY s.hash), 1, {ParameterPlaceholders(length, 1)}) FROM content s WHERE s.stream = @p7 AND NOT s.redacted AND s.hash IN ({ParameterPlaceholders(length + 1, Sections.Length)})), '')";
         }
 
         return new(
@@ -139,7 +157,7 @@ internal sealed record SearchDocument
             SELECT CASE WHEN NOT EXISTS (SELECT 1 FROM search_document WHERE number = @p0) THEN @p0
                 ELSE (SELECT MIN(d.number) + 1 FROM search_document d WHERE d.number >= @p0 AND NOT EXISTS (SELECT 1 FROM search_document e WHERE e.number = d.number + 1)) END,
               @p1, @p2, @p3, @p4, @p5,
-              @p6 || ' ' || COALESCE((SELECT string_agg(c.terms, ' ' ORDER BY c.hash) FROM content c WHERE c.stream = @p7 AND NOT c.redacted AND c.hash IN ({hashes})), ''){ofFiles}
+              @p6 || ' ' || COALESCE((SELECT string_agg(c.terms, ' ' ORDER BY c.hash) FROM content c WHERE c.stream = @p7 AND NOT c.redacted AND c.hash IN ({hashes})), ''){ofFiles}{ofSections}
             """,
             [.. values]
         );
@@ -181,5 +199,6 @@ internal sealed record SearchDocumentLabels(
     ImmutableArray<OrganisationId> Centres,
     ImmutableArray<NetworkId> Networks,
     ImmutableArray<string> Topics,
-    ImmutableArray<OrganisationId>? Members = null
+    ImmutableArray<OrganisationId>? Members = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<string>? Sections = null
 );

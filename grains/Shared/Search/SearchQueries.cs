@@ -1,8 +1,6 @@
-using System.Globalization;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
-using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -13,12 +11,9 @@ namespace NetworkBackend.Shared.Search;
 /// Not reentrant, so that eight searches at most take connections and memory in a silo. It only reads.
 /// </remarks>
 [GrainType("search-queries"), StatelessWorker(8)]
-internal sealed class SearchQueries(
-    IReadModel readModel,
-    ISearchIndex index,
-    IEnumerable<IConcept> concepts,
-    ISearchWarnings warnings
-) : Grain, ISearchQueries
+internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, SearchResultReader results)
+    : Grain,
+        ISearchQueries
 {
     public Task<ImmutableArray<FoundThing>> Find(
         Caller by,
@@ -52,48 +47,15 @@ internal sealed class SearchQueries(
         }
 
         ImmutableArray<Clause> filter = [.. LabelClauses(selection), .. await VisibilityClauses(by, cancellation)];
-        var excluded = await ClosedCentrePageClauses(cancellation);
+        var scope = await SearchScope.Load(index, readModel, filter, cancellation);
+        scope = scope with { Range = new(long.MaxValue, selection.From, selection.To) };
         if (!admitsMembers)
         {
-            excluded = excluded.Add(new Clause.Term(SearchLabelTerms.WithoutCentreTerm));
+            scope = scope.Without(new Clause.Term(SearchLabelTerms.WithoutCentreTerm));
         }
 
-        var tiers = SearchTiers.ClausePerTier(criteria);
-        List<FoundRow> rows = [];
-        for (var tier = after?.Tier ?? 0; tier < tiers.Length && rows.Count < limit; tier++)
-        {
-            if (tiers[tier] is { } match)
-            {
-                var here = tier;
-                SearchRange range = new(
-                    tier == after?.Tier ? after.Number : long.MaxValue,
-                    selection.From,
-                    selection.To
-                );
-                Clause all = new Clause.All([match, .. filter]);
-                var clause = excluded.IsEmpty ? all : new Clause.Except(all, new Clause.Any(excluded));
-                rows.AddRange(
-                    await index.Find(clause, range, limit - rows.Count, row => ReadFoundRow(row, here), cancellation)
-                );
-            }
-        }
-
-        var texts = await LoadStoredTexts(rows, cancellation);
-        Snippets snippets = new(criteria);
-        var hits = rows.Select(it => ToSearchResult(it, texts, snippets, selection.Language));
-        return await warnings.AddWarningsTo([.. hits], cancellation);
-    }
-
-    /// <summary>They stay in the index, because a centre can open again.</summary>
-    private async Task<ImmutableArray<Clause>> ClosedCentrePageClauses(CancellationToken cancellation)
-    {
-        var closed = await readModel.Query(
-            $"SELECT id FROM centre_row WHERE closing IS NOT NULL AND id > ''",
-            row => new Clause.Term(SearchLabelTerms.CentreTerm(new OrganisationId(row.Text("id")))),
-            cancellation
-        );
-        Clause.Term isPage = new(SearchLabelTerms.KindTerm(ThingKind.Page));
-        return closed.IsEmpty ? [] : [new Clause.All([isPage, new Clause.Any([.. closed])])];
+        var rows = await scope.FindBest(criteria, after, limit, cancellation);
+        return await results.Read(rows, criteria, selection.Language, cancellation);
     }
 
     private static IEnumerable<Clause> LabelClauses(Selection selection) =>
@@ -140,101 +102,4 @@ internal sealed class SearchQueries(
             ]),
         ];
     }
-
-    private static FoundRow ReadFoundRow(IRow row, int tier) =>
-        new(
-            row.ReadEnum<ThingKind>("kind"),
-            row.Text("id"),
-            row.TimeOrNull("dated"),
-            JournalJson.Read<ImmutableArray<SearchDocumentText>>(row.Text("texts")),
-            JournalJson.Read<SearchDocumentLabels>(row.Text("labels")),
-            new SearchCursor(tier, row.Long("number"))
-        );
-
-    /// <summary>The stored texts of the results, by stream and hash.</summary>
-    private async Task<Dictionary<(string Stream, string Hash), (string Title, string Text)>> LoadStoredTexts(
-        List<FoundRow> rows,
-        CancellationToken cancellation
-    )
-    {
-        var wanted = rows.SelectMany(row =>
-                row.Texts.Where(it => it.Hash is not null).Select(it => (Stream: StreamOf(row), Hash: it.Hash!))
-            )
-            .ToImmutableArray();
-        if (wanted.IsEmpty)
-        {
-            return [];
-        }
-
-        var pairs = string.Join(
-            ", ",
-            wanted.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"(@p{2 * i}, @p{(2 * i) + 1})"))
-        );
-        var found = await readModel.Query(
-            new Statement(
-                $"SELECT hash, stream, title, body FROM content WHERE (hash, stream) IN (VALUES {pairs}) AND NOT redacted",
-                [.. wanted.SelectMany(it => new object?[] { it.Hash, it.Stream })]
-            ),
-            row =>
-                (Stream: row.Text("stream"), Hash: row.Text("hash"), Title: row.Text("title"), Body: row.Text("body")),
-            cancellation
-        );
-        return found.ToDictionary(it => (it.Stream, it.Hash), it => (it.Title, it.Body));
-    }
-
-    private string StreamOf(FoundRow row) =>
-        concepts.First(it => it.ResourceType == row.Kind.LowerCaseName()).StreamOf(row.Id);
-
-    /// <summary>Shows the text in the requested language, or the one with the most matches.</summary>
-    private FoundThing ToSearchResult(
-        FoundRow row,
-        Dictionary<(string Stream, string Hash), (string Title, string Text)> kept,
-        Snippets snippets,
-        string? language
-    )
-    {
-        var texts = row
-            .Texts.Select(documentText =>
-            {
-                if (documentText.Hash is null)
-                {
-                    return (documentText.Language, Title: documentText.Title!, Text: documentText.Text!);
-                }
-
-                return kept.TryGetValue((StreamOf(row), documentText.Hash), out var text)
-                    ? (documentText.Language, text.Title, Text: StoredTextFactory.ToExcerptText(text.Text).Trim())
-                    : (documentText.Language, Title: "", Text: "");
-            })
-            .ToArray();
-        var (shown, title, body) = texts is [var only]
-            ? only
-            : texts
-                .OrderByDescending(it => it.Language == language)
-                .ThenByDescending(it => snippets.CountTermsIn($"{it.Title}\n{it.Text}"))
-                .First();
-        return new(
-            Kind: row.Kind,
-            Id: row.Id,
-            Date: row.Dated,
-            Language: shown,
-            Title: snippets.Highlight(title),
-            Snippet: snippets.BestSnippetOf(body),
-            Centres: row.Labels.Centres,
-            Networks: row.Labels.Networks,
-            Topics: row.Labels.Topics,
-            Place: row.ResultCursor
-        )
-        {
-            Members = row.Labels.Members ?? [],
-        };
-    }
-
-    private sealed record FoundRow(
-        ThingKind Kind,
-        string Id,
-        DateTimeOffset? Dated,
-        ImmutableArray<SearchDocumentText> Texts,
-        SearchDocumentLabels Labels,
-        SearchCursor ResultCursor
-    );
 }

@@ -21,8 +21,8 @@ internal static class SearchTiers
             return [standsInTitle, null, new Clause.Except(stands, standsInTitle), null];
         }
 
-        var inTitle = AllOf(criteria.Select(it => it.AnyFormClause(SearchTerms.InTitle, SearchTerms.FormInTitle)));
-        var somewhere = AllOf(criteria.Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)));
+        var inTitle = AnyFormInTitle(criteria);
+        var somewhere = AnyFormAnywhere(criteria);
         return
         [
             standsInTitle,
@@ -31,6 +31,12 @@ internal static class SearchTiers
             new Clause.Except(somewhere, new Clause.Any([inTitle, stands])),
         ];
     }
+
+    public static Clause AnyFormInTitle(ImmutableArray<SearchCriterion> criteria) =>
+        AllOf(criteria.Select(it => it.AnyFormClause(SearchTerms.InTitle, SearchTerms.FormInTitle)));
+
+    public static Clause AnyFormAnywhere(ImmutableArray<SearchCriterion> criteria) =>
+        AllOf(criteria.Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)));
 
     private static Clause AllOf(IEnumerable<Clause> clauses) =>
         clauses.ToImmutableArray() is [var one] ? one : new Clause.All([.. clauses]);

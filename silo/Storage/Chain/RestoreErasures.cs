@@ -166,6 +166,16 @@ internal sealed partial class RestoreErasures(
                     """,
                     [ReadModelRebuild.Due, erasure.ActivityOrStream, erasure.ErasedId]
                 ),
+                // The search has the words of a submitted section.
+                new(
+                    """
+                    INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (
+                      SELECT 1 FROM search_document d JOIN content c ON c.stream = @p1 AND c.hash = @p2 AND NOT c.redacted
+                      WHERE d.kind = 'consultation' AND d.labels LIKE '%' || c.hash || '%')
+                    ON CONFLICT (name) DO NOTHING
+                    """,
+                    [ReadModelRebuild.Due, erasure.ActivityOrStream, erasure.ErasedId]
+                ),
                 Statement.Of($"DELETE FROM grain_state WHERE name = {erasure.ActivityOrStream.Split('/')[0]}"),
                 Statement.Of(
                     $"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {erasure.ActivityOrStream} AND hash = {erasure.ErasedId}"

@@ -138,9 +138,13 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     public async Task week_links_lead_forward_and_back_and_an_invalid_week_shows_the_current_week()
     {
         var next = (await Page("/tilbud?sted=Hamar")).QuerySelector("a[rel~=next]")!.GetAttribute("href")!;
-        Assert.Equal($"/tilbud?sted=Hamar&uke={Week(7)}", next);
+        Assert.Equal(
+            $"/tilbud?sted=Hamar&uke={PageQuery.FormatWeekStart(DateOnly.FromDateTime(Tomorrow.AddDays(6)))}",
+            next
+        );
         Assert.Equal("/tilbud?sted=Hamar", (await Page(next)).QuerySelector("a[rel~=prev]")!.GetAttribute("href"));
-        Assert.Equal("Denne uka", (await Page("/tilbud?uke=2027-W60")).QuerySelector("h1")!.TextContent);
+        Assert.Equal("De neste 7 dagene", (await Page("/tilbud?uke=2027-W60")).QuerySelector("h1")!.TextContent);
+        Assert.Equal("7 dager fra 20. januar", (await Page("/tilbud?uke=2027-01-20")).QuerySelector("h1")!.TextContent);
         Assert.Equal("Veke 3", (await Page("/nn/tilbud?uke=2027-W03")).QuerySelector("h1")!.TextContent);
     }
 

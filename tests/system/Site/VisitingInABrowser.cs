@@ -93,7 +93,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         await page.GotoAsync(site.Address);
         await page.GetByLabel("Hvor er du?").FillAsync("hamar");
         await SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = "Finn nærmeste" }));
-        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Denne uka nær Hamar" }));
+        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Det som skjer nær Hamar" }));
         Assert.Contains("Morgenkaffe", await page.Locator("main").InnerTextAsync(), StringComparison.Ordinal);
 
         var paper = Encoding.Latin1.GetString(await page.PdfAsync(new() { PreferCSSPageSize = true }));

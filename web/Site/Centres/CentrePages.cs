@@ -24,7 +24,11 @@ public sealed record ShownCentre(
     AgendaPage UpcomingAgenda,
     ShownPicture? Picture,
     ImmutableArray<PageSummary> Pages
-);
+)
+{
+    /// <summary>What is on in its house this week, also by other organisers.</summary>
+    public ImmutableArray<Occurrence> InHouse { get; init; } = [];
+}
 
 /// <summary>The model of a closed centre's page.</summary>
 /// <param name="OpenCentreToCall">A centre that is open now and has a telephone.</param>
@@ -136,6 +140,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             WithAnyTime = true,
         };
         var soon = grains.AgendaQueries.Read(week, null, MaxDates, cancellation);
+        var inHouse = grains.AgendaQueries.InHouse(id, week.From, week.Until, cancellation);
         var pages = grains.PageQueries.OfCentre(id, MaxPages, cancellation);
         var news = await ReadLatestNews(id, cancellation);
         var pictures = centre.Value.Profile.Picture is { } picture
@@ -150,6 +155,9 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         var page = await renderer.RenderSitePage<CentrePage>(
             at,
             new ShownCentre(centre.Value, doors, news, await soon, pictures.FirstOrDefault(), await pages)
+            {
+                InHouse = await inHouse,
+            }
         );
         return page.WithExpiryAtStatusChange(doors.Door);
     }

@@ -29,6 +29,7 @@ internal static class ConsultationWords
             "Vil du spørje oss om dette?",
             "Have a question?"];
         public string Responses => words["Høringssvar", "Høyringssvar", "Responses"];
+        public string OpenConsultationsHeading => words["Åpne høringer", "Opne høyringar", "Open consultations"];
         public string UnansweredConsultations => words[
             "Høringer vi ikke har svart på",
             "Høyringar vi ikkje har svart på",

@@ -2,6 +2,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Front;
 
@@ -29,7 +30,7 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     private static readonly TimeSpan stillNew = TimeSpan.FromDays(45);
 
     /// <summary>The entries to choose from.</summary>
-    public static Task<ImmutableArray<FeedEntry>> ReadNewestEntries(
+    public static async Task<ImmutableArray<FeedEntry>> ReadNewestEntries(
         IGrainFactory grains,
         SiteContext at,
         CancellationToken cancellation
@@ -37,7 +38,8 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     {
         var ofCentres = RegionalCentres(at).Select(it => FeedId.OfCentre(it.Id));
         ImmutableArray<FeedId> feeds = [FeedId.All, FeedId.Joint, .. ofCentres];
-        return grains.FeedQueries.NewestWithoutActivities(feeds, LookedThrough, cancellation);
+        var entries = await grains.FeedQueries.NewestWithoutActivities(feeds, LookedThrough, cancellation);
+        return await EqualPosts.Merge(entries, grains, cancellation);
     }
 
     /// <param name="newest">The result of <see cref="ReadNewestEntries"/>.</param>

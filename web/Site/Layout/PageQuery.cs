@@ -47,7 +47,7 @@ public sealed record PageQuery
     /// <summary>A tag of updates, as in <c>?merke=Fest</c>.</summary>
     public string? Tag { get; init; }
 
-    /// <summary>The Monday of a week, as in <c>?uke=2027-W03</c>.</summary>
+    /// <summary>The first of seven days, as in <c>?uke=2027-W03</c> or <c>?uke=2027-01-20</c>.</summary>
     public DateOnly? Week { get; init; }
 
     /// <summary>What somebody looks for in a week, as in <c>?hva=grupper</c>; null for everything.</summary>
@@ -83,6 +83,12 @@ public sealed record PageQuery
     /// <summary>The page cursor of search results, as in <c>?fra=1_200</c>.</summary>
     public SearchCursor? AfterFound { get; init; }
 
+    /// <summary>How many search results near a place or on a day to skip, as in <c>?hopp=20</c>.</summary>
+    public int LocalOffset { get; init; }
+
+    /// <summary>True to search for the words as they were typed, as in <c>?ordrett=ja</c>.</summary>
+    public bool IsLiteral { get; init; }
+
     /// <summary>
     /// The whole query string; only for the page that makes addresses, which reads a selection from it.
     /// </summary>
@@ -116,6 +122,10 @@ public sealed record PageQuery
                 : null,
             After = AgendaCursor.Read(value("etter")),
             BeforeConsultation = ParseCursor<ConsultationId>(value("for")),
+            IsLiteral = value("ordrett") == "ja",
+            LocalOffset = int.TryParse(value("hopp"), NumberStyles.None, CultureInfo.InvariantCulture, out var offset)
+                ? offset
+                : 0,
             AfterFound =
                 value("fra")?.Split('_') is [var tier, var number]
                 && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var rank)
@@ -155,8 +165,9 @@ public sealed record PageQuery
         string.Concat(
                 WithoutPosition,
                 Words is { } words ? $"q={Uri.EscapeDataString(words)}&" : "",
+                IsLiteral ? "ordrett=ja&" : "",
                 Place is { } place ? $"sted={Uri.EscapeDataString(place)}&" : "",
-                Week is { } week ? $"uke={ToQueryValue(week)}&" : "",
+                Week is { } week ? $"uke={FormatWeekStart(week)}&" : "",
                 Sought is { } sought ? $"hva={sought.Name}&" : ""
             )
             .TrimEnd('&');
@@ -168,6 +179,12 @@ public sealed record PageQuery
         return string.Create(CultureInfo.InvariantCulture, $"{ISOWeek.GetYear(day)}-W{ISOWeek.GetWeekOfYear(day):00}");
     }
 
+    /// <summary>Writes the first of seven days as in the query string.</summary>
+    public static string FormatWeekStart(DateOnly first) =>
+        first.DayOfWeek == DayOfWeek.Monday
+            ? ToQueryValue(first)
+            : first.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+
     private static int? ParseYear(string? text)
     {
         var isNumber = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var year);
@@ -177,9 +194,14 @@ public sealed record PageQuery
     private static DateTime? ParseMonth(string? text) =>
         NorwegianDates.ParseExact(text, "yyyy-MM") is { Year: > 1970 and < 2200 } month ? month : null;
 
-    /// <summary>Parses a week such as <c>2027-W03</c>.</summary>
+    /// <summary>Parses a week such as <c>2027-W03</c>, or a date.</summary>
     private static DateOnly? ParseWeekStart(string? text)
     {
+        if (NorwegianDates.ParseExact(text, "yyyy-MM-dd") is { Year: > 1970 and < 2200 } date)
+        {
+            return DateOnly.FromDateTime(date);
+        }
+
         if (text?.Split("-W") is not [{ Length: 4 } first, { Length: 2 } second] || ParseYear(first) is not { } year)
         {
             return null;

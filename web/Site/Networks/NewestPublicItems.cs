@@ -3,6 +3,7 @@ using NetworkBackend.Feeds;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Networks;
 
@@ -49,7 +50,8 @@ public sealed record NewestPublicItems(
 
         FeedQuery newest = new(feed, Selection.All, After: null, Shown + materials.Length) { WithoutActivities = true };
         var page = await grains.FeedQueries.Read(newest, cancellation);
-        var news = page.Entries.ExceptBy(materials.Select(it => it.Update.Id), it => it.Update);
+        var entries = await EqualPosts.Merge(page.Entries, grains, cancellation);
+        var news = entries.ExceptBy(materials.Select(it => it.Update.Id), it => it.Update);
         return new(feed, upcomingPage.Items, [.. news.Take(Shown)], materials.RemoveAll(it => it.Texts.IsEmpty));
     }
 }

@@ -126,7 +126,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         [
             .. onPage.Except(week.Agenda.Items.Where(it => !it.IsRemote).Select(it => it.Day)),
         ];
-        if (empty.IsEmpty)
+        if (empty.IsEmpty || week.Query.Sought is not null)
         {
             return [];
         }

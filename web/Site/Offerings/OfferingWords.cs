@@ -15,8 +15,9 @@ internal static class OfferingWords
 
     extension(SiteWords words)
     {
-        public string ThisWeek => words["Denne uka", "Denne veka", "This week"];
-        public string NextWeek => words["Neste uke", "Neste veke", "Next week"];
+        public string NextSevenDays => words["De neste 7 dagene", "Dei neste 7 dagane", "Next 7 days"];
+        public string SevenDaysFrom => words["7 dager fra", "7 dagar frå", "7 days from"];
+        public string WeekAfter => words["Uka etter", "Veka etter", "Following week"];
         public string WeekBefore => words["Uka før", "Veka før", "Previous week"];
         public string MoreThisWeek => words["Vis mer av uka", "Vis meir av veka", "Show more this week"];
         public string AllThatIsOnHere => words["Alt som skjer her", "Alt som skjer her", "See everything that’s on"];
@@ -85,7 +86,7 @@ internal static class OfferingWords
             "Det er lenge siden noen sjekket om dette fortsatt stemmer.",
             "Det er lenge sidan nokon sjekka om dette framleis stemmer.",
             "These details have not been checked recently."];
-        public string WhatIsOnThere => words["Denne uka nær", "Denne veka nær", "This week near"];
+        public string WhatIsOnThere => words["Det som skjer nær", "Det som skjer nær", "What’s on near"];
 
         public string RingBefore => words["Ring først", "Ring først", "Call first"];
 
@@ -152,27 +153,9 @@ internal static class OfferingWords
             times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.FormatDateRange(until, until, words, today)}" : null,
         }.OfType<string>()));
 
-        public string LabelOf(OfferingKind kind) => kind switch
-        {
-            OfferingKind.SelfHelpGroup => words["Selvhjelpsgruppe", "Sjølvhjelpsgruppe", "Self-help group"],
-            OfferingKind.DropIn => words["Åpent for alle", "Ope for alle", "Open to all"],
-            OfferingKind.OpenGroup => words["Åpen gruppe", "Open gruppe", "Open group"],
-            OfferingKind.PeerSupport => words[
-                "Snakk med en som har vært der",
-                "Snakk med ein som har vore der",
-                "Talk to someone who has been there"],
-            OfferingKind.RecoveryContact => words["En som blir med deg", "Ein som blir med deg", "Someone to go with you"],
-            _ => words["Kurs", "Kurs", "Course"],
-        };
+        public string LabelOf(OfferingKind kind) => words.Translate(OfferingLabel.Of(kind));
 
-        public string LabelOf(ForWhom whom) => whom switch
-        {
-            ForWhom.Users => words[
-                "Deg som har det vanskelig selv", "Deg som har det vanskeleg sjølv", "Anyone having a hard time"],
-            ForWhom.Relatives => words["Pårørende", "Pårørande", "Family and friends"],
-            ForWhom.YoungPeople => words["Unge", "Unge", "Young people"],
-            _ => words["Ansatte", "Tilsette", "Staff"],
-        };
+        public string LabelOf(ForWhom whom) => words.Translate(OfferingLabel.Of(whom));
 
         public string LabelOf(Facility facility) => facility switch
         {
@@ -181,6 +164,8 @@ internal static class OfferingWords
             Facility.HearingLoop => words["Teleslynge", "Teleslynge", "Hearing loop"],
             _ => words["Stille rom", "Stille rom", "Quiet room"],
         };
+
+        private string Translate(OfferingLabel label) => words[label.Bokmal, label.Nynorsk, label.English];
 
         private string LabelOf(WeekOfMonth number) => number switch
         {

@@ -106,6 +106,19 @@ internal static class CentreStatusWords
             return string.Join(", ", new[] { hours, reason }.OfType<string>());
         }
 
+        /// <summary>Says each period of other hours, and then the days that differ from them or from other weeks.</summary>
+        public ImmutableArray<string> DescribeSpecialHours(SpecialHours hours, DateOnly today)
+        {
+            var closedDays = words[
+                " (ikke dager som ellers er stengt)", " (ikkje dagar som elles er stengde)", " (except days when the centre is usually closed)"];
+            var periods =
+                from period in hours.Periods
+                where period.Last >= today
+                let dates = NorwegianDates.FormatDateRange(period.First, period.Last, words, today)
+                select $"{dates}: {words.DescribeHours(period.Hours)}{(period.KeepsClosedDays ? closedDays : "")}";
+            return [.. periods, .. words.DescribeExceptionDays(hours.Days.RemoveAll(it => it.Date < today), today)];
+        }
+
         /// <summary>
         /// Says the announced days that differ from other weeks, e.g. "24.–26. desember: Stengt". Neighbours that say
         /// the same are one.

@@ -84,7 +84,10 @@ internal sealed record OpeningHoursSnapshot(
             centre.Exceptions.RemoveAll(it => it.Date < at.Today),
             FirstVisit: null,
             centre.Checked
-        );
+        )
+        {
+            SpecialHours = centre.SpecialHours,
+        };
     }
 
     private static Place? CoordinatesOf(CentreForecast centre) =>

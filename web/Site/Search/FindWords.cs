@@ -1,4 +1,7 @@
 using NetworkBackend.Search;
+using NetworkBackend.SiteSearch;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Search;
@@ -15,13 +18,45 @@ internal static class FindWords
         public string OpenNow => words["Åpent nå", "Ope no", "Open now"];
         public string HitsOn => words["treff på", "treff på", "found for"];
         public string MoreThan => words["Flere enn", "Fleire enn", "More than"];
-        public string HitsFor => words["Dette ga treff:", "Dette gav treff:", "Try one of these:"];
+        public string WeSearchedFor => words["Vi søkte etter", "Vi søkte etter", "We searched for"];
+        public string WhatIsOnThen => words["det som skjer", "det som skjer", "what’s on"];
+        public string CentresToGoTo => words["sentre", "senter", "centres"];
+        public string InTheEvening => words["om kvelden", "om kvelden", "in the evening"];
+        public string SearchAsTyped => words["Søk ordrett etter", "Søk ordrett etter", "Search exactly for"];
+        public string NothingOnOffer => words["Vi fant ingen tilbud", "Vi fann ingen tilbod", "We found nothing to attend"];
+        public string Matching => words["med", "med", "for"];
+        public string SeeCentresNear => words["Se sentre nær", "Sjå senter nær", "See centres near"];
+        public string NewsAndOtherPages => words["Nyheter og andre sider", "Nyheiter og andre sider", "News and other pages"];
+        public string PagesThatMention => words["Sider som nevner", "Sider som nemner", "Pages that mention"];
         public string NothingFound => words["Ingen treff på", "Ingen treff på", "Nothing found for"];
         public string TryInstead => words[
             "Prøv færre eller andre ord, eller gå til:",
             "Prøv færre eller andre ord, eller gå til:",
             "Try different words, or go to:"];
         public string MoreResults => words["Flere treff", "Fleire treff", "More results"];
+
+        /// <summary>Says the place and the days of a question, e.g. "nær Hamar tirsdag 5. januar"; empty without them.</summary>
+        public string DescribeFilters(SiteAnswer answer, DateOnly today)
+        {
+            var days = answer.Days.Select(it => NorwegianDates.FormatDateWithWeekday(it.ToDateTime(default), words, today));
+            string?[] parts =
+            [
+                answer.Place is { } place ? $"{words.Near} {place.Name}" : null,
+                answer.Days.IsEmpty ? null : words["", "", "on "] + words.JoinWithAnd([.. days]),
+                answer.IsEvening ? words.InTheEvening : null,
+            ];
+            return string.Join(' ', parts.OfType<string>());
+        }
+
+        /// <summary>Null for the hits that fit, whose heading is the place and the days.</summary>
+        public string? HeadingOf(HitFit fit) => fit switch
+        {
+            HitFit.Online => words.FromWhereverYouAre,
+            HitFit.OtherDay => words["Til andre tider", "Til andre tider", "At other times"],
+            HitFit.Elsewhere => words["Andre steder", "Andre stader", "In other places"],
+            HitFit.Over => words.NoMoreDates,
+            _ => null,
+        };
 
         public string LabelOf(ThingKind kind) => kind switch
         {

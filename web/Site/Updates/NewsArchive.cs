@@ -82,7 +82,7 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
                 title,
                 Description: null,
                 [new(words.AllNews, at.Links.News, IsCurrent: false)],
-                page.Entries,
+                query.Centre is null ? await EqualPosts.Merge(page.Entries, grains, cancellation) : page.Entries,
                 older,
                 before is not null
             )

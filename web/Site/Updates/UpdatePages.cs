@@ -160,7 +160,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
                 title,
                 lead,
                 choices,
-                shownEntries,
+                query.Centre is null ? await EqualPosts.Merge(shownEntries, grains, cancellation) : shownEntries,
                 older,
                 query.Before is not null
             )

@@ -34,7 +34,8 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             return (null, null, refusedTitle);
         }
 
-        var storedText = StoredTextFactory.ToSalted(text.Text);
+        var terms = ConsultationSearch.TermsOfSection(text.Text);
+        var storedText = StoredTextFactory.ToSalted(text.Text) with { SearchIndexTerms = terms };
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
         var line = title.Text.Trim();
         return (

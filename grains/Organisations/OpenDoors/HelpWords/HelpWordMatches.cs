@@ -64,7 +64,7 @@ internal static class HelpWordMatches
         );
 
     /// <summary>True if one letter is wrong, missing, too many, or swapped with the next one.</summary>
-    private static bool IsTypo(string typed, string word)
+    public static bool IsTypo(string typed, string word)
     {
         var same = typed.AsSpan().CommonPrefixLength(word);
         var rest = typed.AsSpan(same);

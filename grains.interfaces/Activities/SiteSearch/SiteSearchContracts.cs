@@ -1,0 +1,115 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Search;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>What a visitor asks the site.</summary>
+/// <param name="Text">As it was typed, in Bokmål, Nynorsk or English.</param>
+/// <param name="Now">The moment from which "today" counts.</param>
+/// <param name="IsLiteral">True to search for exactly these words, as the API does.</param>
+/// <param name="After">For a later page of <see cref="SiteAnswer.Hits"/>.</param>
+/// <param name="LocalOffset">For a later page of <see cref="SiteAnswer.LocalHits"/>.</param>
+[GenerateSerializer, Immutable, Alias("site-question")]
+public sealed partial record SiteQuestion(
+    string Text,
+    DateTimeOffset Now,
+    bool IsLiteral = false,
+    SearchCursor? After = null,
+    int LocalOffset = 0
+)
+{
+    /// <summary>True if it continues neither list.</summary>
+    public bool IsFirstPage => After is null && LocalOffset == 0;
+}
+
+/// <summary>How a question was understood, and what was found.</summary>
+/// <param name="Words">The words that were searched for; empty if there is only a place or a day.</param>
+/// <param name="Days">The days that were asked for, earliest first.</param>
+/// <param name="IsEvening">True if only their evenings are meant.</param>
+/// <param name="Place">The place that was asked for, with the centres by distance.</param>
+/// <param name="TypedPlace">The part of the question that names it.</param>
+/// <param name="IsRewritten">True if a literal search would be another search.</param>
+/// <param name="MissedWords">The words without hits, which a second try has replaced or taken for a place.</param>
+/// <param name="NamesakePlace">A place that the only word may also mean, such as Ski.</param>
+[GenerateSerializer, Immutable, Alias("site-answer")]
+public sealed partial record SiteAnswer(
+    string Words,
+    ImmutableArray<DateOnly> Days,
+    bool IsEvening,
+    DoorsFromPlace? Place,
+    string? TypedPlace,
+    bool IsRewritten,
+    ImmutableArray<string> MissedWords,
+    string? NamesakePlace
+)
+{
+    /// <summary>With words and a filter: offerings, activities and centres, by their fit, then nearest first.</summary>
+    [Id(0)]
+    public ImmutableArray<SiteHit> LocalHits { get; init; } = [];
+
+    /// <summary>Where the local hits continue; null on their last page.</summary>
+    [Id(1)]
+    public int? NextLocalOffset { get; init; }
+
+    /// <summary>The hits to which no filter applies, best first.</summary>
+    [Id(2)]
+    public ImmutableArray<SiteHit> Hits { get; init; } = [];
+
+    /// <summary>Where they continue; null on their last page.</summary>
+    [Id(3)]
+    public SearchCursor? Next { get; init; }
+
+    /// <summary>With days and without words: those of the days on which anything is on or open.</summary>
+    [Id(4)]
+    public ImmutableArray<AnsweredDay> Agenda { get; init; } = [];
+}
+
+/// <summary>How a hit relates to the place and the days of a question, best first.</summary>
+public enum HitFit
+{
+    /// <summary>It is there and then, or no filter applies to it.</summary>
+    Fits,
+
+    /// <summary>People can join it online or by telephone.</summary>
+    Online,
+
+    /// <summary>It is near, but has no date on those days.</summary>
+    OtherDay,
+
+    /// <summary>It is farther away than people travel, or its place is unknown.</summary>
+    Elsewhere,
+
+    /// <summary>It has no more dates.</summary>
+    Over,
+}
+
+/// <summary>A search result on the site.</summary>
+/// <param name="Thing">What was found.</param>
+/// <param name="Fit">How it relates to the filters.</param>
+/// <param name="Distance">Kilometres from the place that was asked for; null if either place is unknown.</param>
+/// <param name="Date">Of a local hit: its date on the days that were asked for, or else its next.</param>
+/// <param name="Door">Of a centre: its opening status.</param>
+[GenerateSerializer, Immutable, Alias("site-hit")]
+public sealed partial record SiteHit(FoundThing Thing, HitFit Fit, int? Distance, Occurrence? Date, Door? Door);
+
+/// <summary>What is on during a day that somebody asked for.</summary>
+/// <param name="Day">The day in Norway.</param>
+/// <param name="Entries">Nearest first, then by time.</param>
+/// <param name="OpenHouses">Centres that are open then, nearest first.</param>
+/// <param name="OmittedEntries">How many more entries the day has.</param>
+/// <param name="OmittedHouses">How many more centres are open.</param>
+[GenerateSerializer, Immutable, Alias("answered-day")]
+public sealed partial record AnsweredDay(
+    DateOnly Day,
+    ImmutableArray<NearbyOccurrence> Entries,
+    ImmutableArray<OpenHouse> OpenHouses,
+    int OmittedEntries,
+    int OmittedHouses
+);
+
+/// <summary>An occurrence as seen from a place.</summary>
+/// <param name="Occurrence">The occurrence.</param>
+/// <param name="Distance">In kilometres; null if either place is unknown.</param>
+[GenerateSerializer, Immutable, Alias("nearby-occurrence")]
+public sealed partial record NearbyOccurrence(Occurrence Occurrence, int? Distance);

@@ -1,0 +1,51 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Places;
+using NetworkBackend.Selections;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>Answers a question that names days and no subject, such as "Oslo i kveld". Pure.</summary>
+internal sealed class AskedAgenda(AgendaSources sources, ParsedQuestion question, DateTimeOffset now)
+{
+    /// <summary>For all days together.</summary>
+    private const int MaxEntries = 40;
+
+    private const int MaxHousesPerDay = 3;
+
+    public IEnumerable<AnsweredDay> ListDays() =>
+        question.Days.Dates.Select(AnswerDay).Where(it => !it.Entries.IsEmpty || !it.OpenHouses.IsEmpty);
+
+    private AnsweredDay AnswerDay(DateOnly day)
+    {
+        var start = question.Days.StartOn(day, now);
+        AgendaSelection selection = new(day, day)
+        {
+            Selection = new Selection { From = start, Place = question.Place?.Sought.Name },
+            IsFromNow = true,
+        };
+        var occurrences = new SelectedAgenda(sources, selection, now).UpcomingPage(after: null, Array.MaxLength).Items;
+        ImmutableArray<NearbyOccurrence> entries =
+        [
+            .. occurrences
+                .Select(it => new NearbyOccurrence(it, it.IsRemote ? null : question.Place?.DistanceTo(PositionOf(it))))
+                .OrderBy(it => it.Distance ?? int.MaxValue)
+                .Take(MaxEntries / question.Days.Dates.Length),
+        ];
+        var open = sources.Directory.CentresOpenOn(day, NearCentres(), start).ToArray();
+        ImmutableArray<OpenHouse> houses = [.. open.Take(MaxHousesPerDay)];
+        return new(day, entries, houses, occurrences.Length - entries.Length, open.Length - houses.Length);
+    }
+
+    private Place? PositionOf(Occurrence occurrence) =>
+        occurrence.Activity is { } activity
+            ? sources.FindListedActivity(activity.Id)?.MapPosition
+            : sources.FindOffering(occurrence.Offering!.Id)?.MapPosition;
+
+    private IEnumerable<OrganisationId> NearCentres() =>
+        sources
+            .CentresById.Values.Where(it => question.Place?.IsNear(it.Location) ?? true)
+            .OrderBy(it => question.Place?.DistanceTo(it.Location))
+            .ThenBy(it => it.Id.Value, StringComparer.Ordinal)
+            .Select(it => it.Id);
+}

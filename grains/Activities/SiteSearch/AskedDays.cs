@@ -1,0 +1,112 @@
+using System.Collections.Frozen;
+using NetworkBackend.Places;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>The days that a question names. Pure.</summary>
+/// <param name="Dates">Earliest first; empty if it names none.</param>
+/// <param name="IsEvening">True if only their evenings are meant.</param>
+/// <param name="Words">The words that name them.</param>
+internal sealed record AskedDays(ImmutableArray<DateOnly> Dates, bool IsEvening, ImmutableArray<QuestionWord> Words)
+{
+    private const int DaysOfWeek = 7;
+
+    private static readonly TimeOnly eveningStarts = new(17, 0);
+
+    /// <summary>From Sunday on, like <see cref="DayOfWeek"/>.</summary>
+    private static readonly string[] weekdayNames =
+    [
+        "søndag sundag sunday",
+        "mandag måndag monday",
+        "tirsdag tysdag tuesday",
+        "onsdag wednesday",
+        "torsdag thursday",
+        "fredag friday",
+        "lørdag laurdag saturday",
+    ];
+
+    private static readonly string[] weekdayEndings = ["", "en", "er", "ar", "ene", "ane", "s", "skveld", "skvelden"];
+
+    private static readonly FrozenDictionary<string, DayOfWeek> weekdays = (
+        from day in weekdayNames.Index()
+        from name in day.Item.Split(' ').SelectMany(PlaceSpelling.KeyAndAsciiSpellings).Distinct()
+        from ending in weekdayEndings
+        select KeyValuePair.Create(name + ending, (DayOfWeek)day.Index)
+    ).ToFrozenDictionary(StringComparer.Ordinal);
+
+    public static AskedDays None { get; } = new([], IsEvening: false, []);
+
+    public static AskedDays Read(ImmutableArray<QuestionWord> words, DateOnly today)
+    {
+        SortedSet<DateOnly> dates = [];
+        List<QuestionWord> used = [];
+        QuestionWord? previous = null;
+        foreach (var word in words)
+        {
+            var named = DatesNamedBy(previous?.Key, word.Key, today);
+            var followsDay = previous is not null && used.Contains(previous);
+            if (named.Length > 0 || (followsDay && IsPartOfDay(word.Key)))
+            {
+                dates.UnionWith(named);
+                used.Add(word);
+            }
+
+            previous = word;
+        }
+
+        return new([.. dates], used.Any(it => NamesEvening(it.Key)), [.. used]);
+    }
+
+    /// <summary>What has ended by this moment does not count for one of the days.</summary>
+    public DateTimeOffset StartOn(DateOnly day, DateTimeOffset now)
+    {
+        var start = Oslo.InstantOfLocalTime(day.ToDateTime(IsEvening ? eveningStarts : TimeOnly.MinValue));
+        return start > now ? start : now;
+    }
+
+    private static DateOnly[] DatesNamedBy(string? previous, string word, DateOnly today)
+    {
+        var week = Enumerable.Range(0, DaysOfWeek + 1).Select(today.AddDays);
+        if (weekdays.TryGetValue(word, out var weekday))
+        {
+            // On a Tuesday, "Tuesday" can mean today or next week.
+            return [.. week.Where(it => it.DayOfWeek == weekday)];
+        }
+
+        return (previous, word) switch
+        {
+            (_, "idag" or "ikveld" or "inatt" or "today" or "tonight") or ("i", "dag") => [today],
+            (_, "imorgen" or "imorgon" or "imorra" or "tomorrow") or ("i", "morgen" or "morgon" or "morra") =>
+            [
+                today.AddDays(1),
+            ],
+            (_, "overmorgen" or "overmorgon") => [today.AddDays(2)],
+            ("i" or "this", _) when IsPartOfDay(word) => [today],
+            (_, "helg" or "helgen" or "helger" or "helgene" or "weekend" or "weekends")
+            or ("i" or "til" or "denne" or "neste", "helga") =>
+            [
+                .. week.Where(it => it.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday),
+            ],
+            _ => [],
+        };
+    }
+
+    private static bool IsPartOfDay(string word) =>
+        word
+            is "kveld"
+                or "natt"
+                or "formiddag"
+                or "ettermiddag"
+                or "morgen"
+                or "morgon"
+                or "tidlig"
+                or "evening"
+                or "night"
+                or "morning"
+                or "afternoon";
+
+    private static bool NamesEvening(string word) =>
+        word.Contains("kveld", StringComparison.Ordinal)
+        || word is "natt" or "inatt" or "tonight" or "evening" or "night";
+}

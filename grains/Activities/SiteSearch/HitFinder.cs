@@ -1,0 +1,144 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.Search;
+using NetworkBackend.Shared.Search;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>The rows that answer a question.</summary>
+/// <param name="Criteria">What to highlight in them.</param>
+/// <param name="Local">All hits to which its filters apply.</param>
+/// <param name="Others">One page of the other hits.</param>
+/// <param name="Next">Where those continue.</param>
+internal sealed record QuestionHits(
+    ParsedQuestion Question,
+    ImmutableArray<SearchCriterion> Criteria,
+    ImmutableArray<LocalHit> Local,
+    ImmutableArray<FoundRow> Others,
+    SearchCursor? Next
+)
+{
+    /// <summary>True if the question has words, and no text has them, wherever and whenever.</summary>
+    public bool AreWordsMissing { get; init; }
+
+    public bool DoesAnyFit => Local is [{ Fit: HitFit.Fits }, ..];
+}
+
+/// <summary>Searches the index for a question that has been parsed.</summary>
+internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQuestion request)
+{
+    public const int PageSize = 20;
+
+    /// <summary>Centres and offerings come first in the index, so this cuts only the oldest activities.</summary>
+    private const int MaxLocalHits = 5000;
+
+    /// <summary>How many hits can move to the top for their title, and how many for being near.</summary>
+    private const int MaxPromoted = 10;
+
+    private static readonly ThingKind[] localKinds = [ThingKind.Offering, ThingKind.Activity, ThingKind.Centre];
+
+    private static readonly Clause isLocal = new Clause.Any([
+        .. localKinds.Select(it => new Clause.Term(SearchLabelTerms.KindTerm(it))),
+    ]);
+
+    public async Task<QuestionHits> Find(ParsedQuestion question, CancellationToken cancellation)
+    {
+        var criteria = SearchCriterion.ParseQuery(QueryOf(question));
+        var hasWords = !question.Words.IsEmpty;
+
+        // One search spares the several that follow. A later page can be empty although the words have hits.
+        var checksFirst = question.IsRewritten || criteria.Length > 2 || request.After is not null;
+        if (
+            criteria.IsEmpty
+            || (checksFirst && !await scope.HasMatch(SearchTiers.AnyFormAnywhere(criteria), cancellation))
+        )
+        {
+            return new(question, criteria, Local: [], Others: [], Next: null) { AreWordsMissing = hasWords };
+        }
+
+        var promoted = await FindByWholeTitle(question, cancellation);
+        ImmutableArray<LocalHit> local = [];
+        var unfiltered = scope;
+        if (hasWords && question.HasFilter)
+        {
+            local = await FindLocal(question, criteria, promoted, cancellation);
+            unfiltered = scope.Without(isLocal);
+            var near = await FindOfNearCentres(unfiltered, question.Place, criteria, cancellation);
+            promoted = [.. promoted.Where(it => !localKinds.Contains(it.Kind)).UnionBy(near, it => it.Cursor.Number)];
+        }
+
+        var best = await unfiltered.FindBest(criteria, request.After, PageSize + promoted.Length + 1, cancellation);
+        var rest = best.ExceptBy(promoted.Select(it => it.Cursor.Number), it => it.Cursor.Number).ToArray();
+        ImmutableArray<FoundRow> page = [.. request.After is null ? promoted : [], .. rest.Take(PageSize)];
+        var next = rest.Length > PageSize ? page[^1].Cursor : null;
+        return new(question, criteria, local, page, next) { AreWordsMissing = !checksFirst && page.IsEmpty };
+    }
+
+    /// <summary>The distance to the nearest centre behind a text.</summary>
+    public static int? DistanceOf(FoundRow row, AskedPlace? place, AgendaSources sources) =>
+        row.Kind is ThingKind.Offering or ThingKind.Activity or ThingKind.Consultation
+            ? null
+            : row.Labels.Centres.Min(it => place?.DistanceTo(sources.CentresById.GetValueOrDefault(it)?.Location));
+
+    /// <summary>A place alone finds the texts that name it. Its stem would find Tønsberg for Bergen.</summary>
+    private static string QueryOf(ParsedQuestion question)
+    {
+        if (question is not { Words: [], Days.Dates: [], Place: { } place })
+        {
+            return QuestionWord.Join(question.Words.DistinctBy(it => it.Text));
+        }
+
+        return $"\"{(place.Sought.IsArea ? QuestionWord.Join(place.Words) : place.Sought.Place.Name)}\"";
+    }
+
+    /// <summary>What looks like a filter or a word of asking can be a part of a title: "Tur til Oslo".</summary>
+    private async Task<ImmutableArray<FoundRow>> FindByWholeTitle(
+        ParsedQuestion question,
+        CancellationToken cancellation
+    )
+    {
+        if (!question.IsRewritten || !question.Missed.IsEmpty)
+        {
+            return [];
+        }
+
+        var typed = SearchCriterion.ParseQuery(QuestionWord.Join(question.Typed));
+        Clause.All inTitle = new([.. typed.Select(it => it.ExactClause(SearchTerms.InTitle))]);
+        return await scope.FindNewest(inTitle, MaxPromoted, cancellation);
+    }
+
+    private async Task<ImmutableArray<LocalHit>> FindLocal(
+        ParsedQuestion question,
+        ImmutableArray<SearchCriterion> criteria,
+        ImmutableArray<FoundRow> named,
+        CancellationToken cancellation
+    )
+    {
+        var local = scope.Only(isLocal);
+        var rows = await local.FindNewest(SearchTiers.AnyFormAnywhere(criteria), MaxLocalHits, cancellation);
+        var inTitle = rows.IsEmpty
+            ? []
+            : await local.FindNewest(SearchTiers.AnyFormInTitle(criteria), MaxLocalHits, cancellation);
+        LocalHitSorter sorter = new(sources, question, request.Now);
+        return sorter.Sort(rows, [.. inTitle.Select(it => it.Id)], [.. named.Select(it => it.Id)]);
+    }
+
+    private async Task<IEnumerable<FoundRow>> FindOfNearCentres(
+        SearchScope texts,
+        AskedPlace? place,
+        ImmutableArray<SearchCriterion> criteria,
+        CancellationToken cancellation
+    )
+    {
+        var centres = sources.CentresById.Values.Where(it => place?.IsNear(it.Location) == true);
+        Clause.Any isNear = new([.. centres.Select(it => new Clause.Term(SearchLabelTerms.CentreTerm(it.Id)))]);
+        if (isNear.Clauses.IsEmpty)
+        {
+            return [];
+        }
+
+        var rows = await texts
+            .Only(isNear)
+            .FindNewest(SearchTiers.AnyFormAnywhere(criteria), MaxPromoted, cancellation);
+        return rows.OrderBy(it => DistanceOf(it, place, sources) ?? int.MaxValue);
+    }
+}

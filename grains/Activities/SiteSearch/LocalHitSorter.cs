@@ -1,0 +1,128 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Places;
+using NetworkBackend.Search;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Search;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>An offering, activity or centre with the words of a question.</summary>
+/// <param name="Dates">Its dates on the days that were asked for, then all coming ones. Computed when read.</param>
+internal sealed record LocalHit(FoundRow Row, HitFit Fit, int? Distance, IEnumerable<Occurrence> Dates);
+
+/// <summary>Applies the place and the days of a question to its hits, by what the agenda says. Pure.</summary>
+internal sealed class LocalHitSorter(AgendaSources sources, ParsedQuestion question, DateTimeOffset now)
+{
+    private readonly DateOnly _today = Oslo.DayOf(now);
+
+    /// <summary>Other places and days are kept only if nothing fits.</summary>
+    /// <param name="rows">The hits.</param>
+    /// <param name="inTitle">The ids of those whose title has the words.</param>
+    /// <param name="named">The ids of those whose title has the whole question. No filter hides them.</param>
+    public ImmutableArray<LocalHit> Sort(ImmutableArray<FoundRow> rows, HashSet<string> inTitle, HashSet<string> named)
+    {
+        var hits = rows.Select(it => Assess(it, inTitle.Contains(it.Id))).OfType<LocalHit>().ToArray();
+        var doesAnyFit = hits.Any(it =>
+            it.Fit == HitFit.Fits && (it.Row.Kind != ThingKind.Centre || inTitle.Contains(it.Row.Id))
+        );
+        return
+        [
+            .. hits.Where(it => !doesAnyFit || PassesFilters(it) || named.Contains(it.Row.Id))
+                .OrderBy(it => it.Fit)
+                .ThenByDescending(it => named.Contains(it.Row.Id))
+                .ThenBy(it => it.Distance ?? int.MaxValue)
+                .ThenByDescending(it => inTitle.Contains(it.Row.Id)),
+        ];
+    }
+
+    private bool PassesFilters(LocalHit hit) =>
+        hit.Fit is HitFit.Fits or HitFit.Online || (question.Days.Dates.IsEmpty && hit.Distance <= PlaceLocator.Reach);
+
+    /// <summary>Null for an item that was published or withdrawn during this search.</summary>
+    private LocalHit? Assess(FoundRow row, bool isInTitle)
+    {
+        if (row.Kind == ThingKind.Centre)
+        {
+            // A centre that is asked for by name answers any day with its hours.
+            var position = sources.CentresById.GetValueOrDefault(new(row.Id))?.Location;
+            var fit = FitOf(position, isOnline: false, isOnDay: isInTitle);
+            return new(row, fit, question.Place?.DistanceTo(position), Dates: []);
+        }
+
+        if (row.Kind == ThingKind.Activity)
+        {
+            return sources.FindListedActivity(new(row.Id)) is { } activity ? Assess(row, activity) : null;
+        }
+
+        return sources.FindOffering(new(row.Id)) is { } offering ? Assess(row, offering) : null;
+    }
+
+    private LocalHit Assess(FoundRow row, PlacedOffering offering)
+    {
+        var standIns = sources.ActivitiesReplacingDatesOf(offering.View);
+        var asked = DatesOnAskedDays([offering], standIns);
+        var isByAppointment = offering.View.Facts.Times.Times.IsEmpty;
+        var isOver = !isByAppointment && offering.FirstPossibleDayFrom(_today) is null;
+        var fit = isOver ? HitFit.Over : FitOf(offering.MapPosition, offering.DisplayedPlace.IsOnline, asked.Any());
+        return new(
+            row,
+            fit,
+            question.Place?.DistanceTo(offering.MapPosition),
+            asked.Concat(ComingDates([offering], standIns))
+        );
+    }
+
+    private LocalHit Assess(FoundRow row, PlacedActivity activity)
+    {
+        var distance = question.Place?.DistanceTo(activity.MapPosition);
+        var isPlanned = activity.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full;
+        if (!isPlanned || activity.Ends <= now)
+        {
+            return new(row, HitFit.Over, distance, Dates: []);
+        }
+
+        var asked = DatesOnAskedDays([], [activity]);
+        var fit = FitOf(activity.MapPosition, activity.DisplayedPlace.IsOnline, asked.Any());
+        return new(row, fit, distance, asked.Concat(ComingDates([], [activity])));
+    }
+
+    private HitFit FitOf(Place? position, bool isOnline, bool isOnDay)
+    {
+        var isNear = question.Place?.IsNear(position) ?? true;
+        if (isNear && (isOnDay || question.Days.Dates.IsEmpty))
+        {
+            return HitFit.Fits;
+        }
+
+        if (isOnline)
+        {
+            return HitFit.Online;
+        }
+
+        return isNear ? HitFit.OtherDay : HitFit.Elsewhere;
+    }
+
+    private IEnumerable<Occurrence> DatesOnAskedDays(
+        ImmutableArray<PlacedOffering> offerings,
+        IEnumerable<PlacedActivity> activities
+    ) =>
+        from day in question.Days.Dates
+        from date in DatesIn(new(day, day), offerings, activities)
+        where date.Ends > question.Days.StartOn(day, now)
+        select date;
+
+    private IEnumerable<Occurrence> ComingDates(
+        ImmutableArray<PlacedOffering> offerings,
+        IEnumerable<PlacedActivity> activities
+    ) => DatesIn(new(_today, _today.AddYears(1)), offerings, activities);
+
+    private IEnumerable<Occurrence> DatesIn(
+        Period period,
+        ImmutableArray<PlacedOffering> offerings,
+        IEnumerable<PlacedActivity> activities
+    ) =>
+        Agenda
+            .OccurrencesInPeriod(offerings, activities, sources.DatesReplacedByActivities, period, now)
+            .Where(it => it.Ends > now && !it.IsCancelled && it.Precision != TimePrecision.Rough);
+}

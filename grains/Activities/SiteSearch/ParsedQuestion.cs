@@ -1,0 +1,43 @@
+using NetworkBackend.Shared.Search;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>A question, divided into the words to search for and its filters.</summary>
+/// <param name="Typed">All its words.</param>
+/// <param name="Words">The words to search for; empty if it has only filters.</param>
+internal sealed record ParsedQuestion(
+    ImmutableArray<QuestionWord> Typed,
+    ImmutableArray<QuestionWord> Words,
+    AskedPlace? Place,
+    AskedDays Days
+)
+{
+    /// <summary>The words without hits, which were replaced or taken for a place.</summary>
+    public ImmutableArray<QuestionWord> Missed { get; init; } = [];
+
+    public bool HasFilter => Place is not null || !Days.Dates.IsEmpty;
+
+    public bool IsRewritten => Typed.Except(Words).Any(it => !it.IsStopWord);
+
+    public static ParsedQuestion Literal(ImmutableArray<QuestionWord> typed) =>
+        new(typed, typed, Place: null, AskedDays.None);
+
+    /// <summary>Matches the documents that have all of some words, in any form.</summary>
+    public static Clause MatchAll(IEnumerable<QuestionWord> words) =>
+        SearchTiers.AnyFormAnywhere(SearchCriterion.ParseQuery(QuestionWord.Join(words)));
+
+    public ParsedQuestion WithPlace(AskedPlace place) =>
+        this with
+        {
+            Words = Words.RemoveRange(place.Words),
+            Place = place,
+        };
+
+    public ParsedQuestion WithMissed(QuestionWord word) => this with { Missed = Missed.Add(word) };
+
+    public ParsedQuestion WithReplaced(QuestionWord word, string text) =>
+        WithMissed(word) with
+        {
+            Words = Words.Replace(word, word with { Text = text, Key = "" }),
+        };
+}

@@ -1,0 +1,84 @@
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Places;
+using NetworkBackend.Shared.Search;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>Takes the place, the days and the words of asking out of a question. Unknown words stay.</summary>
+internal sealed class QuestionParser(SearchScope scope, CentreDirectory directory)
+{
+    /// <summary>Each can cost a search.</summary>
+    private const int MaxPlaceCandidates = 2;
+
+    public async Task<ParsedQuestion> Parse(
+        ImmutableArray<QuestionWord> typed,
+        DateOnly today,
+        CancellationToken cancellation
+    )
+    {
+        var days = AskedDays.Read(typed, today);
+        var rest = typed.RemoveRange(days.Words);
+        ParsedQuestion question = new(typed, rest.RemoveAll(it => !it.IsSubject), Place: null, days);
+        foreach (
+            var place in AskedPlace
+                .FindCandidates(rest)
+                .Take(MaxPlaceCandidates)
+                .Where(it => !IsNameOfDistantCentre(it))
+        )
+        {
+            if (!place.IsAlsoWord)
+            {
+                return question.WithPlace(place);
+            }
+
+            // "Yoga i Ski" means the town, although other texts are about skiing.
+            var asWords = FollowsWordForNear(typed, place.Words[0]) ? question.Words : place.Words;
+            if (!await scope.HasMatch(ParsedQuestion.MatchAll(asWords), cancellation))
+            {
+                return question.WithPlace(place).WithMissed(place.Words[0]);
+            }
+        }
+
+        var isAnythingLeft = question.HasFilter || !question.Words.IsEmpty;
+        return isAnythingLeft && question.IsRewritten ? question : ParsedQuestion.Literal(typed);
+    }
+
+    /// <summary>Takes a centre's name for its town, as in "middag Nidstua"; null if no word names one centre.</summary>
+    public ParsedQuestion? WithCentreAsPlace(ParsedQuestion question)
+    {
+        if (question is not { Place: null, Words.Length: > 1 and <= SecondTry.MaxWords })
+        {
+            return null;
+        }
+
+        foreach (var word in question.Words.Where(it => it.IsSubject))
+        {
+            if (CentresNamed(word) is [{ Location: { } town }])
+            {
+                SoughtPlace sought = new(town, PlaceNames.UniqueNameOf(town), OtherCandidates: [], IsGuess: false);
+                return question.WithPlace(new(sought, [word]));
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Many centres are called like a village or a district somewhere else.</summary>
+    private bool IsNameOfDistantCentre(AskedPlace place)
+    {
+        var isSmall = place.Sought.IsArea || !PlaceList.Instance.IsWellKnownTown(place.Sought.Place);
+        var centres = isSmall && place.Words is [var word] ? CentresNamed(word) : [];
+        return centres.Length > 0 && !centres.Any(it => place.IsNear(it.Location));
+    }
+
+    private CentreWithHours[] CentresNamed(QuestionWord word) =>
+        [.. directory.CentresById.Values.Where(it => StartsWithWord(it.Profile.Name, word.Text))];
+
+    private static bool StartsWithWord(string name, string word) =>
+        name.StartsWith(word, StringComparison.OrdinalIgnoreCase)
+        && (name.Length == word.Length || name[word.Length] == ' ');
+
+    private static bool FollowsWordForNear(ImmutableArray<QuestionWord> typed, QuestionWord word) =>
+        !char.IsDigit(word.Key[0])
+        && typed.ElementAtOrDefault(typed.IndexOf(word) - 1)?.Key is "i" or "nær" or "in" or "near";
+}

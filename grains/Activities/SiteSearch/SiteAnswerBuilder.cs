@@ -1,0 +1,109 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Places;
+using NetworkBackend.Search;
+using NetworkBackend.Shared.Search;
+
+namespace NetworkBackend.SiteSearch;
+
+/// <summary>Reads what one page of an answer shows: texts, dates, seats and opening statuses.</summary>
+internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows rows) : ISingleton
+{
+    public async Task<SiteAnswer> Build(
+        SiteQuestion request,
+        QuestionHits hits,
+        AgendaSources sources,
+        CancellationToken cancellation
+    )
+    {
+        var question = hits.Question;
+        var doors = sources.Directory.OpenCentresAt(request.Now);
+
+        // A later page continues only one of the two lists.
+        LocalHit[] local = request.After is null
+            ? [.. hits.Local.Skip(request.LocalOffset).Take(HitFinder.PageSize)]
+            : [];
+        var others = request.LocalOffset == 0 ? hits.Others : [];
+        var things = await results.Read(
+            [.. local.Select(it => it.Row), .. others],
+            hits.Criteria,
+            language: null,
+            cancellation
+        );
+        var localHits = local.Zip(things, (hit, thing) =>
+            new SiteHit(thing, hit.Fit, hit.Distance, hit.Dates.FirstOrDefault(), DoorOf(thing))
+        );
+        var otherHits = others.Zip(things[local.Length..], (row, thing) =>
+            new SiteHit(
+                thing,
+                HitFit.Fits,
+                HitFinder.DistanceOf(row, question.Place, sources),
+                Date: null,
+                DoorOf(thing)
+            )
+        );
+        var localEnd = request.LocalOffset + local.Length;
+        return DescribeQuestion(request, hits, doors) with
+        {
+            LocalHits = await WithCurrentSeats([.. localHits], cancellation),
+            NextLocalOffset = local.Length > 0 && localEnd < hits.Local.Length ? localEnd : null,
+            Hits = [.. otherHits],
+            Next = others.IsEmpty ? null : hits.Next,
+            Agenda = question.Words.IsEmpty ? await ReadAgenda(new(sources, question, request.Now), cancellation) : [],
+        };
+
+        Door? DoorOf(FoundThing thing) =>
+            thing.Kind == ThingKind.Centre ? doors.StatusesOf(thing.Centres).FirstOrDefault() : null;
+    }
+
+    private static SiteAnswer DescribeQuestion(SiteQuestion request, QuestionHits hits, OpenCentres doors)
+    {
+        var question = hits.Question;
+        var place = question.Place;
+        return new(
+            Words: question.IsRewritten ? QuestionWord.Join(question.Words) : request.Text,
+            question.Days.Dates,
+            question.Days.IsEvening,
+            place?.Sought.ToNearestCentresResult(doors.StatusesByDistanceFrom(place.Sought.Place)),
+            TypedPlace: place is null ? null : request.Text[place.Words[0].Start..place.Words[^1].End],
+            question.IsRewritten,
+            MissedWords: [.. question.Missed.Select(it => it.Text)],
+            NamesakeOf(hits)?.Name
+        );
+    }
+
+    /// <summary>Many words are nearly the name of a village, so that is offered only if nothing else was found.</summary>
+    private static SoughtPlace? NamesakeOf(QuestionHits hits)
+    {
+        if (hits.Question is not { Place: null, Words: [var word] })
+        {
+            return null;
+        }
+
+        return hits.AreWordsMissing
+            ? PlaceLocator.FindSoughtPlace(word.Text)
+            : AskedPlace.FindCandidates([word]).FirstOrDefault()?.Sought;
+    }
+
+    private async Task<ImmutableArray<SiteHit>> WithCurrentSeats(
+        ImmutableArray<SiteHit> hits,
+        CancellationToken cancellation
+    )
+    {
+        var dates = await rows.WithCurrentSeats([.. hits.Select(it => it.Date).OfType<Occurrence>()], cancellation);
+        return [.. hits.Select(hit => hit with { Date = dates.FirstOrDefault(it => it.Id == hit.Date?.Id) })];
+    }
+
+    private async Task<ImmutableArray<AnsweredDay>> ReadAgenda(AskedAgenda agenda, CancellationToken cancellation)
+    {
+        List<AnsweredDay> days = [];
+        foreach (var day in agenda.ListDays())
+        {
+            var current = await rows.WithCurrentSeats([.. day.Entries.Select(it => it.Occurrence)], cancellation);
+            var entries = day.Entries.Zip(current, (entry, occurrence) => entry with { Occurrence = occurrence });
+            days.Add(day with { Entries = [.. entries] });
+        }
+
+        return [.. days];
+    }
+}

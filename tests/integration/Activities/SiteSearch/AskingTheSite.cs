@@ -1,0 +1,262 @@
+using static NetworkBackend.Tests.SiteSearch.SearchedSite;
+
+namespace NetworkBackend.Tests.SiteSearch;
+
+/// <summary>Each kind of question that visitors bring to the site.</summary>
+[Trait("Size", "rest")]
+public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
+{
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_town_or_postcode_keeps_the_hits_near_it_nearest_first(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("yoga hamar", "Yoga og pust", "Yoga i skogen");
+        await site.Finds("Elverum: yoga", "Yoga i skogen", "Yoga og pust");
+        await site.Finds("yoga 5015", "Rolig yoga");
+        await site.Finds("yoga near Bergen", "Rolig yoga");
+        await site.Finds("yoga regnbyen", "Rolig yoga");
+        Assert.Matches(@"Skogstua, Elverum, 2\d km$", TextsIn(await site.Ask("yoga hamar"), ".found .small")[1]);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_day_keeps_the_hits_that_are_on_then(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("yoga tirsdag", "Yoga og pust");
+        await site.Finds("yoga i morgon", "Yoga i skogen");
+        await site.Finds("yoga on Mondays", "Rolig yoga");
+        await site.Finds("yoga hamar onsdag", "Yoga i skogen");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task nothing_near_or_on_the_day_is_said_before_other_hits(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        var id = await site.AddOffering("kompasset", "Bowling", "wed");
+        await site
+            .Operator.Put($"/v1/offerings/{id}/dates/2026-11-04", new { reason = "Sykdom" }, IfMatch.Any)
+            .IsStatus(200);
+
+        var far = await site.Ask("kurs bergen");
+        var cancelled = await site.Ask("bowling i morgen");
+
+        Assert.Equal(
+            ["Vi fant ingen tilbud med «kurs» nær Bergen", "Andre steder", "Nærmest Bergen"],
+            TextsIn(far, "h2")
+        );
+        Assert.Matches(@"Tønsberg, \d{3} km$", Assert.Single(TextsIn(far, ".found .small")));
+        Assert.Equal(
+            ["Vi fant ingen tilbud med «bowling» onsdag 4. november", "Til andre tider"],
+            TextsIn(cancelled, "h2")
+        );
+        Assert.Contains("11. november", Assert.Single(TextsIn(cancelled, ".found li")), StringComparison.Ordinal);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task filters_hide_no_online_offering_and_no_news(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("sorg hamar mandag", "Sorg og savn", "Sorg på video", "Nytt hefte om sorg");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_place_alone_shows_centres_and_a_day_alone_its_agenda(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        foreach (var question in new[] { "Løten", "2317", "åpningstider hamar", "Storgata 1, 2317 Hamar", "elvrum" })
+        {
+            var centres = TextsIn(await site.Ask(question), ".doors h3 + p:not(.small)");
+            Assert.Equal(["Skogstua", "Solsiden"], centres.Take(2).Order(StringComparer.Ordinal));
+        }
+
+        await site.Finds("hva skjer i dag?", "Lesesirkel", "Svømming", "Sosial angst");
+        await site.Finds("hamar i kveld", "Sosial angst", "Svømming");
+        Assert.StartsWith(
+            "Vi fant ingen tilbud nær Bergen",
+            TextsIn(await site.Ask("bergen i kveld"), "h2")[0],
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task an_everyday_word_or_a_year_is_a_place_only_without_hits(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("ski", "Tur på ski");
+        await site.Finds("ski hamar", "Tur på ski");
+        await site.Finds("2026", "Planen for 2026");
+        await site.Finds("yoga 2026");
+        await site.Finds("yoga stange", "Yoga og pust", "Yoga i skogen");
+        Assert.NotNull((await site.Ask("ski")).QuerySelector("a[href='/sentre?sted=Ski']"));
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task words_of_asking_are_dropped_and_unknown_words_are_not(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("Solsiden åpningstider", "Solsiden");
+        await site.Finds("er solsiden åpent på lørdag", "Solsiden");
+        await site.Finds("hvor kan jeg få hjelp med angst?", "Sosial angst");
+        await site.Finds("kvar finn eg noko om svevn", "Bedre søvn");
+        await site.Finds("where can I find a self-help group", "Sosial angst");
+        await site.Finds("yoga keramikk");
+        await site.Finds("dansekurs");
+        Assert.DoesNotContain(
+            "Regnbyen",
+            (await site.Ask("Solsiden åpningstider")).TextContent,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_word_without_hits_is_tried_as_parts_as_a_prefix_and_with_one_other_letter(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("pårørendegrupper", "Når noen ruser seg");
+        await site.Finds("yogakurs bergen", "Rolig yoga");
+        await site.Finds("turgruppe hamar", "Tur på ski");
+        await site.Finds("svømme", "Svømming");
+        await site.Finds("waffle walking", "Waffles and a walk");
+        await site.Finds("sosail angts", "Sosial angst");
+        await site.Finds("joga bergn", "Rolig yoga");
+        await site.Finds("rolgi joga bergn");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task corrections_come_only_from_titles_that_are_public_now(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.AddNews("regnbyen", "Takk", "Vi takker Gunnhild.");
+        await site.AddNews("regnbyen", "Gunnhild slutter", publish: false);
+        await site.Finds("gunhild");
+
+        var id = await site.AddNews("regnbyen", "Gunnhild forteller");
+        await site.Finds("gunhild", "Gunnhild forteller", "Takk");
+
+        await site
+            .Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "Hun angrer" }, IfMatch.Any)
+            .IsStatus(200);
+        Assert.DoesNotContain("gunnhild", (await site.Ask("gunhild")).TextContent, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task the_page_names_its_search_and_links_to_the_literal_one(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        var page = await site.Ask("joga hamar tomorrow", "/en");
+        var status = page.QuerySelector("[role=status]")!;
+        var literal = await site.Open(status.QuerySelector("a")!.GetAttribute("href")!);
+
+        Assert.Contains(
+            "We searched for ‘yoga’ near Hamar on Wednesday 4 November.",
+            status.TextContent,
+            StringComparison.Ordinal
+        );
+        Assert.Equal("Nothing found for ‘joga hamar tomorrow’", TextsIn(literal, "h2")[0]);
+        await site.Finds("yoga «hamar»");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task help_stands_above_all_results(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        Assert.Equal("tel:116123", (await site.Ask("yoga")).QuerySelector("a")!.GetAttribute("href"));
+        Assert.Null((await site.Ask("yoga hamar")).QuerySelector(".sheet"));
+        foreach (var question in new[] { "angst", "hjelp hamar", "vil dø i kveld", "lei av å leve", "joga", "tau" })
+        {
+            var page = await site.Ask(question);
+            Assert.Equal("113", TextsIn(page, ".sheet a[href='tel:113'], .found a, a[href^='/sentre/']")[0]);
+        }
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task the_api_gains_kinds_and_audiences_and_reads_no_question(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        foreach (var words in new[] { "sjølvhjelpsgruppe", "pårørende", "course" })
+        {
+            Assert.Single((await site.Public.Get($"/v1/search?q={words}")).Items);
+        }
+
+        foreach (var words in new[] { "yoga hamar", "yoga tirsdag", "joga", "pårørendegruppe", "solsiden telefon" })
+        {
+            Assert.Empty((await site.Public.Get($"/v1/search?q={words}")).Items);
+        }
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task both_lists_continue_without_gaps_or_repeats(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await Task.WhenAll(Enumerable.Range(0, 21).Select(it => site.AddOffering("kompasset", $"Bingo {it}", "sun")));
+        await Task.WhenAll(Enumerable.Range(21, 31).Select(it => site.AddNews("kompasset", $"Bingo {it}")));
+
+        var first = await site.Ask("bingo tønsberg");
+        var later = await Task.WhenAll(
+            first.QuerySelectorAll("a[rel=next]").Select(it => site.Open(it.GetAttribute("href")!))
+        );
+
+        Assert.Equal(2, later.Length);
+        Assert.Equal(
+            Enumerable.Range(0, 52).Select(it => $"Bingo {it}").Order(StringComparer.Ordinal),
+            later.Prepend(first).SelectMany(TitlesIn).Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task the_longest_and_the_hardest_questions_need_at_most_five_times_the_searches_of_an_ordinary_one(
+        DatabaseKind kind
+    )
+    {
+        var site = await sites.On(kind);
+        var ordinary = await site.CountIndexSearches("lesesirkel i hamar");
+        string[] questions =
+        [
+            string.Join(' ', Enumerable.Range(1950, 40)),
+            string.Concat(Enumerable.Repeat("joga ski ", 22)),
+            new string('a', 200),
+            "velkommen åpen gruppe sosail angts stange mandag tirsdag onsdag torsdag fredag",
+        ];
+
+        foreach (var question in questions)
+        {
+            Assert.InRange(await site.CountIndexSearches(question), 1, 5 * ordinary);
+        }
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_closed_day_on_the_centres_page_names_a_listed_activity_in_the_house(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        foreach (var listed in new[] { true, false })
+        {
+            var market = new
+            {
+                owner = "solsiden",
+                kind = "gathering",
+                format = "physical",
+                access = "walk-in",
+                title = listed ? "Loppemarked" : "Privat",
+                starts = "2026-11-07T12:00",
+                ends = "2026-11-07T15:00",
+                location = new { kind = "house", centre = "solsiden" },
+                publish = true,
+                listed,
+            };
+            await site.Operator.Post("/v1/activities", market).IsStatus(201);
+        }
+
+        var days = (await site.Open("/sentre/solsiden")).QuerySelectorAll("#fram dd");
+
+        Assert.StartsWith("Stengt", days[4].TextContent, StringComparison.Ordinal);
+        Assert.Equal(["Loppemarked, 12–15. Bare kom"], TextsIn(days[4], "p"));
+        Assert.Equal("Stengt", days[5].TextContent);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_filtered_week_omits_its_empty_days(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        Assert.Equal(["Mandag 9. november"], TextsIn(await site.Open("/tilbud?hva=parorende"), ".days h3"));
+    }
+}

@@ -1,0 +1,101 @@
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Silo.Storage.Schema;
+using NetworkBackend.Tests.Agendas;
+using NetworkBackend.Tests.Restores;
+
+namespace NetworkBackend.Tests.SiteSearch;
+
+[Trait("Size", "rest")]
+public class FindingAResponsesText
+{
+    private const string Text = "Ingen bør miste husleiegarantien.";
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_section_is_found_from_submission_to_erasure_also_across_an_upgrade_and_a_restore(
+        DatabaseKind kind
+    )
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var response = await WriteAndSign(server);
+        await AssertNotFound(server);
+
+        await server.Do("POST", $"{response}/submit", new { channel = "post", format = "html" });
+        await AssertFound(server);
+
+        await RemoveTermsAndMigrate(server);
+        await server.BackUp();
+        await AssertFound(server);
+
+        await server.Do(
+            "POST",
+            $"{response}/redactions",
+            new
+            {
+                part = "section",
+                number = 1,
+                version = 1,
+                reason = "Navn",
+            }
+        );
+        await AssertNotFound(server);
+
+        await server.Restore();
+        await AssertNotFound(server);
+    }
+
+    private static async Task<string> WriteAndSign(RestartedServer server)
+    {
+        var lead = await server.Gateway.CreateCentre();
+        var consultation = await server.Make(
+            "/v1/consultations",
+            ExampleItems.Consultation(lead, deadline: "2099-03-01T23:59")
+        );
+        var response = $"{consultation}/response";
+        var sections = new[] { new { title = "Utskriving", text = Text } };
+        await server.Do(
+            "POST",
+            response,
+            new
+            {
+                lead,
+                centres = new[] { lead },
+                leadFinishes = true,
+                sections,
+            }
+        );
+        var section = await server.Gateway.Operator.Get($"{response}/sections/1");
+        var read = new[] { new { section = 1, hash = section.Text("hash") } };
+        await server.Do("PUT", $"{response}/verdicts/{lead}", new { verdict = "sign", read });
+        return response;
+    }
+
+    /// <summary>Leaves the database as an upgrade finds it.</summary>
+    private static async Task RemoveTermsAndMigrate(RestartedServer server)
+    {
+        var migration = MigrationScript.LoadEmbedded("sqlite").Single(it => it.Name == "searchable-responses");
+        await server
+            .Service<IDatabase>()
+            .RunInTransaction(async session =>
+            {
+                await session.RunScript("UPDATE content SET terms = '' WHERE stream LIKE 'consultation/%'");
+                await session.RunScript(migration.Sql);
+                await session.Execute($"INSERT INTO installation (name, value) VALUES ({ReadModelRebuild.Due}, '1')");
+                await session.Commit();
+                return true;
+            });
+    }
+
+    private static async Task AssertFound(RestartedServer server)
+    {
+        var page = await new AgendaOutputs(server.Gateway).ReadPage("/sok?q=høringssvar om husleiegaranti i Alta");
+        Assert.Contains(Text, Assert.Single(page.QuerySelectorAll(".found li")).TextContent, StringComparison.Ordinal);
+        Assert.Single((await server.Gateway.Public.Get("/v1/responses?q=husleiegaranti utskriving")).Items);
+    }
+
+    private static async Task AssertNotFound(RestartedServer server)
+    {
+        Assert.Empty((await server.Gateway.Operator.Get("/v1/search?q=husleiegaranti")).Items);
+        Assert.Empty((await server.Gateway.Operator.Get("/v1/search?q=utskriving")).Items);
+    }
+}
