@@ -46,7 +46,8 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
         var hasWords = !question.Words.IsEmpty;
 
         // One search spares the several that follow. A later page can be empty although the words have hits.
-        var checksFirst = question.IsRewritten || criteria.Length > 2 || request.After is not null;
+        var isLong = criteria.Sum(it => 1 + it.Parts.Length) > 2;
+        var checksFirst = question.IsRewritten || isLong || request.After is not null;
         if (
             criteria.IsEmpty
             || (checksFirst && !await scope.HasMatch(SearchTiers.AnyFormAnywhere(criteria), cancellation))
@@ -82,6 +83,11 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
     /// <summary>A place alone finds the texts that name it. Its stem would find Tønsberg for Bergen.</summary>
     private static string QueryOf(ParsedQuestion question)
     {
+        if (question is { Words: [], HasFilter: false })
+        {
+            return QuestionWord.Join(question.Typed);
+        }
+
         if (question is not { Words: [], Days.Dates: [], Place: { } place })
         {
             return QuestionWord.Join(question.Words.DistinctBy(it => it.Text));

@@ -4,7 +4,7 @@ namespace NetworkBackend.SiteSearch;
 
 /// <summary>A question, divided into the words to search for and its filters.</summary>
 /// <param name="Typed">All its words.</param>
-/// <param name="Words">The words to search for; empty if it has only filters.</param>
+/// <param name="Words">The words to search for; empty if it has only filters and words of asking.</param>
 internal sealed record ParsedQuestion(
     ImmutableArray<QuestionWord> Typed,
     ImmutableArray<QuestionWord> Words,

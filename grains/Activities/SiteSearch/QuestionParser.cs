@@ -39,8 +39,7 @@ internal sealed class QuestionParser(SearchScope scope, CentreDirectory director
             }
         }
 
-        var isAnythingLeft = question.HasFilter || !question.Words.IsEmpty;
-        return isAnythingLeft && question.IsRewritten ? question : ParsedQuestion.Literal(typed);
+        return question.IsRewritten ? question : ParsedQuestion.Literal(typed);
     }
 
     /// <summary>Takes a centre's name for its town, as in "middag Nidstua"; null if no word names one centre.</summary>

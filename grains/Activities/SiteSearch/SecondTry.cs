@@ -16,6 +16,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
     private const int MaxMissedWords = 2;
     private const int MaxCorrections = 3;
     private const int MinWordLength = 4;
+    private const int MaxWordLength = 40;
 
     /// <summary>A shorter word is one letter away from too many others to be taken for a town or a word of asking.</summary>
     private const int MinDistinctiveLength = 6;
@@ -41,7 +42,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
             rewritten = replaced;
         }
 
-        return rewritten.Words.IsEmpty && !rewritten.HasFilter ? null : rewritten;
+        return rewritten;
     }
 
     /// <summary>
@@ -62,7 +63,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
     }
 
     private static bool CanBeReplaced(QuestionWord word) =>
-        word.Key.Length >= MinWordLength && word.Key.All(char.IsLetter);
+        word.Key.Length is >= MinWordLength and <= MaxWordLength && word.Key.All(char.IsLetter);
 
     private async Task<List<QuestionWord>> FindMissedWords(
         ImmutableArray<QuestionWord> words,

@@ -9,6 +9,8 @@ namespace NetworkBackend.SiteSearch;
 /// <summary>Reads what one page of an answer shows: texts, dates, seats and opening statuses.</summary>
 internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows rows) : ISingleton
 {
+    private const int MaxNameLength = 30;
+
     public async Task<SiteAnswer> Build(
         SiteQuestion request,
         QuestionHits hits,
@@ -75,7 +77,7 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
     /// <summary>Many words are nearly the name of a village, so that is offered only if nothing else was found.</summary>
     private static SoughtPlace? NamesakeOf(QuestionHits hits)
     {
-        if (hits.Question is not { Place: null, Words: [var word] })
+        if (hits.Question is not { Place: null, Words: [{ Text.Length: <= MaxNameLength } word] })
         {
             return null;
         }

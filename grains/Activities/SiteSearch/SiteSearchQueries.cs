@@ -65,15 +65,15 @@ internal sealed class SiteSearchQueries(
         return first;
     }
 
-    /// <summary>Null unless the whole text is a postal address, such as "Storgata 1, 2317 Hamar".</summary>
+    /// <summary>Null unless the whole text is a postcode, or an address such as "Storgata 1, 2317 Hamar".</summary>
     private static ParsedQuestion? ParseAddress(string text, ImmutableArray<QuestionWord> typed)
     {
         var isAddress =
             typed.Length <= SecondTry.MaxWords
             && typed.Count(it => char.IsDigit(it.Text[0])) == 2
             && PlaceNames.MatchExactSpelling(text, isPlaceAskedFor: true).Certainty == PlaceCertainty.Postal;
-        return isAddress
-            ? ParsedQuestion.Literal(typed).WithPlace(new(PlaceLocator.FindSoughtPlace(text)!, typed))
-            : null;
+        var isNumber = text.All(char.IsAsciiDigit);
+        var sought = isAddress || isNumber ? PlaceLocator.FindSoughtPlace(text) : null;
+        return sought is null ? null : ParsedQuestion.Literal(typed).WithPlace(new(sought, typed));
     }
 }

@@ -4,6 +4,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
+using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Front;
 using NetworkBackend.Web.OpenDoors;
@@ -191,13 +192,17 @@ public class FindingSomewhereToGoNow
                 var now = At(Tuesday, hour);
                 var openCentres = directory.OpenCentresAt(now);
                 var list = await List(openCentres, home, now);
-                var search = await Render<SearchPage>(
-                    new SearchPageModel(home, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
-                    {
-                        CentresNearSearchedPlace = From(openCentres, home),
-                    },
-                    now
+                SiteAnswer answer = new(
+                    Words: "",
+                    Days: [],
+                    IsEvening: false,
+                    From(openCentres, home),
+                    TypedPlace: home,
+                    IsRewritten: true,
+                    MissedWords: [],
+                    NamesakePlace: null
                 );
+                var search = await Render<SearchPage>(new SearchPageModel(new() { Words = home }, answer), now);
                 var nearest = isLit ? "vert" : "fjern";
 
                 Assert.Equal(lines, list.RowOf("vert")!.Paragraphs()[1..]);

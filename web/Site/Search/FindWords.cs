@@ -39,10 +39,11 @@ internal static class FindWords
         public string DescribeFilters(SiteAnswer answer, DateOnly today)
         {
             var days = answer.Days.Select(it => NorwegianDates.FormatDateWithWeekday(it.ToDateTime(default), words, today));
+            var listedDays = words.JoinWithAnd([.. days]);
             string?[] parts =
             [
                 answer.Place is { } place ? $"{words.Near} {place.Name}" : null,
-                answer.Days.IsEmpty ? null : words["", "", "on "] + words.JoinWithAnd([.. days]),
+                answer.Days.IsEmpty ? null : words[listedDays.ToLowerInvariant(), listedDays.ToLowerInvariant(), $"on {listedDays}"],
                 answer.IsEvening ? words.InTheEvening : null,
             ];
             return string.Join(' ', parts.OfType<string>());

@@ -29,14 +29,14 @@ public sealed record SearchPageModel(PageQuery Query, SiteAnswer? Answer)
 
     /// <summary>True if nothing answers the question, not even elsewhere or on another day.</summary>
     public bool HasNoResults =>
-        !IsOnlyPlace && MatchingMembers.IsEmpty && Answer is { LocalHits: [], Hits: [], Agenda: [] };
+        !AsksOnlyWhereToGo && MatchingMembers.IsEmpty && Answer is { LocalHits: [], Hits: [], Agenda: [] };
 
     /// <summary>True if there is nothing to attend near the place or on the days that were asked for.</summary>
     public bool HasNothingThereAndThen =>
         Answer switch
         {
             null or { Place: null, Days: [] } => false,
-            _ when IsOnlyPlace || Query is not { AfterFound: null, LocalOffset: 0 } => false,
+            _ when AsksOnlyWhereToGo || Query is not { AfterFound: null, LocalOffset: 0 } => false,
             { Words: "" } => Answer
                 .Agenda.SelectMany(it => it.Entries)
                 .All(it => it.Occurrence.IsRemote || it.Occurrence.IsCancelled),
@@ -45,7 +45,10 @@ public sealed record SearchPageModel(PageQuery Query, SiteAnswer? Answer)
 
     /// <summary>True if somewhere to go matters more than the hits.</summary>
     public bool ShowsCentresFirst =>
-        Answer is null || IsCrisis || HasNoResults || (IsOnlyPlace && Query.AfterFound is null);
+        Answer is null || IsCrisis || HasNoResults || (AsksOnlyWhereToGo && Query.AfterFound is null);
 
-    private bool IsOnlyPlace => Answer is { Words: "", Days: [] };
+    /// <summary>True for a question with only words of asking, such as "jeg trenger noen" or "åpent nå".</summary>
+    public bool HasNoSubject => Answer is { Words: "", Days: [], Place: null };
+
+    private bool AsksOnlyWhereToGo => Answer is { Words: "", Days: [] };
 }

@@ -1,10 +1,12 @@
 using NetworkBackend.Activities;
 using NetworkBackend.OpenDoors;
+using NetworkBackend.Pages;
 using NetworkBackend.Search;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
+using NetworkBackend.Web.Pages;
 
 namespace NetworkBackend.Web.Search;
 
@@ -41,7 +43,9 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
                 };
 
         // Somebody who has found a centre, or named a town, needs no open centre at the other end of the country.
-        var knowsWhereToGo = model.Answer is { Place: not null } || model.AllHits is [{ Door: not null }, ..];
+        var hasFoundCentre =
+            !model.ShowsCentresFirst && model.AllHits is [{ Door: not null, Thing.Title.Marks: not [] }, ..];
+        var knowsWhereToGo = hasFoundCentre || model.Answer is { Place: not null };
         if (!model.HelpAboveResults.IsEmpty && !knowsWhereToGo)
         {
             model = model with
@@ -74,11 +78,15 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             return model;
         }
 
-        model = model with { MatchingMembers = await FoundMember.FindByName(words, grains, at, cancellation) };
+        model = model with
+        {
+            Answer = WithFixedPage(model.Answer!, words, at),
+            MatchingMembers = await FoundMember.FindByName(words, grains, at, cancellation),
+        };
 
         // Help words are read from the whole question. Words that no text has may be distress that no list foresees.
         var help = await grains.HelpWordQueries.Find(words, at.Words.Language, cancellation);
-        var needsAllNumbers = model.HasNoResults || !answer.MissedWords.IsEmpty;
+        var needsAllNumbers = model.HasNoResults || model.HasNoSubject || !answer.MissedWords.IsEmpty;
         var numbers = HelpNumbersAsResults(at.Words.Language)
             .Where(it => needsAllNumbers || (!help.IsEmpty && it.Target == EmergencyNumber));
         return model with
@@ -91,6 +99,31 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             ],
             IsCrisis = help.Any(it => it.Target == EmergencyNumber),
         };
+    }
+
+    /// <summary>A fixed page is not in the index until an editor writes it, so it is found by its title.</summary>
+    private static SiteAnswer WithFixedPage(SiteAnswer answer, string words, SiteContext at)
+    {
+        var hits =
+            from id in PageId.Fixed
+            let title = StaticPages.DefaultTextOf(id, at.Words)?.Title
+            where
+                words.Equals(title, StringComparison.OrdinalIgnoreCase)
+                && answer.Hits.All(it => it.Thing.Id != id.Value)
+            let page = new FoundThing(
+                ThingKind.Page,
+                id.Value,
+                Date: null,
+                StaticPages.FixedLanguageOf(id) ?? at.Words.Language,
+                Title: new(title, []),
+                Snippet: new("", []),
+                Centres: [],
+                Networks: [],
+                Topics: [],
+                Place: new(Tier: 0, Number: 0)
+            )
+            select new SiteHit(page, HitFit.Fits, Distance: null, Date: null, Door: null);
+        return answer with { Hits = [.. hits, .. answer.Hits] };
     }
 
     private static ImmutableArray<FoundHelp> HelpNumbersAsResults(string language) =>

@@ -99,6 +99,7 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
         await site.Finds("hvor kan jeg få hjelp med angst?", "Sosial angst");
         await site.Finds("kvar finn eg noko om svevn", "Bedre søvn");
         await site.Finds("where can I find a self-help group", "Sosial angst");
+        await site.Finds("kontakt", "Kontakt");
         await site.Finds("yoga keramikk");
         await site.Finds("dansekurs");
         Assert.DoesNotContain(
@@ -162,7 +163,18 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
         var site = await sites.On(kind);
         Assert.Equal("tel:116123", (await site.Ask("yoga")).QuerySelector("a")!.GetAttribute("href"));
         Assert.Null((await site.Ask("yoga hamar")).QuerySelector(".sheet"));
-        foreach (var question in new[] { "angst", "hjelp hamar", "vil dø i kveld", "lei av å leve", "joga", "tau" })
+        foreach (
+            var question in new[]
+            {
+                "angst",
+                "hjelp hamar",
+                "vil dø i kveld",
+                "lei av å leve",
+                "jeg trenger noen",
+                "joga",
+                "tau",
+            }
+        )
         {
             var page = await site.Ask(question);
             Assert.Equal("113", TextsIn(page, ".sheet a[href='tel:113'], .found a, a[href^='/sentre/']")[0]);
