@@ -13,7 +13,7 @@ internal sealed partial record QuestionWord(string Text, string Key, int Start, 
     public bool IsStopWord => WordForms.IsStopWord(Key);
 
     /// <summary>False for a word that says nothing about what is sought.</summary>
-    public bool IsSubject => !IsStopWord && !AskingWords.Contains(Key);
+    public bool IsSubject => !IsStopWord && !WordsOfAsking.Contains(Key);
 
     public static ImmutableArray<QuestionWord> Split(string question) =>
         [

@@ -179,7 +179,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         word.Equals(town?.Sought.Place.Name, StringComparison.OrdinalIgnoreCase);
 
     private static bool IsWordOfAsking(string word) =>
-        word.Length >= MinDistinctiveLength && AskingWords.Contains(word);
+        word.Length >= MinDistinctiveLength && WordsOfAsking.Contains(word);
 
     private static Clause MatchAnywhere(string query) => SearchTiers.AnyFormAnywhere(SearchCriterion.ParseQuery(query));
 }

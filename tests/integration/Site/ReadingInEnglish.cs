@@ -112,7 +112,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     private async Task<(string Text, string? Address, string? Language)> FirstHelp(string address)
     {
         await _reader.Open(address);
-        var link = _reader.Page.QuerySelector("main a")!;
+        var link = _reader.Page.QuerySelector("main .sheet a")!;
         return (link.TextContent, link.GetAttribute("href"), link.Closest("[lang]")!.GetAttribute("lang"));
     }
 

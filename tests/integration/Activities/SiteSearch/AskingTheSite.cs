@@ -84,8 +84,8 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
         var site = await sites.On(kind);
         await site.Finds("ski", "Tur på ski");
         await site.Finds("ski hamar", "Tur på ski");
-        await site.Finds("2026", "Planen for 2026");
-        await site.Finds("yoga 2026");
+        await site.Finds("2030", "Planen for 2030");
+        await site.Finds("yoga 2030");
         await site.Finds("yoga stange", "Yoga og pust", "Yoga i skogen");
         Assert.NotNull((await site.Ask("ski")).QuerySelector("a[href='/sentre?sted=Ski']"));
     }
@@ -94,8 +94,8 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
     public async Task words_of_asking_are_dropped_and_unknown_words_are_not(DatabaseKind kind)
     {
         var site = await sites.On(kind);
-        await site.Finds("Solsiden åpningstider", "Solsiden");
-        await site.Finds("er solsiden åpent på lørdag", "Solsiden");
+        await site.Finds("Skogstua åpningstider", "Skogstua");
+        await site.Finds("er skogstua åpent på lørdag", "Skogstua");
         await site.Finds("hvor kan jeg få hjelp med angst?", "Sosial angst");
         await site.Finds("kvar finn eg noko om svevn", "Bedre søvn");
         await site.Finds("where can I find a self-help group", "Sosial angst");
@@ -104,7 +104,7 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
         await site.Finds("dansekurs");
         Assert.DoesNotContain(
             "Regnbyen",
-            (await site.Ask("Solsiden åpningstider")).TextContent,
+            (await site.Ask("Skogstua åpningstider")).TextContent,
             StringComparison.Ordinal
         );
     }
@@ -162,6 +162,7 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
     {
         var site = await sites.On(kind);
         Assert.Equal("tel:116123", (await site.Ask("yoga")).QuerySelector("a")!.GetAttribute("href"));
+        Assert.Equal("113", TextsIn(await site.Ask("selvmord hamar"), "a")[0]);
         Assert.Null((await site.Ask("yoga hamar")).QuerySelector(".sheet"));
         foreach (
             var question in new[]

@@ -64,7 +64,7 @@ internal sealed class SearchedSite(FreshDatabase database) : RunningGateway
         await AddOffering("solsiden", "Sorg og savn", "mon");
         await AddOffering("regnbyen", "Sorg på video", "fri", isOnline: true);
         await AddNews("regnbyen", "Nytt hefte om sorg");
-        await AddNews("regnbyen", "Planen for 2026");
+        await AddNews("regnbyen", "Planen for 2030");
     }
 
     /// <returns>Its id.</returns>

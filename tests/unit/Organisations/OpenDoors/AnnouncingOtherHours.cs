@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.OpenDoors;
 
 public class AnnouncingOtherHours
 {
-    private const string SummerLine = "7. juni–27. august: 11–14, Sommertid (ikke dager som ellers er stengt)";
+    private const string SummerLine = "7. juni – 27. august: 11–14, Sommertid (ikke dager som ellers er stengt)";
 
     private static readonly WeeklyException summer = new(
         new(2027, 6, 7),

@@ -7,7 +7,7 @@ namespace NetworkBackend.SiteSearch;
 /// The words with which people ask, in Bokmål, Nynorsk and English. They are no stop words, because those would change
 /// every <c>q</c> of the API.
 /// </summary>
-internal static class AskingWords
+internal static class WordsOfAsking
 {
     private static readonly string[] lines =
     [
