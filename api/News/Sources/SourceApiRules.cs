@@ -18,7 +18,11 @@ internal static class SourceApiRules
             of import instead.
 
             - When an item changes at the source, its update gets a new revision with the new text and link. Once a
-              person has edited the text on this server, changes in the feed are no longer applied.
+              person has edited the text on this server, changes to the text in the feed are no longer applied.
+            - The picture follows the item, even after such an edit. One that the source removes or replaces stops being
+              public, and returns if the source shows it again. Pictures that staff added stay. Once staff have removed or
+              erased an item's picture, the source adds no other. A new image at an unchanged URL is not noticed.
+            - An update is withdrawn while its item has a password. It then returns, unless staff have withdrawn or erased it.
             - If only an item's link changes, the server normally keeps the old link, because some feeds have new links
               at every poll. It does store the new link if the update has been revised but still has its first link. The
               reason is that a website may remove a person's name from a title first, and from the post's URL later.
@@ -38,7 +42,7 @@ internal static class SourceApiRules
             - **Cleaning**: scripts, trackers and generated footers are removed. Images in the text are removed, and
               their alternative texts are listed below it.
             - **Excerpts** end in "[…]" if the feed says that the text goes on, with that mark or a "Read more" link.
-            - **Picture**: the first picture that is at least 300 pixels wide becomes the main picture of a new item.
+            - **Picture**: the first picture that is at least 300 pixels wide becomes the main picture.
               The server stores a copy, because some picture URLs, such as Facebook's, expire. Lazy-loaded pictures
               (`data-src`, `srcset`) and thumbnails count, too.
             - **Enclosures** with sound or film become `media`. Other files, and embedded media players, become links

@@ -197,8 +197,11 @@ internal static class UpdateApiRules
             [UpdateOperations.ReadAnswers],
             """
             This marks the invited centres' answers as read if `{centre}` is the owner. For any other centre, it marks the
-            owner's corrections or withdrawal as read. This clears the centre's task `update.answered`,
-            `update.corrected` or `update.withdrawal`.
+            owner's corrections, erasures or withdrawal as read. This clears the centre's tasks `update.answered`,
+            `update.corrected`, `update.erasure` and `update.withdrawal`.
+
+            Co-publishers get `update.erasure` when the owner erases a text or picture that has been published. Its
+            e-mail quotes nothing. A correction in the same request also gives `update.corrected`.
             """
         );
 

@@ -325,6 +325,10 @@ public sealed class TaskPhrases(string language)
             "En sak dere sto bak, er trukket tilbake",
             "Ei sak de stod bak, er trekt tilbake",
             "An update you co-published has been withdrawn"],
+        WaitingTypes.Erasure => this[
+            "Bilde eller tekst er slettet fra en sak med navnet deres",
+            "Bilde eller tekst er sletta frå ei sak med namnet dykkar",
+            "A photo or text has been erased from an update you co-published"],
         WaitingTypes.Draft => this[
             "Utkast til en sak. Publiser det, eller slett det",
             "Utkast til ei sak. Publiser det, eller slett det",

@@ -268,6 +268,9 @@ public static class WaitingTypes
     /// <summary>Note that an update that the centre co-published is withdrawn, and remove shared copies.</summary>
     public const string Withdrawal = "update.withdrawal";
 
+    /// <summary>Note that a photo or text was erased from a co-published update, and remove shared copies.</summary>
+    public const string Erasure = "update.erasure";
+
     /// <summary>Accept or decline to co-organise an activity.</summary>
     public const string Invitation = "activity.invited";
 

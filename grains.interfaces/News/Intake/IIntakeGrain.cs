@@ -67,7 +67,7 @@ public interface IIntakeGrain : IGrainWithStringKey
 /// <param name="IsHeld">True if the centre's staff must approve it before publication.</param>
 /// <param name="Words">The plain text of the item, if an earlier release last read the source. An update with the same
 /// plain text is not revised, even if the formatting now differs. Null if the change at the source is known.</param>
-/// <param name="Picture">The lead picture for a new update.</param>
+/// <param name="Picture">The copy of its picture; null if it has none, or if the copy is not known.</param>
 [GenerateSerializer, Immutable, Alias("incoming-item")]
 public sealed partial record IncomingItem(
     SourceId Source,
@@ -91,6 +91,14 @@ public sealed partial record IncomingItem(
     /// <summary>True if its website asks for a password. It then creates no update.</summary>
     [Id(2)]
     public bool IsProtected { get; init; }
+
+    /// <inheritdoc cref="ImportedNews.HasSameText"/>
+    [Id(3)]
+    public bool HasSameText { get; init; }
+
+    /// <inheritdoc cref="ImportedNews.HasLostPicture"/>
+    [Id(4)]
+    public bool HasLostPicture { get; init; }
 }
 
 /// <summary>What identifies a post on its own website.</summary>

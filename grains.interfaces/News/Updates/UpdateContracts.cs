@@ -136,6 +136,16 @@ public sealed partial record UpdateView(
     /// <summary>The oldest revision that the public can read; null if it reads none. Only in full views.</summary>
     [Id(41)]
     public int? FirstPublicRevision { get; init; }
+
+    /// <summary>True if it is withdrawn only until its website removes a password. False in lists.</summary>
+    [Id(50)]
+    public bool AwaitsPasswordRemoval { get; init; }
+
+    /// <summary>
+    /// The number of the latest erasure, if the caller's organisation has not read of it. Null in lists.
+    /// </summary>
+    [Id(51)]
+    public int? UnreadErasure { get; init; }
 }
 
 /// <summary>An update in a list, with summaries instead of full texts.</summary>

@@ -81,7 +81,8 @@ internal static class RestoreStepWording
                 "Teke ut av eit nettverk",
                 "Items removed from a network"
             ],
-            "withdrawn" or "withdrawn-at-source" => say[
+            "picture-hidden" => say["Bilder som er tatt bort", "Bilete som er tekne bort", "Removed photos"],
+            "withdrawn" or "withdrawn-at-source" or "password-set" => say[
                 "Saker som er trukket tilbake",
                 "Saker som er trekte tilbake",
                 "Withdrawn updates"

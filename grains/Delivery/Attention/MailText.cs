@@ -76,9 +76,9 @@ internal sealed class MailText(
         yield return _phrases.Heading(task);
 
         // An update can be withdrawn because its title names somebody, and an e-mail cannot be erased.
-        var isWithdrawal = task.Type == WaitingTypes.Withdrawal;
+        var isRemoval = task.Type is WaitingTypes.Withdrawal or WaitingTypes.Erasure;
         var title = CollapseWhitespace(task.TitleIn(recipient.Language));
-        if (!recipient.IsPublicAddress && !isWithdrawal && title.Length > 0)
+        if (!recipient.IsPublicAddress && !isRemoval && title.Length > 0)
         {
             yield return _say[$"«{title}»", $"‘{title}’"];
         }
@@ -93,7 +93,7 @@ internal sealed class MailText(
             yield return when;
         }
 
-        if (isWithdrawal)
+        if (isRemoval)
         {
             yield return _phrases.RemoveSharedCopies;
         }

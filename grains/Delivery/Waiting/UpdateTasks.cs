@@ -27,8 +27,15 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         var answered = await Task.WhenAll(
             unread.Where(it => it.Update.Owner == centre).Select(it => AnsweredTask(staff, it, cancellation))
         );
-        var notices = unread.Where(it => it.Update.Owner != centre).Select(CoPublisherNotice);
-        List<WaitingTask> tasks = [.. invitations.Select(it => InvitationTask(it, centre)), .. answered, .. notices];
+        var notices = await Task.WhenAll(
+            unread.Where(it => it.Update.Owner != centre).Select(it => CoPublisherNotices(staff, it, cancellation))
+        );
+        List<WaitingTask> tasks =
+        [
+            .. invitations.Select(it => InvitationTask(it, centre)),
+            .. answered,
+            .. notices.SelectMany(it => it),
+        ];
         foreach (var draft in await ReadDraftsToPublish(staff, centre, cancellation))
         {
             var unreadAnswers = answered.FirstOrDefault(it => it.Update == draft.Update.Id);
@@ -51,15 +58,34 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         };
     }
 
-    private static WaitingTask CoPublisherNotice(UpdateSummary summary)
+    private async Task<WaitingTask[]> CoPublisherNotices(
+        Caller staff,
+        UpdateSummary summary,
+        CancellationToken cancellation
+    )
     {
-        var type = summary.Update.State == UpdateState.Withdrawn ? WaitingTypes.Withdrawal : WaitingTypes.Corrected;
-        return TaskOf(type, summary) with
+        var found = await grains.Update(summary.Update.Id).Get(staff, cancellation);
+        if (found.Value is not { } update)
+        {
+            return [];
+        }
+
+        var isWithdrawn = update.State == UpdateState.Withdrawn;
+        var notice = TaskOf(isWithdrawn ? WaitingTypes.Withdrawal : WaitingTypes.Corrected, summary) with
         {
             Deadline = null,
-            AskedBy = summary.Update.Owner,
-            Version = summary.Update.Version,
+            AskedBy = update.Owner,
+            Version = update.Version,
         };
+        if (update.UnreadErasure is not { } number)
+        {
+            return [notice];
+        }
+
+        var erasure = notice with { Type = WaitingTypes.Erasure, Change = number };
+        var coPublishes = update.Centres.Any(it => it.Id == staff.Organisation && it.Consent == ConsentState.Accepted);
+        var hasUnreadCorrection = update.Unconfirmed.Any(it => it.Centre == staff.Organisation && !it.IsRead);
+        return !isWithdrawn && coPublishes && hasUnreadCorrection ? [erasure, notice] : [erasure];
     }
 
     private static WaitingTask DraftTask(UpdateSummary draft, WaitingTask? unreadAnswers)

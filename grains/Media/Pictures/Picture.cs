@@ -28,7 +28,8 @@ internal sealed record PictureDescribed(string Hash, PictureChangeAudience? Foll
 /// <param name="Followers">
 /// Who is notified of it; null in events before release 0.4.0, of which everybody was notified.
 /// </param>
-internal sealed record PictureRemoved(PictureChangeAudience? Followers = null) : PictureEvent;
+/// <param name="ByStaff">Null if the server only recorded or repeated an erasure, and in earlier releases.</param>
+internal sealed record PictureRemoved(PictureChangeAudience? Followers = null, bool? ByStaff = null) : PictureEvent;
 
 /// <summary>
 /// Those who are notified of a change of a picture: nobody, unless something that they may see shows it.
@@ -98,8 +99,11 @@ internal sealed record Picture
         return hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, audience);
     }
 
-    public Decision<PictureEvent> Remove(Caller by, PictureChangeAudience audience) =>
-        CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(audience);
+    public Decision<PictureEvent> Remove(Caller by, PictureChangeAudience audience)
+    {
+        bool? byStaff = by == Caller.System ? null : true;
+        return CheckEditor(by) is { } refusal ? refusal : new PictureRemoved(audience, byStaff);
+    }
 
     public Picture With(PictureEvent change) =>
         change switch

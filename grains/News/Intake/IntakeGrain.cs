@@ -50,7 +50,12 @@ internal sealed partial class IntakeGrain(
             return await ImportIntoKnownUpdate(update, item, match.NewKeys, cancellation);
         }
 
-        // Only here: if a post gets its password later, the notice must replace the text that was imported.
+        // An earlier poll has imported this text, so a changed picture must not make a second update of it.
+        if (item.HasSameText)
+        {
+            return TakenAs.Known;
+        }
+
         if (item.IsProtected)
         {
             return TakenAs.Protected;
@@ -155,7 +160,7 @@ internal sealed partial class IntakeGrain(
             var texts = await knownItems.CurrentTextsOf(update, cancellation);
             if (texts.Any(it => it.ImportedFromSource == item.Source && ItemMatcher.HasSameWords(it, words)))
             {
-                return TakenAs.Known;
+                item = item with { HasSameText = true };
             }
         }
 
@@ -188,6 +193,9 @@ internal sealed partial class IntakeGrain(
                 )
                 {
                     Media = item.Media,
+                    IsProtected = item.IsProtected,
+                    HasSameText = item.HasSameText,
+                    HasLostPicture = item.HasLostPicture,
                 },
                 cancellation
             );

@@ -53,6 +53,9 @@ internal sealed record PollRecord
     /// </summary>
     public ImmutableDictionary<string, string>? Items { get; init; }
 
+    /// <summary>The pictures of those items, by first key; null if none were recorded yet.</summary>
+    public ImmutableDictionary<string, PolledPictures>? Pictures { get; init; }
+
     public ImmutableArray<SourceFlaw> Flaws { get; init; } = [];
     public ImmutableArray<DroppedItem> Dropped { get; init; } = [];
 

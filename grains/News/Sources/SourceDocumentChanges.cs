@@ -12,12 +12,14 @@ namespace NetworkBackend.Sources;
 /// document was read.
 /// </param>
 /// <param name="RepeatedItems">Items that the document contains more than once.</param>
-/// <param name="PictureUrlsByKey">The picture URLs of new items, by first key.</param>
+/// <param name="PictureUrlsByKey">The URLs from which a picture must be downloaded, by first key.</param>
+/// <param name="PicturesByKey">The pictures of all items before those downloads; null like the digests.</param>
 internal sealed record SourceDocumentChanges(
     ImmutableArray<IncomingItem> NewOrChangedItems,
     ImmutableDictionary<string, string>? DigestsByKey,
     ImmutableArray<DroppedFeedItem> RepeatedItems,
-    ImmutableDictionary<string, ImmutableArray<string>> PictureUrlsByKey
+    ImmutableDictionary<string, ImmutableArray<string>> PictureUrlsByKey,
+    ImmutableDictionary<string, PolledPictures>? PicturesByKey
 )
 {
     /// <param name="settings">The settings of the source.</param>
@@ -57,21 +59,57 @@ internal sealed record SourceDocumentChanges(
             it => PolledItemDigests.CombinedDigestsOf(it.Value.Item, settings.Language)
         );
         var isFirst = before is { Items: null, Succeeded: not null };
-        var changed = found
-            .Where(it => !PolledItemDigests.IsUnchanged(last.GetValueOrDefault(it.Key), known[it.Key]))
-            .Select(it =>
-                ToIncomingItem(source, settings, it.Value.Item, WithFormerKey(it.Key, it.Value.Keys), isFirst)
-            )
-            .OrderBy(it => it.Published ?? now)
-            .ToImmutableArray();
-        var pictures = found
-            .Where(it => !isFirst && !last.ContainsKey(it.Key) && !it.Value.Item.PictureUrls.IsEmpty)
-            .Where(it => !it.Value.Item.IsProtected)
-            .ToImmutableDictionary(it => it.Key, it => it.Value.Item.PictureUrls);
-        return new(changed, isWhole ? known : before.Items?.SetItems(known), repeated.ToImmutable(), pictures);
+        List<IncomingItem> changed = [];
+        var pictures = ImmutableDictionary.CreateBuilder<string, PolledPictures>();
+        var downloads = ImmutableDictionary.CreateBuilder<string, ImmutableArray<string>>();
+        foreach (var (key, (item, allKeys)) in found)
+        {
+            var lastKey = renamed.GetValueOrDefault(key, key);
+            var lastPictures = before.Pictures?.GetValueOrDefault(lastKey);
+            var isFromEarlierRelease = isFirst || (before.Pictures is null && last.ContainsKey(lastKey));
+            var currentPictures = PicturesOf(item, lastPictures, isFromEarlierRelease);
+            var hasOtherPictures = !ReferenceEquals(currentPictures, lastPictures);
+            pictures[key] = currentPictures;
+            if (hasOtherPictures && currentPictures is { IsCopyUnknown: false, UrlDigests.IsEmpty: false })
+            {
+                downloads[key] = item.PictureUrls;
+            }
+
+            var hasSameText = PolledItemDigests.IsUnchanged(last.GetValueOrDefault(key), known[key]);
+            if (!hasSameText || (hasOtherPictures && !currentPictures.IsCopyUnknown))
+            {
+                var incoming = ToIncomingItem(source, settings, item, WithFormerKey(key, allKeys), isFirst);
+                changed.Add(incoming with { HasSameText = hasSameText });
+            }
+        }
+
+        return new(
+            NewOrChangedItems: [.. changed.OrderBy(it => it.Published ?? now)],
+            DigestsByKey: isWhole ? known : before.Items?.SetItems(known),
+            RepeatedItems: repeated.ToImmutable(),
+            PictureUrlsByKey: downloads.ToImmutable(),
+            PicturesByKey: isWhole ? pictures.ToImmutable() : before.Pictures?.SetItems(pictures)
+        );
 
         ImmutableArray<string> WithFormerKey(string key, ImmutableArray<string> all) =>
             renamed.TryGetValue(key, out var former) ? all.Add(former) : all;
+    }
+
+    private static PolledPictures PicturesOf(CleanItem item, PolledPictures? last, bool isFromEarlierRelease)
+    {
+        if (item.IsProtected)
+        {
+            // The notice says nothing about the pictures behind it.
+            return last ?? PolledPictures.Of([]);
+        }
+
+        if (last is not null)
+        {
+            return last.Follow(item.PictureUrls);
+        }
+
+        var first = PolledPictures.Of(item.PictureUrls);
+        return first with { IsCopyUnknown = isFromEarlierRelease && !item.PictureUrls.IsEmpty };
     }
 
     private static IncomingItem ToIncomingItem(

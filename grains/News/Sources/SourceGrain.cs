@@ -271,13 +271,8 @@ internal sealed partial class SourceGrain(
 
         var intake = GrainFactory.Intake(state.Centre);
         var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(result.NewOrChangedItems.Length);
-        var items = await pictures.Add(
-            state.Centre,
-            new Uri(state.Settings!.Address),
-            result.NewOrChangedItems,
-            result.PictureUrlsByKey
-        );
-        foreach (var item in items)
+        result = await pictures.Add(state.Centre, new Uri(state.Settings!.Address), result);
+        foreach (var item in result.NewOrChangedItems)
         {
             var takenAs = await intake.Take(
                 item with

@@ -1,7 +1,9 @@
+using System.Security.Cryptography;
 using NetworkBackend.Intake;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Fetching;
+using NetworkBackend.Sources.Recognising;
 
 namespace NetworkBackend.Sources;
 
@@ -21,44 +23,47 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     /// <summary>In pixels. Narrower pictures are icons or logos.</summary>
     private const int MinWidth = 300;
 
-    /// <summary>The number of pictures to try for each item, because it may begin with icons.</summary>
-    private const int MaxCandidates = 3;
-
     /// <summary>The time limit for all pictures of a poll. News without a picture is better than late news.</summary>
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(20);
 
-    /// <summary>Adds a picture to each new item that has one.</summary>
+    /// <summary>Downloads the pictures that a poll has found, and adds them to its items and its record.</summary>
     /// <param name="centre">The centre of the source.</param>
     /// <param name="source">The URL of the source.</param>
-    /// <param name="addresses">The picture URLs of new items, by first key.</param>
-    public async Task<ImmutableArray<IncomingItem>> Add(
-        OrganisationId centre,
-        Uri source,
-        ImmutableArray<IncomingItem> items,
-        ImmutableDictionary<string, ImmutableArray<string>> addresses
-    )
+    public async Task<SourcePollResult> Add(OrganisationId centre, Uri source, SourcePollResult poll)
     {
-        if (encode is null || addresses.IsEmpty)
+        if (poll.NewOrChangedItems.IsEmpty)
         {
-            return items;
+            return poll;
         }
 
         using CancellationTokenSource deadline = new(timeout);
-        return [.. await Task.WhenAll(items.Select(WithPicture))];
-
-        async Task<IncomingItem> WithPicture(IncomingItem item)
+        var recorded = poll.NextPollRecord.Pictures;
+        var copied = await Task.WhenAll(poll.PictureUrlsByKey.Select(it => Download(it.Key, it.Value)));
+        var pictures = (recorded ?? []).SetItems(copied);
+        return poll with
         {
-            if (!addresses.TryGetValue(item.Keys[0], out var candidates))
-            {
-                return item;
-            }
+            NewOrChangedItems = [.. poll.NewOrChangedItems.Select(WithPicture)],
+            NextPollRecord = poll.NextPollRecord with { Pictures = recorded is null ? null : pictures },
+        };
 
-            var picture = await CopyLeadingPicture(centre, source, item.Keys[0], candidates, deadline.Token);
-            return picture is null ? item : item with { Picture = picture };
+        async Task<KeyValuePair<string, PolledPictures>> Download(string key, ImmutableArray<string> urls)
+        {
+            var copy = encode is null ? null : await CopyLeadingPicture(centre, source, key, urls, deadline.Token);
+            var ofItem = recorded?[key] ?? PolledPictures.Of(urls);
+            return new(key, ofItem with { Copy = copy });
         }
+
+        IncomingItem WithPicture(IncomingItem item) =>
+            pictures.TryGetValue(item.Keys[0], out var ofItem)
+                ? item with
+                {
+                    Picture = ofItem.Copy?.Id,
+                    HasLostPicture = ofItem.HasLostPicture,
+                }
+                : item;
     }
 
-    private async Task<PictureId?> CopyLeadingPicture(
+    private async Task<CopiedPicture?> CopyLeadingPicture(
         OrganisationId centre,
         Uri source,
         string key,
@@ -66,26 +71,16 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
         CancellationToken deadline
     )
     {
-        // The id is derived from the item, so polling again after a crash creates no second copy.
-        PictureId id = new($"pic-{Digest.Of($"{centre}\n{key}", 24)}");
         try
         {
-            if ((await grains.Picture(id).Get(deadline)).Succeeded)
-            {
-                return id;
-            }
-
             // A source on this machine, as in tests, gets no pictures from elsewhere.
-            var candidates = addresses.Select(it => new Uri(it)).Where(it => it.IsLoopback || !source.IsLoopback);
-            foreach (var address in candidates.Take(MaxCandidates))
+            var candidates = addresses.Where(it => new Uri(it).IsLoopback || !source.IsLoopback);
+            foreach (var address in candidates.Take(PolledPictures.MaxCandidates))
             {
-                if (await DownloadAndEncodePicture(address, deadline) is [.., { Width: >= MinWidth }] files)
+                if (await DownloadAndEncodePicture(new Uri(address), deadline) is [.., { Width: >= MinWidth }] files)
                 {
-                    Command command = new(Caller.System, $"source:picture:{id}", "");
-                    var stored = await grains
-                        .Picture(id)
-                        .Store(command, centre, new PictureCaption(""), files, CancellationToken.None);
-                    return stored.Succeeded ? id : null;
+                    var stored = await Store(centre, key, files);
+                    return stored is { } id ? new(id, PictureUrlDigest.Compute(address)) : null;
                 }
             }
         }
@@ -95,6 +90,26 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// The id is derived from the item and the image. A replacement thus gets a new one, while neither a picture that
+    /// returns nor a poll that is repeated after a crash creates a second copy.
+    /// </summary>
+    /// <returns>Null if that picture was erased.</returns>
+    private async Task<PictureId?> Store(OrganisationId centre, string key, ImmutableArray<PictureFile> files)
+    {
+        var image = Convert.ToHexStringLower(SHA256.HashData(files[^1].Content.AsSpan()));
+        PictureId id = new($"pic-{Digest.Of($"{centre}\n{key}\n{image}", 24)}");
+        var picture = grains.Picture(id);
+        var stored = await picture.Get(CancellationToken.None);
+        if (!stored.Succeeded)
+        {
+            Command command = new(Caller.System, $"source:picture:{id}", "");
+            stored = await picture.Store(command, centre, new PictureCaption(""), files, CancellationToken.None);
+        }
+
+        return stored.Succeeded ? id : null;
     }
 
     private async Task<ImmutableArray<PictureFile>> DownloadAndEncodePicture(Uri address, CancellationToken deadline)

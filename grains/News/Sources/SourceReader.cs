@@ -36,7 +36,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         CancellationToken cancellation
     )
     {
-        var knownRecord = DropValidatorsIfUrlChanged(settings, before);
+        var knownRecord = DropOutdatedValidators(settings, before);
         var result = await fetcher.Fetch(
             new FetchRequest(new Uri(settings.Address), knownRecord.ETag, knownRecord.LastModified, Accept),
             cancellation
@@ -92,9 +92,18 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         };
     }
 
-    /// <summary>The last result without its validators, if they belong to another URL.</summary>
-    private static PollRecord DropValidatorsIfUrlChanged(SourceSettings settings, PollRecord before) =>
-        before.Address == settings.Address ? before : before with { ETag = null, LastModified = null, Digest = null };
+    /// <summary>
+    /// The last result without its validators, if they belong to another URL or the pictures are not recorded yet.
+    /// </summary>
+    private static PollRecord DropOutdatedValidators(SourceSettings settings, PollRecord before) =>
+        before.Address == settings.Address && before.Pictures is not null
+            ? before
+            : before with
+            {
+                ETag = null,
+                LastModified = null,
+                Digest = null,
+            };
 
     /// <summary>
     /// Reads a document that a hub has delivered. The validators of the source itself stay unchanged.
@@ -109,7 +118,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         DateTimeOffset now
     )
     {
-        var knownRecord = DropValidatorsIfUrlChanged(settings, before);
+        var knownRecord = DropOutdatedValidators(settings, before);
         FetchResult.Content content = new(
             body,
             contentType,
@@ -199,6 +208,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             Flaws = [.. flaws.Take(MaxListed)],
             Dropped = [.. dropped.Take(MaxListed)],
             Items = items.DigestsByKey,
+            Pictures = items.PicturesByKey,
         };
         var dates = clean.Items.Select(it => it.Published).OfType<DateTimeOffset>();
         return SuccessfulPollResult(id, record, content, now, [.. dates]) with
@@ -294,7 +304,7 @@ internal sealed record SourcePollResult(
     ImmutableArray<IncomingItem> NewOrChangedItems
 )
 {
-    /// <summary>The picture URLs of new items, by first key.</summary>
+    /// <summary>The URLs from which a picture must be downloaded, by first key.</summary>
     public ImmutableDictionary<string, ImmutableArray<string>> PictureUrlsByKey { get; init; } =
         ImmutableDictionary<string, ImmutableArray<string>>.Empty;
 

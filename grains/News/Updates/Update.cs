@@ -45,6 +45,11 @@ internal sealed partial record Update
     /// <summary>The feed or website that an imported update comes from; null for others.</summary>
     public ImportedFrom? Imported { get; init; }
 
+    public ImportedPictures ImportedPictures { get; init; } = ImportedPictures.None;
+
+    /// <summary>True if its source withdrew it for a password, and nobody has withdrawn it since.</summary>
+    public bool IsWithdrawnForPassword { get; init; }
+
     /// <summary>The update that this duplicate was merged into.</summary>
     public UpdateId? MergedInto { get; init; }
 
@@ -83,6 +88,8 @@ internal sealed partial record Update
 
     /// <summary>The co-publishers that have not yet read that the update was withdrawn.</summary>
     public ImmutableArray<OrganisationId> WithdrawalUnreadBy { get; init; } = [];
+
+    public ErasureNotices ErasureNotices { get; init; } = ErasureNotices.None;
 
     /// <summary>The hashes of erased texts that no reader ever saw.</summary>
     public ImmutableArray<string> ErasedDrafts { get; init; } = [];
@@ -225,15 +232,19 @@ internal sealed partial record Update
         return [.. fields.Where(it => it.HasChanged).Select(it => it.Name)];
     }
 
-    public Update With(UpdateEvent change) =>
-        External is null
-            ? WithEventExceptExternalOrigin(change)
-            : WithEventExceptExternalOrigin(change) with
-            {
-                External = External.With(change),
-            };
+    public Update With(UpdateEvent change)
+    {
+        var after = WithOwnFields(change);
+        var isImported = after.Imported is not null;
+        return after with
+        {
+            External = External?.With(change) ?? after.External,
+            ImportedPictures = isImported ? ImportedPictures.With(change, Hashes, after.Hashes) : ImportedPictures,
+            ErasureNotices = ErasureNotices.With(change, this),
+        };
+    }
 
-    private Update WithEventExceptExternalOrigin(UpdateEvent change) =>
+    private Update WithOwnFields(UpdateEvent change) =>
         change switch
         {
             ExternalIdAssigned assigned => With(assigned),
@@ -300,6 +311,8 @@ internal sealed partial record Update
             UpdateMerged merged => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = merged.Into },
             UpdateWithdrawn withdrawn when State == UpdateState.Withdrawn => this with
             {
+                IsWithdrawnForPassword = false,
+
                 // Erasing an update gives its withdrawal and its redactions one reason.
                 ReasonHash = withdrawn.ReasonHash,
                 Redactions =
@@ -314,6 +327,7 @@ internal sealed partial record Update
                 PublishAt = null,
                 State = UpdateState.Withdrawn,
                 Withdrawn = withdrawn.At,
+                IsWithdrawnForPassword = withdrawn.ForPassword is true,
                 ReasonHash = withdrawn.ReasonHash,
                 WithdrawalUnreadBy = withdrawn.IsNews is true ? [.. ConsentingCentres] : [],
             },

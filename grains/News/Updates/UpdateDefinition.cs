@@ -37,7 +37,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotFormatVersion => 10;
+    public int SnapshotFormatVersion => 11;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 

@@ -80,15 +80,18 @@ internal sealed record ContentHashes(
 
     public IEnumerable<string> CaptionHashes() => Pictures().Select(it => it.Hash).OfType<string>();
 
-    /// <summary>The content after an erasure.</summary>
-    public ContentHashes WithoutRedacted(TextsRedacted erased)
-    {
-        var pictures = Pictures().RemoveAll(it => (erased.Pictures ?? []).Contains(it.Id));
-        var rest = this with
+    public ContentHashes WithPictures(ImmutableArray<PictureHash> pictures) =>
+        this with
         {
             Picture = pictures.FirstOrDefault()?.Id,
             Gallery = pictures is [] or [{ Hash: null }] ? null : pictures,
         };
+
+    /// <summary>The content after an erasure.</summary>
+    public ContentHashes WithoutRedacted(TextsRedacted erased)
+    {
+        var pictures = Pictures().RemoveAll(it => (erased.Pictures ?? []).Contains(it.Id));
+        var rest = WithPictures(pictures);
         var erasesAttachments = Attached is { } attached && erased.Hashes.Contains(attached);
         return erasesAttachments ? rest with { Files = null, Attached = null } : rest;
     }
@@ -239,6 +242,9 @@ internal sealed record TextsRedacted(
     bool? OfDrafts = null
 ) : UpdateEvent
 {
+    /// <summary>True if the co-publishers are notified, because they may have shared what was erased.</summary>
+    public bool? IsNews { get; init; }
+
     public static TextsRedacted ForComments(ImmutableArray<string> hashes, DateTimeOffset at) =>
         new(0, [], hashes, "", at, OfAnswers: true);
 }
@@ -259,7 +265,11 @@ internal sealed record ReplacedAttachments(
 /// co-publishers are notified.
 /// </remarks>
 internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, bool? AtSource = null, bool? IsNews = null)
-    : UpdateEvent;
+    : UpdateEvent
+{
+    /// <summary>True if the post got a password on its website. The source undoes that when it has none.</summary>
+    public bool? ForPassword { get; init; }
+}
 
 /// <summary>
 /// An imported update was merged into one with the same content, and only points to that from now on.

@@ -111,6 +111,17 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         return history;
     }
 
+    public async Task<bool> WasPictureDeletedByStaff(PictureId picture, CancellationToken cancellation)
+    {
+        var stream = $"picture/b:{picture}";
+        var events = await readModel.Query(
+            $"SELECT type, payload FROM journal WHERE stream = {stream} ORDER BY version DESC LIMIT 1",
+            row => EventJson<PictureEvent>.Read(row.Text("type"), row.Text("payload")),
+            cancellation
+        );
+        return events is [PictureRemoved { ByStaff: true }];
+    }
+
     /// <summary>Returns those of the pictures that the owner does not have.</summary>
     public async Task<ImmutableArray<PictureId>> MissingPictures(
         OrganisationId owner,

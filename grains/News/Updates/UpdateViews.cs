@@ -64,6 +64,8 @@ internal static class UpdateViews
                     ? update.OldestRevisionReadableBy(Caller.Public)
                     : null,
             Unread = isFull ? update.CentresWithUnreadChanges : [],
+            UnreadErasure = isFull ? update.ErasureNotices.NumberUnreadBy(by.Organisation) : null,
+            AwaitsPasswordRemoval = update.AwaitsPasswordRemoval,
             Answered = isForOwner ? update.Answered : [],
             UnreadAnswers = isForOwner ? update.UnreadAnswers : [],
         };

@@ -14,7 +14,7 @@ public sealed partial record UpdateImport(SourceId Source, string? Link);
 /// <param name="Published">When it was published there; null if the source's date is not reliable.</param>
 /// <param name="IsHeld">True if the centre's staff must approve it before publication.</param>
 /// <param name="InPlaceOf">The stopped source that provided it until now; null if there is none.</param>
-/// <param name="Picture">The lead picture of a new update. Later the centre's own choice is kept.</param>
+/// <param name="Picture">The copy of its picture, instead of an earlier one. The centre's own pictures stay.</param>
 [GenerateSerializer, Immutable, Alias("imported-news")]
 public sealed partial record ImportedNews(
     OrganisationId Owner,
@@ -30,4 +30,16 @@ public sealed partial record ImportedNews(
     /// <summary>The sound and films of a new update. Later the centre's own choice is kept.</summary>
     [Id(0)]
     public ImmutableArray<MediaLink> Media { get; init; } = [];
+
+    /// <summary>True while its website asks for a password. The text is then only the notice of that.</summary>
+    [Id(1)]
+    public bool IsProtected { get; init; }
+
+    /// <summary>True if the source has not changed the text, even if this release reads it differently.</summary>
+    [Id(2)]
+    public bool HasSameText { get; init; }
+
+    /// <summary>True if an earlier copy of its picture must be hidden, also without a replacement.</summary>
+    [Id(3)]
+    public bool HasLostPicture { get; init; }
 }

@@ -31,7 +31,8 @@ internal sealed partial record Update
     public IEnumerable<OrganisationId> AcceptedCentres => Others.AcceptedIds;
 
     /// <summary>The co-publishers, and the centres that accepted earlier content and are being asked again.</summary>
-    private IEnumerable<OrganisationId> ConsentingCentres =>
+    [JsonIgnore]
+    public IEnumerable<OrganisationId> ConsentingCentres =>
         Others.Where(it => it.Consent == ConsentState.Accepted || it.IsAskedAgain).Select(it => it.Id);
 
     /// <summary>True if another centre co-publishes the update or is invited to.</summary>
@@ -39,8 +40,8 @@ internal sealed partial record Update
     public bool IsJoint => Others.AcceptedOrInvitedIds.Any();
 
     /// <summary>
-    /// The centres that have something to read: the owner about answers, co-publishers about corrections and the
-    /// withdrawal.
+    /// The centres that have something to read: the owner about answers, co-publishers about corrections, erasures and
+    /// the withdrawal.
     /// </summary>
     [JsonIgnore]
     public ImmutableArray<OrganisationId> CentresWithUnreadChanges
@@ -49,7 +50,7 @@ internal sealed partial record Update
         {
             if (State == UpdateState.Withdrawn)
             {
-                return WithdrawalUnreadBy;
+                return WithdrawalUnreadBy.AddRange(ErasureNotices.UnreadBy);
             }
 
             if (State is not (UpdateState.Inviting or UpdateState.Published))
@@ -58,7 +59,7 @@ internal sealed partial record Update
             }
 
             var corrections = Unconfirmed.Where(it => !it.IsRead && AcceptedCentres.Contains(it.Centre));
-            var coPublishers = corrections.Select(it => it.Centre);
+            var coPublishers = corrections.Select(it => it.Centre).Union(ErasureNotices.UnreadBy);
             return Answered.IsEmpty ? [.. coPublishers] : [Owner, .. coPublishers];
         }
     }

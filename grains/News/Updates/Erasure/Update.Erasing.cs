@@ -7,6 +7,9 @@ namespace NetworkBackend.Updates;
 /// <summary>The erasure of what an update no longer says or shows.</summary>
 internal sealed partial record Update
 {
+    private bool HasCoPublishersToNotify =>
+        Published is not null && ConsentingCentres.Any() && !ErasureNotices.CoversWholeUpdate;
+
     /// <summary>Erases the texts of a revision.</summary>
     public Decision<UpdateEvent> Redact(
         UpdateViewer viewer,
@@ -53,7 +56,25 @@ internal sealed partial record Update
             now,
             Pictures: context.PicturesToErase.IsEmpty ? null : context.PicturesToErase,
             Files: context.FilesToErase.IsEmpty ? null : context.FilesToErase
-        );
+        )
+        {
+            IsNews = HasCoPublishersToNotify ? true : null,
+        };
+    }
+
+    /// <summary>Marks an erasure as news if co-publishers can have shared something that it erases.</summary>
+    /// <param name="published">Every content that readers have seen.</param>
+    public TextsRedacted MarkAsNewsIfShared(TextsRedacted erasure, ImmutableArray<ContentHashes> published)
+    {
+        var texts = published.SelectMany(it => it.Texts).Select(it => it.Hash);
+        var captions = published.SelectMany(it => it.CaptionHashes());
+        var attachments = published.Select(it => it.Attached).OfType<string>();
+        var erasesText = texts.Concat(captions).Concat(attachments).Intersect(erasure.Hashes).Any();
+        var pictures = published
+            .SelectMany(it => it.PictureIds())
+            .Except(Redactions.SelectMany(it => it.Pictures ?? []));
+        var erasesPicture = pictures.Intersect(erasure.Pictures ?? []).Any();
+        return HasCoPublishersToNotify && (erasesText || erasesPicture) ? erasure with { IsNews = true } : erasure;
     }
 
     private Refusal? CheckRedaction(RedactionRequest redaction, RedactionContext context)
@@ -89,12 +110,16 @@ internal sealed partial record Update
         return revision < 1 || revision > Revision ? UpdateRefusals.NoRevision : Decision.AlreadySo;
     }
 
-    /// <summary>The event that follows the deletion of a picture; null if no gallery has anything of it left.</summary>
+    /// <summary>
+    /// The event that follows the deletion of a picture; null if no gallery has anything of it, and nobody is notified.
+    /// </summary>
     /// <param name="writings">Every content that the update has had.</param>
+    /// <param name="published">Those that readers have seen; empty to notify nobody.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
     public TextsRedacted? RedactionEventForDeletedPicture(
         PictureId picture,
         IEnumerable<ContentHashes> writings,
+        ImmutableArray<ContentHashes> published,
         string reasonHash,
         DateTimeOffset now
     )
@@ -105,9 +130,8 @@ internal sealed partial record Update
             .. uses.Select(it => it.Hash).OfType<string>().Distinct().Where(it => !IsRedacted(it)),
         ];
         var isInGallery = (Hashes.Gallery ?? []).Any(it => it.Id == picture);
-        return isInGallery || !captions.IsEmpty
-            ? new(Revision, Languages: [], captions, reasonHash, now, [picture])
-            : null;
+        var erasure = MarkAsNewsIfShared(new(Revision, Languages: [], captions, reasonHash, now, [picture]), published);
+        return isInGallery || !captions.IsEmpty || erasure.IsNews is true ? erasure : null;
     }
 
     /// <summary>One event for each revision that has something which the current content lacks, newest first.</summary>

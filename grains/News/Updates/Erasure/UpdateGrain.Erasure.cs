@@ -40,7 +40,16 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         {
             var reason = StoredTextFactory.FromBody("Et bilde er slettet.");
             var writings = (await history.ListWritings(cancellation)).Select(it => it.Said);
-            return before.RedactionEventForDeletedPicture(picture, writings, reason.Hash, Clock.Now()) is { } redaction
+            var isNews = await lookup.WasPictureDeletedByStaff(picture, cancellation);
+            var published = isNews ? await history.ListPublishedContents(cancellation) : [];
+            var redaction = before.RedactionEventForDeletedPicture(
+                picture,
+                writings,
+                published,
+                reason.Hash,
+                Clock.Now()
+            );
+            return redaction is not null
                 ? new(redaction, new AppendExtras([reason], [.. ErasureStatementsFor(redaction)]))
                 : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
@@ -146,8 +155,9 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         {
             var reason = StoredTextFactory.FromBody(ErasedTexts.AfterCorrection);
             var redactions = await RedactionsOfEarlierContent(before.With(events), revision, reason.Hash, cancellation);
+            var published = await history.ListPublishedContents(cancellation);
             return new(
-                redactions.ToImmutableArray<UpdateEvent>(),
+                redactions.Select(it => before.MarkAsNewsIfShared(it, published)).ToImmutableArray<UpdateEvent>(),
                 new AppendExtras([.. texts, reason], [.. redactions.SelectMany(ErasureStatementsFor)])
             );
         }
@@ -214,7 +224,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
         var outcome = await RecordAndErase(
             command,
             it => it.CorrectWithdrawalReason(viewer, reason.Body, reason.Hash),
-            (before, events) =>
+            (before, _) =>
                 Task.FromResult(
                     new ErasurePlan<UpdateEvent>(
                         Decision.AlreadySo,
@@ -222,7 +232,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
                             [reason],
                             ErasedTexts.DeleteReplacedStatements(
                                 Journal.Stream,
-                                events.IsEmpty ? [] : [before.ReasonHash!]
+                                before.ReasonHash == reason.Hash ? [] : [before.ReasonHash!]
                             )
                         )
                     )

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Cleaning;
 
@@ -11,50 +13,66 @@ namespace NetworkBackend.Updates;
 /// </remarks>
 internal sealed partial record Update
 {
+    /// <summary>True while the update returns when its website removes the password.</summary>
+    [JsonIgnore]
+    public bool AwaitsPasswordRemoval => IsWithdrawnForPassword && !UnredactedTexts.IsEmpty;
+
     /// <summary>
     /// Imports an item, or its new version. The first version is published unless it is held; later ones are revisions.
-    /// Updates that were withdrawn, merged, redacted or edited by staff are not changed. If two sources have the same
-    /// item with different texts, only the one that the update came from counts, until that is no longer polled.
+    /// Updates that staff have withdrawn, merged or erased are not changed, and neither are texts that they edited. If
+    /// two sources have the same item, only the one that the update came from counts, until that is no longer polled.
     /// </summary>
-    public Decision<UpdateEvent> Import(ImportedNews news, ImportedFrom from, ContentHashes hashes, DateTimeOffset now)
+    /// <param name="hasErasedPicture">True if a picture that the source gave it has been erased.</param>
+    public Decision<UpdateEvent> Import(
+        ImportedNews news,
+        ImportedFrom from,
+        ContentHashes hashes,
+        DateTimeOffset now,
+        bool hasErasedPicture = false
+    )
     {
-        var published = news.Published ?? now;
-        var isOtherSource = from.Source != Imported?.Source;
-
-        // A URL is often made from the title, so it can have the name that the correction removes.
-        var hasNewLink = from.LinkHash is not null && from.LinkHash != Imported?.LinkHash;
-        var newOrigin = isOtherSource || hasNewLink ? from : null;
-        var revised = Hashes with { Texts = hashes.Texts };
-        var unmarkedHash = StoredTextFactory.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
-        var wasErased = IsRedacted(from.Said.Hash) || IsRedacted(unmarkedHash);
-        return State switch
+        if (State == UpdateState.Unknown)
         {
-            UpdateState.Unknown when news.IsHeld => new UpdateDrafted(
-                news.Owner,
-                hashes,
-                published,
-                now,
-                Imported: from
-            ),
-            UpdateState.Unknown => ImmutableArray.Create<UpdateEvent>(
-                new UpdateDrafted(news.Owner, hashes, published, now, Imported: from),
-                new UpdatePublished(published)
-            ),
-            UpdateState.Withdrawn or UpdateState.Merged or UpdateState.Deleted => Decision.AlreadySo,
-            _ when UnredactedTexts.IsEmpty => Decision.AlreadySo,
-            _ when Imported is null || (isOtherSource && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
-            UpdateState.Published when hasNewLink && MayReplaceLinkOnly(from) => new UpdateRevised(
-                Revision + 1,
-                Hashes,
-                now,
-                AtSource: true,
-                from
-            ),
-            _ when from.Said == Imported.Said || !Hashes.Texts.SequenceEqual([Imported.Said]) || wasErased =>
-                Decision.AlreadySo,
-            UpdateState.Published => new UpdateRevised(Revision + 1, revised, now, AtSource: true, newOrigin),
-            _ => new UpdateEdited(revised, AtSource: true, newOrigin),
-        };
+            return news.IsProtected ? Decision.AlreadySo : CreateFromSource(news, from, hashes, now);
+        }
+
+        var followsSource =
+            Imported is not null && (from.Source == Imported.Source || news.InPlaceOf == Imported.Source);
+        var hasEnded = State == UpdateState.Merged || (State == UpdateState.Withdrawn && !AwaitsPasswordRemoval);
+        if (!followsSource || hasEnded || UnredactedTexts.IsEmpty)
+        {
+            return Decision.AlreadySo;
+        }
+
+        if (news.IsProtected)
+        {
+            return WithdrawForPassword(StoredTextFactory.FromBody(WithdrawalReasons.Password).Hash, now);
+        }
+
+        Decision<UpdateEvent> reinstatement = AwaitsPasswordRemoval ? new UpdateReinstated(now) : Decision.AlreadySo;
+        return reinstatement.Then(events =>
+            With(events).ReviseFromSource(news, from, hashes.Texts, hasErasedPicture, now)
+        );
+    }
+
+    public Decision<UpdateEvent> WithdrawForPassword(string reasonHash, DateTimeOffset now) =>
+        State is UpdateState.Draft or UpdateState.Published
+            ? new UpdateWithdrawn(reasonHash, now, AtSource: true) { ForPassword = true }
+            : Decision.AlreadySo;
+
+    /// <summary>The pictures that its source gave it, and that it no longer shows.</summary>
+    public IEnumerable<PictureId> HiddenImportedPictures() =>
+        ImportedPictures.Copies.Select(it => it.Id).Except(Hashes.PictureIds());
+
+    public Decision<UpdateEvent> HideImportedPicture(PictureId picture, DateTimeOffset now)
+    {
+        if (!Hashes.PictureIds().Contains(picture))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var remaining = Hashes.Pictures().RemoveAll(it => it.Id == picture);
+        return CreateSourceEdit(Hashes.WithPictures(remaining), Imported, now);
     }
 
     /// <param name="into">The update to merge into.</param>
@@ -71,6 +89,62 @@ internal sealed partial record Update
             _ when !isOfTheCentre => UpdateRefusals.NoTwin,
             _ => new UpdateMerged(into, now),
         };
+
+    private static Decision<UpdateEvent> CreateFromSource(
+        ImportedNews news,
+        ImportedFrom from,
+        ContentHashes hashes,
+        DateTimeOffset now
+    )
+    {
+        var published = news.Published ?? now;
+        UpdateDrafted drafted = new(news.Owner, hashes, published, now, Imported: from);
+        return news.IsHeld ? drafted : ImmutableArray.Create<UpdateEvent>(drafted, new UpdatePublished(published));
+    }
+
+    private Decision<UpdateEvent> ReviseFromSource(
+        ImportedNews news,
+        ImportedFrom from,
+        ImmutableArray<TextHash> texts,
+        bool hasErasedPicture,
+        DateTimeOffset now
+    )
+    {
+        var pictures = hasErasedPicture ? ImportedPictures with { IsDeclined = true } : ImportedPictures;
+        var knowsPicture = news.Picture is not null || news.HasLostPicture;
+        var content = knowsPicture ? pictures.Follow(Hashes, news.Picture) : Hashes;
+
+        // A URL is often made from the title, so it can have the name that the correction removes.
+        var hasNewLink = !news.HasSameText && from.LinkHash is not null && from.LinkHash != Imported!.LinkHash;
+        if (TakesTextOf(news, from))
+        {
+            var hasNewOrigin = hasNewLink || from.Source != Imported!.Source;
+            return CreateSourceEdit(content with { Texts = texts }, hasNewOrigin ? from : null, now);
+        }
+
+        if (State == UpdateState.Published && hasNewLink && MayReplaceLinkOnly(from))
+        {
+            return CreateSourceEdit(content, from, now);
+        }
+
+        // Without an origin, the event would make a text that staff have edited the source's own.
+        var origin = Imported! with { Source = from.Source };
+        return content.Equals(Hashes) ? Decision.AlreadySo : CreateSourceEdit(content, origin, now);
+    }
+
+    private bool TakesTextOf(ImportedNews news, ImportedFrom from)
+    {
+        var isChanged = from.Said != Imported!.Said && !news.HasSameText;
+        var isUnedited = Hashes.Texts.SequenceEqual([Imported.Said]);
+        var unmarkedHash = StoredTextFactory.Hash(news.Text.Title, ExcerptMark.RemoveFrom(news.Text.Body));
+        var wasErased = IsRedacted(from.Said.Hash) || IsRedacted(unmarkedHash);
+        return State != UpdateState.Deleted && isChanged && isUnedited && !wasErased;
+    }
+
+    private UpdateEvent CreateSourceEdit(ContentHashes content, ImportedFrom? origin, DateTimeOffset now) =>
+        State == UpdateState.Published
+            ? new UpdateRevised(Revision + 1, content, now, AtSource: true, origin)
+            : new UpdateEdited(content, AtSource: true, origin);
 
     /// <summary>
     /// A website keeps a post's URL when its title is corrected, so the name leaves the URL in a later step. Only the

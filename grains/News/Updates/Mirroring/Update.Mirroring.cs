@@ -28,7 +28,8 @@ internal sealed partial record Update
     public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLockedAgainstMirroring;
 
     [JsonIgnore]
-    public bool IsPermanentlyWithdrawn => State == UpdateState.Withdrawn && IsLockedAgainstMirroring;
+    public bool IsPermanentlyWithdrawn =>
+        State == UpdateState.Withdrawn && IsLockedAgainstMirroring && !AwaitsPasswordRemoval;
 
     /// <summary>
     /// True for the copy of a post that was first published elsewhere: by a source, an import or a mirror. A website
@@ -198,6 +199,7 @@ internal sealed partial record Update
         {
             State = Published is null ? unpublished : UpdateState.Published,
             Withdrawn = null,
+            IsWithdrawnForPassword = false,
             ReasonHash = null,
             Entered = at,
         };

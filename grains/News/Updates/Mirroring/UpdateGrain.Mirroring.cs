@@ -8,6 +8,8 @@ namespace NetworkBackend.Updates;
 /// <summary>Updates that follow a post of another website.</summary>
 internal sealed partial class UpdateGrain : IUpdateMirroring
 {
+    private static readonly StoredText passwordReason = StoredTextFactory.FromBody(WithdrawalReasons.Password);
+
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
         var unmarked = news.Text with { Body = ExcerptMark.RemoveFrom(news.Text.Body) };
@@ -26,16 +28,34 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         );
         var link = news.Link is null ? null : StoredTextFactory.FromBody(news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
-        return await RecordAndView(
+        var copies = Committed.ImportedPictures.Copies.Select(it => it.Id);
+        var erased = await lookup.MissingPictures(news.Owner, copies, cancellation);
+        active.MarkUsedAndEvictOldest();
+        var outcome = await RecordAndErase(
             command,
-            (it, _) => it.Import(news, from, hashes, Clock.Now()),
-            new AppendExtras(
-                [.. storedTexts, .. link is null ? [] : ImmutableArray.Create(link)],
-                [],
-                SkipsEmptyCommand: true
-            ),
+            it => it.Import(news, from, hashes, Clock.Now(), hasErasedPicture: !erased.IsEmpty),
+            Plan,
+            it => (it.Writings, it.State, it.Redactions.Length),
             cancellation
         );
+        return await ToViewOutcome(command, outcome, cancellation);
+
+        // Stores only the texts that the update takes. Any other could never be erased.
+        Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            var after = before.With(events);
+            string?[] taken =
+            [
+                after.ReasonHash,
+                after.Imported?.LinkHash,
+                after.Hashes.Attached,
+                .. after.UnredactedTexts.Select(it => it.Hash),
+            ];
+            StoredText?[] offered = [.. storedTexts, link, passwordReason];
+            var texts = offered.OfType<StoredText>().Where(it => taken.Contains(it.Hash));
+            var extras = AppendExtras.SkipIfNoEvents with { Texts = [.. texts] };
+            return Task.FromResult(new ErasurePlan<UpdateEvent>(Decision.AlreadySo, extras));
+        }
     }
 
     public async Task<Outcome<ExternalUpdate>> Mirror(

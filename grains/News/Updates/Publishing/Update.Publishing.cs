@@ -109,7 +109,9 @@ internal sealed partial record Update
             return UpdateRefusals.NoReason;
         }
 
-        return reasonHash == ReasonHash ? Decision.AlreadySo : new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
+        // Staff who withdraw it themselves keep it from returning, whatever their reason.
+        var isRepeated = reasonHash == ReasonHash && !IsWithdrawnForPassword;
+        return isRepeated ? Decision.AlreadySo : new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
     }
 
     /// <summary>

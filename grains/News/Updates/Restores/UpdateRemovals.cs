@@ -20,6 +20,8 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string MirroringEnded = "mirroring-ended";
     private const string Delayed = "delayed";
     private const string MembersOnly = "members-only";
+    private const string PasswordSet = "password-set";
+    private const string PictureHidden = "picture-hidden";
 
     /// <summary>The steps by which staff take a whole update away.</summary>
     public static ImmutableArray<string> WithdrawalAndDeletionSteps { get; } = [Withdrawn, Deleted];
@@ -65,6 +67,8 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 RemovalsForScheduledPublication(after)
             ),
             .. Removal.ForFlagChange(MembersOnly, before.IsForMembers, after.IsForMembers),
+            .. Removal.ForFlagChange(PasswordSet, before.AwaitsPasswordRemoval, after.AwaitsPasswordRemoval),
+            .. Removal.RemovalsAndReversalsBetween(RemovalsForHiddenPictures(before), RemovalsForHiddenPictures(after)),
         ];
     }
 
@@ -80,6 +84,8 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 new UpdateWithdrawn(RemovalContext.PlaceholderReason.Hash, context.Now, AtSource: true),
             MirroringEnded when state is { State: not UpdateState.Unknown, External: not { IsTakenOver: true } } =>
                 state.CreateContentEvent(state.Hashes, context.Now),
+            PasswordSet => state.WithdrawForPassword(RemovalContext.PlaceholderReason.Hash, context.Now),
+            PictureHidden => state.HideImportedPicture(new(removal.AffectedIdsOrDates), context.Now),
             Deleted => state.Delete(state.SystemEditor, context.Now),
             Unscheduled => state.Unschedule(state.SystemEditor),
             Delayed when state.PublishAt < removal.TimeInSubjectPart(0) => new PublicationScheduled(
@@ -106,6 +112,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         ];
         return shown.Intersect(hashes).Any() ? state.Owner : null;
     }
+
+    private static IEnumerable<Removal> RemovalsForHiddenPictures(Update update) =>
+        update.HiddenImportedPictures().Select(it => new Removal(PictureHidden, it.Value));
 
     private static Removal[] RemovalsForScheduledPublication(Update update) =>
         update.PublishAt is { } time ? [new(Delayed, $"{time.ToUnixTimeSeconds()}")] : [];

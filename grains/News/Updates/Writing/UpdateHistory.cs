@@ -194,6 +194,13 @@ internal sealed class UpdateHistory(
                 .ToListAsync(cancellation),
         ];
 
+    /// <summary>Every content that readers have seen.</summary>
+    public async Task<ImmutableArray<ContentHashes>> ListPublishedContents(CancellationToken cancellation)
+    {
+        var published = journal.ReadHistory(cancellation).Where(it => it.After.State == UpdateState.Published);
+        return [.. await published.Select(it => it.After.Hashes).Distinct().ToListAsync(cancellation)];
+    }
+
     /// <summary>The texts of an announcement that its source has written.</summary>
     public async Task<ImmutableArray<TextHash>> TextHashesWrittenByAnnouncedItem(
         UpdateId id,

@@ -375,7 +375,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task a_post_is_imported_only_without_a_password_and_loses_its_text_when_it_gets_one()
+    public async Task a_post_is_imported_only_without_a_password_and_is_withdrawn_when_it_gets_one()
     {
         const string Form = "<form><p>Skriv passordet.</p><input name='post_password' type='password'></form>";
         var locked = Feed(Item("1", "Beskyttet: Julebord", Form));
@@ -390,7 +390,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         Serve(locked);
         await PollSource(source);
 
-        Assert.NotEqual(Story, Body(await Editor.Get($"/v1/updates/{id}")));
+        await Gateway.Public.Get($"/v1/updates/{id}").IsStatus(410);
     }
 
     [Fact]

@@ -123,6 +123,12 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             );
         }
 
+        // The correction that comes with an erasure opens the same page, and would play it down.
+        var erasedFrom = tasks.Value.Where(it => it.Type == WaitingTypes.Erasure).Select(it => it.Update).ToHashSet();
+        tasks = tasks.Select(all =>
+            all.RemoveAll(it => it.Type == WaitingTypes.Corrected && erasedFrom.Contains(it.Update))
+        );
+
         // Invitations have no deadline, so the query has them last.
         ImmutableArray<WaitingTask> shownTasks = [.. TaskOrder.Sort(tasks.Value).Take(MaxTasks)];
         var networks = await LoadJoinedNetworks(request, cancellation);

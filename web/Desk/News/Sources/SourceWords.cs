@@ -26,6 +26,10 @@ internal static class SourceWords
             "En sak som blir slettet der, må dere også trekke tilbake her.",
             "Ei sak som blir sletta der, må de òg trekkje tilbake her.",
             "If a post is deleted from the original website, you need to withdraw it here too."];
+        public string ReturnsWithoutPassword => words[
+            "Saken kommer tilbake når passordet blir fjernet, med mindre dere sletter den eller retter grunnen her.",
+            "Saka kjem tilbake når passordet blir fjerna, med mindre de slettar henne eller rettar grunnen her.",
+            "The update will return when the password is removed, unless you erase it or edit the reason here."];
         public string UpdatesFromSource => words["Saker fra kilden", "Saker frå kjelda", "Updates from this source"];
         public string ChangeSourceAddress => words["Endre adressen", "Endre adressa", "Change address"];
         public string SaveSourceAddress => words["Lagre adressen", "Lagre adressa", "Save address"];

@@ -91,7 +91,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     }
 
     /// <summary>
-    /// The task stays if a further answer or the withdrawal has come meanwhile, so that nobody dismisses it unseen.
+    /// The task stays if an answer, an erasure or the withdrawal has come meanwhile, so nobody dismisses it unseen.
     /// </summary>
     private static async Task MarkShownAnswersAsRead(
         DeskRequest request,
@@ -103,7 +103,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         var found = await update.Get(request.By, cancellation);
         var unread = found.Value?.UnreadAnswers ?? [];
         var isWithdrawn = found.Value?.State == UpdateState.Withdrawn;
-        if (!isWithdrawn && !unread.Any(it => it.Number > latestShown))
+        if (!isWithdrawn && found.Value?.UnreadErasure is null && !unread.Any(it => it.Number > latestShown))
         {
             await update.MarkNoticesAsRead(request.CreateCommand(), request.Organisation, cancellation);
         }

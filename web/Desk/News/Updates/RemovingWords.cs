@@ -26,6 +26,7 @@ internal static class RemovingWords
         /// <summary>Above a withdrawn update; the day follows.</summary>
         public string TakenBackOn => words[
             "Saken ble trukket tilbake", "Saka vart trekt tilbake", "This update was withdrawn on"];
+        public string SeeWhatRemains => words["Se hva som står igjen", "Sjå kva som står att", "See what remains"];
         public string ReadWhyWithdrawn => words["Les hvorfor", "Les kvifor", "Read why"];
         public string WasPublishedBy(string owner, string day) => words[
             $"{owner} publiserte den {day}.", $"{owner} publiserte henne {day}.", $"{owner} published it on {day}."];

@@ -35,6 +35,8 @@ public class FollowingTasks(AgeingSessions gateway)
         await Patch(update, new { texts = ExampleItems.InBokmal("Nytt", $"Omskrevet. {longText}"), newContent = true });
         await _follower.Follow(partner, WaitingTypes.Changed, "Omskrevet.");
         await Post($"{update}/consents/{partner}", new { answer = "accept" });
+        await Post($"{update}/redactions", new { revision = 1, reason = "Et navn" });
+        await _follower.Follow(partner, WaitingTypes.Erasure, "er slettet");
         await Post($"{update}/withdraw", new { reason = "Feil bilde" });
         await _follower.Follow(partner, WaitingTypes.Withdrawal, "Feil bilde");
 
