@@ -303,6 +303,7 @@ internal sealed record ChoiceRequest
 /// <param name="ActivityState">
 /// The state of the activity. A registration keeps its own <c>state</c> when that is cancelled or postponed.
 /// </param>
+/// <param name="Erased">True if the participant is erased; otherwise absent. Delete your copy of the row.</param>
 internal sealed record RegistrationResponse(
     RegistrationId Id,
     RegistrationState State,
@@ -329,7 +330,8 @@ internal sealed record RegistrationResponse(
         ImmutableArray<SignedUpAgainResponse>? SignedUpAgain,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? PrivateLink,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days,
-    ActivityState ActivityState
+    ActivityState ActivityState,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Erased
 ) : IHasEntityTag, ISensitive
 {
     [JsonIgnore]
@@ -372,7 +374,8 @@ internal sealed record RegistrationResponse(
                 ? SignUpPaths.OwnRegistration(id, code).Path
                 : null,
             Days: registration.Days.IsDefaultOrEmpty ? null : registration.Days,
-            ActivityState: registration.ActivityState
+            ActivityState: registration.ActivityState,
+            Erased: registration.IsErased ? true : null
         )
         {
             Tag = EntityTag.Of(registration.Version, EntityTagVariantOf(registration)),
@@ -383,6 +386,7 @@ internal sealed record RegistrationResponse(
         {
             { Details: { } details } => $"full.{DigestOfPersonalDetails(details, registration.Repeats)}",
             { Person: not null } => "full",
+            { IsErased: true } => "erased",
             _ => null,
         };
 

@@ -11,9 +11,15 @@ internal static class WebhookApiRules
             Sends a signed request to your `url` for each [change](/docs/manual/reference/types#changes). Store the
             `secret` in the response: you need it to [verify the deliveries](/docs/manual/api/changes#receive).
 
-            **Registrations.** For your own activities, you can also receive `registration.offered`,
-            `registration.seated` and `registration.cancelled`. They omit an ordinary sign-up and a participant's own
-            cancellation, so you must poll a list of participants.
+            **Registrations.** `registration.changed` reports every new or changed row that your organisation may read, so
+            you can [keep a list](/docs/manual/api/changes#registrations). An erasure has `deleted: true`, also when
+            retention ends, and also goes to former organisers that could read the row. Nothing is sent for what follows
+            from other rows, the activity or the date: `place`, `signedUpAgain`, `activityState`, `meetingUrl`,
+            `detailsUntil`, and a name that a later organiser sees only from the activity's day. Do not store these.
+            A replay has no registrations, so read the list again if the webhook was disabled.
+
+            `registration.offered`, `registration.seated` and `registration.cancelled` report only what a participant
+            must be told.
             """
         );
 

@@ -58,20 +58,21 @@ internal sealed record SeatEvent(
 );
 
 /// <summary>
-/// Somebody was offered seats, got them from the waiting list, or lost them. An ordinary sign-up and a participant's
-/// own cancellation are not reported.
+/// A registration was made, changed or erased (<c>registration.changed</c>). The other types say that somebody was
+/// offered seats, got them from the waiting list, or lost them.
 /// </summary>
-/// <param name="Seq">The position in the event log. The event is not in the list of changes.</param>
+/// <param name="Seq">A position in the event log, which events can share. It is not in the list of changes.</param>
 /// <param name="Type">The type of the event.</param>
 /// <param name="Resource">Always <c>registration</c>.</param>
 /// <param name="Id">The ids of activity and registration with a slash between them.</param>
 /// <param name="Revision">Always 0: registrations have no revisions.</param>
 /// <param name="At">The time of the event.</param>
-/// <param name="Deleted">Always false.</param>
+/// <param name="Deleted">True if the participant was erased. Only with <c>registration.changed</c>.</param>
 /// <param name="Url">The path of the registration, for keys of the organisers.</param>
 internal sealed record SeatData(
     long Seq,
-    [property: OneOf("registration.cancelled", "registration.offered", "registration.seated")] string Type,
+    [property: OneOf("registration.cancelled", "registration.changed", "registration.offered", "registration.seated")]
+        string Type,
     [property: OneOf("registration")] string Resource,
     string Id,
     long Revision,
@@ -193,7 +194,7 @@ internal sealed class WebhookRequests : IExamples
             ),
             ["seat"] = await Item<SeatEvent>(
                 "tellOfSeat",
-                "Notifies an organiser's webhook that a registration got seats, was offered seats or lost them.",
+                "Notifies an organiser's webhook that a registration was made, changed or erased.",
                 "Signed and delivered like changes. An offer of seats expires at `offerExpires`, so notify the person. The server itself notifies people "
                     + "only by e-mail, and only if a mail server is configured and they gave an address."
             ),

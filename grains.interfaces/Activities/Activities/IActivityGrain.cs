@@ -20,6 +20,7 @@ public interface IActivityGrain
         IActivityNotifying,
         IActivityAttendance,
         IActivityReporting,
+        IActivityWebhooks,
         ITells,
         IActsWhenDue
 {

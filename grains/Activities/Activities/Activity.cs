@@ -138,7 +138,7 @@ internal sealed partial record Activity
     /// <summary>Incremented by every change except those of registrations.</summary>
     public int Revision { get; init; }
 
-    /// <summary>The SEQUENCE of iCalendar (RFC 5545, section 3.8.7.4).</summary>
+    /// <summary>The number of changes to time, place or format since it became public.</summary>
     public int Sequence { get; init; }
 
     /// <summary>

@@ -208,7 +208,7 @@ internal sealed record ActivityReshaped(
 /// <param name="Revision">
 /// The activity's revision afterwards. An edit in the same transaction has raised it already.
 /// </param>
-/// <param name="Sequence">The same for its sequence number in calendars.</param>
+/// <param name="Sequence">The same for its number of changes to time, place or format.</param>
 /// <param name="At">The time of the change.</param>
 /// <param name="IsCorrection">True if only calendars need to know.</param>
 internal sealed record ScheduleChanged(

@@ -18,6 +18,7 @@ internal sealed partial class ActivityGrain(
     IEventStore store,
     Registrants registrants,
     ActivityOutbox outbox,
+    RegistrationWebhooks registrationWebhooks,
     AgendaSourcesCopy agenda,
     FollowUpRows followUps,
     MailAvailability mail,

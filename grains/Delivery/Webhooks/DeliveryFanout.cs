@@ -104,10 +104,10 @@ internal sealed class DeliveryFanout(
     }
 
     /// <summary>
-    /// Creates the deliveries for changes of registrations, to webhooks of the activity's organisers. Returns true if
+    /// Creates the deliveries for notices about seats, to webhooks of the activity's organisers. Returns true if
     /// there may be more.
     /// </summary>
-    public async Task<bool> FanOutRegistrationChanges(long epoch, CancellationToken cancellation)
+    public async Task<bool> FanOutSeatNotices(long epoch, CancellationToken cancellation)
     {
         var positions = await readModel.Query(
             $"SELECT seq FROM webhook_fanout WHERE name = {Seats}",

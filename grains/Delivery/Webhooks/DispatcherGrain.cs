@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using NetworkBackend.Activities;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
 using Orleans.Concurrency;
@@ -29,6 +30,7 @@ namespace NetworkBackend.Webhooks;
 [GrainType("dispatcher"), Reentrant]
 internal sealed partial class DispatcherGrain(
     DeliveryFanout deliveries,
+    RegistrationChanges registrationChanges,
     TimeProvider clock,
     ILogger<DispatcherGrain> log
 ) : PollingGrain(clock), IDispatcherGrain
@@ -38,8 +40,11 @@ internal sealed partial class DispatcherGrain(
     /// </summary>
     private const int MaxConcurrentCalls = 2000;
 
+    private const int MaxReportingActivities = 50;
+
     private static readonly TimeSpan betweenPrunings = TimeSpan.FromHours(1);
     private readonly HashSet<string> _busy = [];
+    private readonly HashSet<ActivityId> _reporting = [];
     private DateTimeOffset _pruned;
 
     protected override TimeSpan? TimerPeriod => TimeSpan.FromSeconds(1);
@@ -50,12 +55,13 @@ internal sealed partial class DispatcherGrain(
         try
         {
             var epoch = await GrainFactory.Installation.Epoch(cancellation);
+            await CallActivitiesWithChangedRegistrations(cancellation);
             bool isMore;
             do
             {
                 isMore =
                     await deliveries.FanOutNextPublicChanges(epoch, cancellation)
-                    | await deliveries.FanOutRegistrationChanges(epoch, cancellation);
+                    | await deliveries.FanOutSeatNotices(epoch, cancellation);
                 await CallDueWebhooks(cancellation);
             } while (isMore);
 
@@ -73,6 +79,35 @@ internal sealed partial class DispatcherGrain(
         catch (StorageException e)
         {
             PollFailed(e);
+        }
+    }
+
+    private async Task CallActivitiesWithChangedRegistrations(CancellationToken cancellation)
+    {
+        foreach (var activity in await registrationChanges.ListActivities(cancellation))
+        {
+            if (_reporting.Count < MaxReportingActivities && _reporting.Add(activity))
+            {
+                _ = ReportRegistrationChanges(activity);
+            }
+        }
+    }
+
+    /// <summary>Never throws, so that an unreachable activity does not delay others.</summary>
+    private async Task ReportRegistrationChanges(ActivityId activity)
+    {
+        try
+        {
+            await GrainFactory.Activity(activity).ReportRegistrationChanges(CancellationToken.None);
+            await CallDueWebhooks(CancellationToken.None);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            PollFailed(e);
+        }
+        finally
+        {
+            _reporting.Remove(activity);
         }
     }
 

@@ -106,6 +106,11 @@ internal static partial class GoldenAnswers
                     HideFirstRevision(golden!);
                 }
 
+                if (audience == Operator && address.EndsWith("/registrations", StringComparison.Ordinal))
+                {
+                    RemoveErasureDatesOfErased(golden);
+                }
+
                 differences.AddRange(
                     Differences.Of(
                         $"{audience}: {address}",
@@ -152,6 +157,16 @@ internal static partial class GoldenAnswers
         }
 
         return answer;
+    }
+
+    /// <summary>Releases up to 0.12.0 gave a future date of erasure for a participant who was erased already.</summary>
+    private static void RemoveErasureDatesOfErased(JsonNode? answer)
+    {
+        var rows = answer?["body"]?["items"]?.AsArray().OfType<JsonObject>() ?? [];
+        foreach (var row in rows.Where(it => it["name"] is null && it["person"] is null))
+        {
+            row.Remove("detailsUntil");
+        }
     }
 
     /// <summary>Releases before 0.8.0 showed applications and invitations to everybody.</summary>

@@ -229,6 +229,10 @@ public sealed partial record RegistrationView(
     [Id(14)]
     public bool IsCallOverdue { get; init; }
 
+    /// <summary>True if the person is erased, so that only an anonymous row is left.</summary>
+    [Id(30)]
+    public bool IsErased { get; init; }
+
     /// <summary>True if the offer lasts until the activity, or the course's next day, begins.</summary>
     public bool WaitsForCall => IsFromForm && IsOfferUnreached;
 
@@ -245,6 +249,7 @@ public sealed partial record RegistrationView(
             "registration",
             "/v1/activities/{activity}/registrations/{id}",
             "registration.cancelled",
+            "registration.changed",
             "registration.offered",
             "registration.seated"
         )

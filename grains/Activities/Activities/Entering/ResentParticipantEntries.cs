@@ -125,7 +125,9 @@ internal sealed class ResentParticipantEntries(
         return
             last.NameDigest is null
             || last.NameDigest == registrants.Pseudonyms.NameDigest(sentRegistration.Details!.Name!)
-            ? activity.CommittedStateWithVersion.AlreadyRegisteredOutcome(erased, registrant: null)
+            ? activity
+                .CommittedStateWithVersion.AlreadyRegisteredOutcome(erased, registrant: null)
+                .Select(it => it.AsErased())
             : activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
                 ActivityRefusals.OtherName,
                 erased,

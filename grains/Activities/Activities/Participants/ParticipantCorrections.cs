@@ -90,6 +90,6 @@ internal sealed class ParticipantCorrections(
             return cancelled.Refusal;
         }
 
-        return activity.CommittedStateWithVersion.ToView(id);
+        return activity.CommittedStateWithVersion.ToView(id).AsErased();
     }
 }

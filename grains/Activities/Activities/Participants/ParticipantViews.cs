@@ -18,7 +18,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
         if (registrant is null)
         {
-            return durable.ToView(registration);
+            return durable.ToView(registration).AsErased();
         }
 
         var relation = await lookup.LoadCallerRelation(by, id, registrant, cancellation);
@@ -262,6 +262,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     ) =>
         visible switch
         {
+            _ when registrant is null => durable.ToView(registration).AsErased(),
             ParticipantDetailVisibility.All => durable.ToView(registration, registrant),
             ParticipantDetailVisibility.AsSent => durable.ToView(registration) with
             {

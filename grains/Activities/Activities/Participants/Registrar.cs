@@ -319,6 +319,6 @@ internal sealed class Registrar(
 
         // If this call is lost, the mailer's next round sends the e-mail.
         grains.Mailer.LookNow(CancellationToken.None).Ignore();
-        return outcome.Select(it => it.ToView(id));
+        return outcome.Select(it => registrant is null ? it.ToView(id).AsErased() : it.ToView(id));
     }
 }

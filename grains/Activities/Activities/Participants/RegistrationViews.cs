@@ -5,12 +5,21 @@ namespace NetworkBackend.Activities.Participants;
 /// <summary>Registrations as callers get them. Each has the person only if a registrant is given.</summary>
 internal static class RegistrationViews
 {
+    /// <summary>The event log does not show every erasure, so a caller that finds no registrant marks it.</summary>
+    public static RegistrationView AsErased(this RegistrationView view) =>
+        view with
+        {
+            IsErased = true,
+            DetailsUntil = null,
+        };
+
     extension(Versioned<Activity> activity)
     {
         public RegistrationView ToView(Registration registration, Registrant? registrant = null) =>
             ActivityViews.Of(activity, registration, registrant) with
             {
                 DetailsUntil = activity.State.ErasureTimeOf(registration),
+                IsErased = activity.State.IsForgotten || registration.Cause == SeatCause.Erased,
                 IsAddedLate = registration.IsAddedLate,
                 IsFromForm = registration.IsFromForm,
             };

@@ -21,7 +21,7 @@ public class KnowingEveryTable
         push_subscription push_topic recommendation registration_notice reminder response_amendment response_comment response_section response_submission
         schema_script source_address source_notice source_poll source_row untold update_label update_picture update_row update_variant
         removal restore_task table_rewrite
-        webhook_delivery webhook_fanout webhook_health webhook_item webhook_notice webhook_replay webhook_row webhook_type
+        registration_change webhook_delivery webhook_fanout webhook_health webhook_item webhook_notice webhook_replay webhook_row webhook_type
         """;
 
     [PostgresFact]

@@ -1,0 +1,16 @@
+namespace NetworkBackend.Activities;
+
+/// <summary>Reports the changes of registrations to the organisers' webhooks.</summary>
+internal sealed partial class ActivityGrain : IActivityWebhooks
+{
+    public Task ReportRegistrationChanges(CancellationToken cancellation) =>
+        registrationWebhooks.CreateDeliveries(Id, Journal, cancellation);
+
+    /// <summary>Every decision passes here, so none can change a seat unreported.</summary>
+    protected override Task<Outcome<Versioned<Activity>>> AppendDecision(
+        Command command,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    ) => base.AppendDecision(command, it => RegistrationChanges.AddToDecision(Id, decide(it)), extras, cancellation);
+}
