@@ -312,7 +312,8 @@ internal static class ActivityApiRules
 
             A key without `registrations.read` gets `409 registration.not_open` unless the activity is `open` or `full`.
             Neither `signUpUntil` nor the activity's start stops an organiser's key, so a public form should check
-            `join` in the [agenda](/docs/agenda#listAgenda).
+            `join` in the [agenda](/docs/agenda#listAgenda). An open activity that is changed to need a referral stays
+            `open`, so such a key still gets `201`.
             """
         );
 

@@ -76,6 +76,12 @@ internal static partial class StoredTextFactory
     private static string TruncateSummary(string text)
     {
         var plain = WhiteSpacePattern().Replace(text, " ").Trim();
+        if (plain == "…")
+        {
+            // The first line has struck-out words, and the later ones could invite to what it cancels.
+            return "";
+        }
+
         if (plain.Length <= SummaryLength)
         {
             return plain;

@@ -19,6 +19,18 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     private static Dictionary<string, IDocument>? crawled;
 
     [Fact]
+    public async Task a_nullable_field_of_a_named_type_has_its_own_description()
+    {
+        var pages = await Pages();
+
+        var cells = pages.Values.SelectMany(it => it.QuerySelectorAll("table.fields td"));
+
+        Assert.Contains(cells, it =>
+            it.TextContent.StartsWith("How the person attends. Required only if", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task the_docs_have_a_section_for_every_operation_and_no_broken_links()
     {
         var pages = await Pages();

@@ -78,7 +78,10 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         JsonElement described
     )
     {
-        var text = DescriptionOf(described) ?? DescriptionOf(ResolveNonNullSchema(schema)) ?? "";
+        var text = DescriptionOf(described)
+            ?? DescriptionOf(WithoutNull(schema))
+            ?? DescriptionOf(ResolveNonNullSchema(schema))
+            ?? "";
         rows.Append(
             CultureInfo.InvariantCulture,
             $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{DescribeType(schema)}</td><td>{DocsLayout.RenderTextWithCodeSpans(text)}{DescribeLimits(schema)}</td></tr>\n"
@@ -141,8 +144,9 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         ResolveNonNullSchema(schema).TryGetProperty("items", out var items) ? items : null;
 
     /// <summary>The schema without null, and without references.</summary>
-    private JsonElement ResolveNonNullSchema(JsonElement schema) =>
-        schema.TryGetProperty("oneOf", out var one)
-            ? ResolveReference(one.EnumerateArray().Last())
-            : ResolveReference(schema);
+    private JsonElement ResolveNonNullSchema(JsonElement schema) => ResolveReference(WithoutNull(schema));
+
+    /// <summary>A field that may be null has its own description here, beside the reference to its type.</summary>
+    private static JsonElement WithoutNull(JsonElement schema) =>
+        schema.TryGetProperty("oneOf", out var alternatives) ? alternatives.EnumerateArray().Last() : schema;
 }

@@ -59,7 +59,7 @@ public class WritingAText
     [InlineData("1. Kafé\n\n2. ~~Bowling~~ avlyst\n\n3. Kino", "1. Kafé …")]
     [InlineData("| Mandag | Kafé |\n|---|---|\n| Tirsdag | ~~Tur~~ |\n| Onsdag | Kino |", "Mandag Kafé …")]
     [InlineData("<p>Kafé<br><S>Tur</S> utsatt</p>", "Kafé …")]
-    [InlineData("~~Tur på fredag~~ AVLYST\n\nKafé som vanlig.", "…")]
+    [InlineData("~~Tur på fredag~~ AVLYST\n\nKafé som vanlig.", "")]
     [InlineData("Det kom ~20 stykker. Skriv `~~slik~~`.", "Det kom ~20 stykker. Skriv ~~slik~~.")]
     public void a_summary_ends_before_the_first_line_with_struck_out_words(string body, string summary)
     {
