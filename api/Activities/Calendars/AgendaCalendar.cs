@@ -131,7 +131,7 @@ internal static class AgendaCalendar
         ];
         CalendarEntry entry = new(
             Uid: $"{occurrence.Id}@agenda.network-backend",
-            Sequence: CalendarEntry.SequenceNumberAt(occurrence.Modified) + (occurrence.Activity?.Sequence ?? 0),
+            Sequence: CalendarEntry.SequenceNumberAt(occurrence.Modified) + (occurrence.Activity?.Revision ?? 0),
             Status: CalendarStatus.Postponed,
             Starts: occurrence.Starts,
             Ends: occurrence.Ends,

@@ -27,8 +27,9 @@ internal static class CalendarApiRules
             Returns an iCalendar file to which a calendar program can subscribe. Cancelled activities remain listed for
             30 days with `AVLYST:` before the title, postponed ones with `UTSATT:`.
 
-            In iCalendar files, an entry's revision number (`SEQUENCE`) rises with each change. For an offering, the
-            number is derived from the time of the change in seconds, so two changes in the same second share a number.
+            In iCalendar files, an entry's revision number (`SEQUENCE`) rises with each edit, including a corrected
+            title, so it differs from an activity's `sequence`. For an offering, the number is derived from the time of the
+            change in seconds, so two changes in the same second share a number.
             """
         );
 }

@@ -233,7 +233,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     private static CalendarEntry EntryForActivity(ActivityView activity, string? site) =>
         new(
             Uid: $"{activity.Id}@activities.network-backend",
-            Sequence: activity.Sequence,
+            Sequence: activity.Revision,
             Status: CalendarStatus.Confirmed,
             Starts: activity.Dated,
             Ends: activity.Dated,

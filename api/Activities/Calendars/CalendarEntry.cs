@@ -17,7 +17,7 @@ internal sealed record CalendarHead(string Name, string Source, string Language,
 
 /// <summary>An activity in a calendar.</summary>
 /// <param name="Uid">The globally unique id. It never changes.</param>
-/// <param name="Sequence">Incremented by each change of time, place or status (RFC 5546, section 2.1.4).</param>
+/// <param name="Sequence">Rises with each edit, because some calendars ignore a correction otherwise.</param>
 /// <param name="Starts">The start.</param>
 /// <param name="Ends">
 /// The end. Omitted from the file if it is not after the start, which means that it is unknown.

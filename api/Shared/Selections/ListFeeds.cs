@@ -48,9 +48,6 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
             var elsewhere = AgendaItem.EmptyFeedPlaceholder(at);
             items = items.DefaultIfEmpty(
                 new("agenda", elsewhere.Title, elsewhere.PracticalDetails, elsewhere.PagePath)
-                {
-                    RssKey = elsewhere.FeedItemKey,
-                }
             );
         }
 

@@ -24,7 +24,7 @@ namespace NetworkBackend.Activities;
 /// <param name="Created">When it was created.</param>
 /// <param name="Changed">When it was last changed, not counting registrations.</param>
 /// <param name="Sequence">
-/// The number of changes to time, place or format since it was confirmed: iCalendar's SEQUENCE (RFC 5545).
+/// The number of changes to time, place or format since it was confirmed.
 /// </param>
 /// <param name="Dated">The start time, or the start of the period; the sort key of lists.</param>
 /// <param name="IsFull">True if the view includes the fields that only organisers see.</param>
@@ -164,6 +164,13 @@ public sealed partial record ActivityView(
     /// <summary>What others have done that the caller's organisation has not noted yet; empty in lists.</summary>
     [Id(45)]
     public ImmutableArray<Waiting.TaskEvent> UnseenEvents { get; init; } = [];
+
+    /// <summary>
+    /// The time of its last entry in the change log, which also covers its organisers and whether it is full. Only in
+    /// the agenda's lists.
+    /// </summary>
+    [Id(70)]
+    public DateTimeOffset? LastPublicChange { get; init; }
 
     /// <summary>In the first answer to <see cref="IActivityEditing.EditAndReshape"/>: the participants who are told.</summary>
     [Id(21)]

@@ -177,6 +177,7 @@ internal static class ActivityOccurrences
     private static Occurrence Of(PlacedActivity activity, string id, ActivityDay day, DateTimeOffset now)
     {
         var view = activity.View;
+        DateTimeOffset?[] changes = [view.Changed, view.LastPublicChange, activity.VenueCentre?.LastChanged];
         Occurrence occurrence = new(
             id,
             day.Starts,
@@ -190,8 +191,7 @@ internal static class ActivityOccurrences
             Offering = activity.LinkedOffering,
             Precision = activity.Precision,
             Day = day.Day,
-            Modified =
-                activity.VenueCentre is { } host && host.LastChanged > view.Changed ? host.LastChanged : view.Changed,
+            Modified = changes.Max() ?? view.Changed,
         };
         var ofOffering = activity.ReplacesOfferingDates
             ? activity.LinkedOffering!.Facts.Times.ScheduleOn(day.Day).Exception

@@ -134,12 +134,18 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
     )
     {
         const string Query = $"""
-            SELECT {ActivityListQuery.Columns} FROM activity_row a {ActivityListQuery.WithReason}
+            SELECT {ActivityListQuery.Columns},
+              (SELECT n.at FROM change n WHERE n.resource = 'activity' AND n.id = a.id ORDER BY n.seq DESC LIMIT 1) AS last_change
+            FROM activity_row a {ActivityListQuery.WithReason}
             WHERE EXISTS (SELECT 1 FROM activity_label l WHERE l.activity = a.id AND l.kind = 'all' AND l.value = '')
             """;
         return readModel.Query(
             RestrictToIds(Query, "a.id", ids),
-            row => ActivityQueries.ReadView(row, Caller.Public),
+            row =>
+                ActivityQueries.ReadView(row, Caller.Public) with
+                {
+                    LastPublicChange = row.TimeOrNull("last_change"),
+                },
             cancellation
         );
     }

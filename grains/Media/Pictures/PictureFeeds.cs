@@ -54,7 +54,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
             SharedEvents = (_, at) =>
                 [
                     .. shown.Select(it =>
-                        FeedChanges.ToSharedEvent(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at)
+                        FeedChanges.ToSharedEvent(it.Feed, new EntryPictureChanged(it.Update, at), Caller.System, at)
                     ),
                 ],
         };

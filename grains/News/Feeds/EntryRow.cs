@@ -20,12 +20,14 @@ internal sealed record EntryRow(
 /// <param name="Attached">Its files, films and sound.</param>
 /// <param name="JoinedAt">When it last joined the feed.</param>
 /// <param name="HasRejoinedFeed">True if it had left the feed before that.</param>
+/// <param name="ChangedAt">When it last changed within its revision; null if it has not.</param>
 internal sealed record EntryBody(
     ImmutableArray<string> MarkdownBodies,
     string? OriginalUrl,
     Attachments Attached,
     DateTimeOffset? JoinedAt,
-    bool HasRejoinedFeed
+    bool HasRejoinedFeed,
+    DateTimeOffset? ChangedAt
 )
 {
     public static EntryBody Of(IRow row) =>
@@ -34,6 +36,7 @@ internal sealed record EntryBody(
             OriginalUrl: row.TextOrNull("via"),
             Attached: Attachments.Of(row.TextOrNull("attached")),
             JoinedAt: row.TimeOrNull("joined"),
-            HasRejoinedFeed: row.Bool("returned")
+            HasRejoinedFeed: row.Bool("returned"),
+            ChangedAt: row.TimeOrNull("changed")
         );
 }

@@ -22,7 +22,8 @@ internal sealed record EntryJoined(UpdateId Update, long Source, int Revision, D
     : FeedEvent;
 
 /// <summary>An update in the feed changed. It keeps its position.</summary>
-internal sealed record EntryChanged(UpdateId Update, long Source, int Revision) : FeedEvent;
+/// <param name="At">The time of a change without a new revision, such as an erasure; null in earlier releases.</param>
+internal sealed record EntryChanged(UpdateId Update, long Source, int Revision, DateTimeOffset? At = null) : FeedEvent;
 
 /// <summary>An update left the feed, and its pin with it. A tombstone stays.</summary>
 internal sealed record EntryLeft(UpdateId Update, long Source) : FeedEvent;
@@ -34,7 +35,8 @@ internal sealed record EntryPinned(UpdateId Update, DateTimeOffset Until) : Feed
 internal sealed record EntryUnpinned(UpdateId Update) : FeedEvent;
 
 /// <summary>The picture of an update in the feed was described anew, or deleted.</summary>
-internal sealed record EntryPictureChanged(UpdateId Update) : FeedEvent;
+/// <param name="At">The time of the change; null in earlier releases.</param>
+internal sealed record EntryPictureChanged(UpdateId Update, DateTimeOffset? At = null) : FeedEvent;
 
 /// <summary>The state of an update in a feed.</summary>
 /// <param name="UpdateVersion">The version of the update that last changed the entry.</param>

@@ -36,9 +36,11 @@ internal static class FeedChanges
             return [];
         }
 
+        // A revision has its own time.
+        DateTimeOffset? changedAt = before.Revision == after.Revision ? at : null;
         FeedEvent Shown(FeedId feed) =>
             previousFeeds.Contains(feed)
-                ? new EntryChanged(id, version, after.Revision)
+                ? new EntryChanged(id, version, after.Revision, changedAt)
                 : new EntryJoined(id, version, after.Revision, at, stands is null ? null : stands[feed]);
 
         return
@@ -102,6 +104,7 @@ internal static class FeedChanges
         || (
             before.Revision == after.Revision
             && before.Hashes.Picture == after.Hashes.Picture
+            && before.Hashes.Attached == after.Hashes.Attached
             && before.UnredactedTexts.Length == after.UnredactedTexts.Length
             && before.AcceptedCentres.SequenceEqual(after.AcceptedCentres)
         );

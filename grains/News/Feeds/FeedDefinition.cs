@@ -95,7 +95,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
             EntryJoined joined => AddEntryStatement(applied, joined),
             EntryChanged changed => Statement.Of(
                 $"""
-                UPDATE feed_entry SET seq = {applied.Version}, revision = {changed.Revision}, source = {changed.Source}
+                UPDATE feed_entry SET seq = {applied.Version}, revision = {changed.Revision}, source = {changed.Source}, changed = {changed.At}
                 WHERE feed = {applied.Id} AND update_id = {changed.Update.Value} AND NOT gone AND source < {changed.Source}
                 """,
                 OlderNews
@@ -121,7 +121,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
                 NoSuchEntry
             ),
             EntryPictureChanged changed => Statement.Of(
-                $"UPDATE feed_entry SET seq = {applied.Version} WHERE feed = {applied.Id} AND update_id = {changed.Update.Value} AND NOT gone",
+                $"UPDATE feed_entry SET seq = {applied.Version}, changed = {changed.At} WHERE feed = {applied.Id} AND update_id = {changed.Update.Value} AND NOT gone",
                 NoSuchEntry
             ),
             _ => throw new InvalidOperationException($"no row for {applied.Change.GetType().Name}"),

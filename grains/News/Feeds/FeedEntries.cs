@@ -18,7 +18,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         """;
 
     private const string Bodies = """
-        , e.returned AS returned, c.body AS body,
+        , e.returned AS returned, e.changed AS changed, c.body AS body,
           (SELECT l.body FROM content l WHERE l.stream = 'update/u:' || e.update_id AND l.hash = u.link_hash AND NOT l.redacted) AS via,
           (SELECT a.body FROM content a WHERE a.stream = 'update/u:' || e.update_id AND a.hash = u.attached AND NOT a.redacted) AS attached,
           (SELECT j.at FROM journal j WHERE j.stream = 'feed/f:' || @p0 AND j.version = e.place) AS joined
@@ -29,7 +29,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// published updates. An entry leaves in the transaction that withdraws its update, and loses its pin then.
     /// </summary>
     private const string OfAllFeeds = """
-        SELECT e.place, e.stands, e.seq, e.update_id, e.revision, e.gone, e.pinned_until, e.returned FROM feed_entry e
+        SELECT e.place, e.stands, e.seq, e.update_id, e.revision, e.gone, e.pinned_until, e.returned, e.changed FROM feed_entry e
         """;
 
     private const string Entries = $"{OfAllFeeds} WHERE e.feed = @p0";

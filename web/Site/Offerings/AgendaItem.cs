@@ -10,8 +10,7 @@ namespace NetworkBackend.Web.Offerings;
 /// Where it is, how to take part, whom it is for and its price; empty if nothing is known.
 /// </param>
 /// <param name="PagePath">The path of its page, where people sign up.</param>
-/// <param name="FeedItemKey">Differs for each date, because readers show an item once for each key.</param>
-public sealed record AgendaItem(string Title, string PracticalDetails, string PagePath, string FeedItemKey)
+public sealed record AgendaItem(string Title, string PracticalDetails, string PagePath)
 {
     /// <summary>
     /// Names the day, not "today", because other websites show a feed for hours. Some show only titles, so these have
@@ -37,13 +36,12 @@ public sealed record AgendaItem(string Title, string PracticalDetails, string Pa
             entry.ChangeReason?.TrimEnd('.'),
             .. occurrence.IsCancelled ? [] : toJoin,
         ];
-        var key = occurrence.Id == occurrence.Activity?.Id.Value ? entry.PagePath : $"{entry.PagePath}#{occurrence.Id}";
-        return new(NorwegianDates.Capitalise(title), string.Join(". ", text.OfType<string>()), entry.PagePath, key);
+        return new(NorwegianDates.Capitalise(title), string.Join(". ", text.OfType<string>()), entry.PagePath);
     }
 
     /// <summary>A link to what is on elsewhere, because an empty feed looks like an error.</summary>
     public static AgendaItem EmptyFeedPlaceholder(SiteContext at) =>
-        new(at.Words.WhatIsOnElsewhere, "", at.Links.Offerings, at.Links.Offerings);
+        new(at.Words.WhatIsOnElsewhere, "", at.Links.Offerings);
 
     private static string FormatStartAndEnd(Occurrence occurrence, SiteContext at)
     {

@@ -16,9 +16,6 @@ namespace NetworkBackend.Web.Selections;
 /// <param name="Address">The path of its page.</param>
 public sealed record ListedItem(string Id, string Title, string Text, string Address)
 {
-    /// <summary>The path that has always been its <c>guid</c> in RSS; null if that is made from its id.</summary>
-    public string? RssKey { get; init; }
-
     /// <summary>The part of the title that people wrote, and its language.</summary>
     public (string Text, string Language) Written { get; init; }
 
@@ -47,7 +44,6 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
         var entry = DayEntry.Of(occurrence, at);
         return new($"agenda/{occurrence.Id}", item.Title, item.PracticalDetails, item.PagePath)
         {
-            RssKey = item.FeedItemKey,
             Written = (entry.Title, entry.TitleLanguage),
             WrittenInText =
             [

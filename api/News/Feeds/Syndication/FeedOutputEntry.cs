@@ -17,9 +17,6 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
     /// <summary>RSS has no finer times, and publishing itself takes a moment.</summary>
     private static readonly TimeSpan minNoticeableDelay = TimeSpan.FromSeconds(1);
 
-    /// <summary>Its <c>guid</c> in RSS, if that is not its id.</summary>
-    public string? RssId { get; init; }
-
     /// <summary>The whole text; null if the summary is all that it has.</summary>
     public string? Html { get; init; }
 
@@ -60,7 +57,13 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
             entry.Joined is { } joined && joined - entry.Published >= minNoticeableDelay ? joined : entry.Published;
 
         // An entry that has returned is later than its tombstone, or readers would ignore it (RFC 6721, section 3).
-        var updated = new[] { appeared, entry.Revised ?? default, entry.Returned ?? default }.Max();
+        var updated = new[]
+        {
+            appeared,
+            entry.Revised ?? default,
+            entry.Returned ?? default,
+            entry.Changed ?? default,
+        }.Max();
         return new(
             FeedAddresses.IdOf(entry.Update),
             text.Title,
@@ -88,7 +91,6 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
     public static FeedOutputEntry Of(ListedItem item, FeedRequest request) =>
         new(FeedAddresses.IdOf(item.Id), item.Title, item.Text, request.Site + item.Address, item.Changed)
         {
-            RssId = item.RssKey is { } key ? request.Site + key : null,
             Published = item.Published,
             Appeared = item.Published,
             Modified = item.Changed,

@@ -88,7 +88,7 @@ internal static class RssFeed
 
     private static void WriteGuidAndDate(FeedOutputEntry entry, FeedXmlWriter xml)
     {
-        xml.Add("guid", entry.RssId ?? entry.Id, ("isPermaLink", "false"));
+        xml.Add("guid", entry.Id, ("isPermaLink", "false"));
         WriteDate("pubDate", entry.Appeared, xml);
     }
 

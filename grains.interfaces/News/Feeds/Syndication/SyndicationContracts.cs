@@ -89,6 +89,10 @@ public sealed partial record SyndicatedEntry(
     /// <summary>The listed activity or the joint text that it announces, if any.</summary>
     [Id(3)]
     public Announced? Announces { get; init; }
+
+    /// <summary>When it last changed within its revision, as when a picture was erased; null if it has not.</summary>
+    [Id(4)]
+    public DateTimeOffset? Changed { get; init; }
 }
 
 /// <summary>An update that was removed from a feed.</summary>

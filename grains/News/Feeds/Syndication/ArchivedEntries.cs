@@ -55,6 +55,7 @@ internal sealed class ArchivedEntries(
                 shown.Add(
                     entry with
                     {
+                        Changed = change.ChangedWithinRevision,
                         Returned = row.HasRejoinedFeed ? joined : null,
                         Joined = row.IsSortedByPublicationDate ? null : joined,
                     }

@@ -6,7 +6,21 @@ namespace NetworkBackend.Feeds.Syndication;
 /// <param name="UpdateVersion">The version of the update that the feed recorded.</param>
 /// <param name="HasLeftFeed">True if the update left the feed.</param>
 /// <param name="At">The time of the change.</param>
-internal sealed record EntryChange(UpdateId Update, long UpdateVersion, bool HasLeftFeed, DateTimeOffset At);
+internal sealed record EntryChange(UpdateId Update, long UpdateVersion, bool HasLeftFeed, DateTimeOffset At)
+{
+    /// <inheritdoc cref="SyndicatedEntry.Changed"/>
+    public DateTimeOffset? ChangedWithinRevision { get; init; }
+}
+
+/// <summary>A part of a feed's event log.</summary>
+/// <param name="Changes">The last change of each update in it, newest first.</param>
+/// <param name="WithChangedPicture">The updates of which a picture was described anew, or deleted.</param>
+/// <param name="At">The time of its last event.</param>
+internal sealed record ArchivePart(
+    ImmutableArray<EntryChange> Changes,
+    ImmutableArray<UpdateId> WithChangedPicture,
+    DateTimeOffset At
+);
 
 /// <summary>
 /// Reads the event log of a feed in parts of <see cref="ISyndicationQueries.ArchiveSize"/> changes. A complete part
@@ -19,15 +33,8 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     /// <summary>The number of complete parts at a version.</summary>
     public static long CountCompleteArchiveParts(long version) => version / ISyndicationQueries.ArchiveSize;
 
-    /// <summary>
-    /// The part after the given number of parts: the last change of each update in it, newest first, the number of its
-    /// events, and the time of the last one. Null if it has no events.
-    /// </summary>
-    public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> ReadNextArchivePart(
-        FeedId feed,
-        long parts,
-        CancellationToken cancellation
-    )
+    /// <summary>The part after the given number of parts; null if it has no events.</summary>
+    public async Task<ArchivePart?> ReadNextArchivePart(FeedId feed, long parts, CancellationToken cancellation)
     {
         var events = await store.Read(
             FeedEntries.StreamNameOf(feed),
@@ -35,7 +42,11 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
             ISyndicationQueries.ArchiveSize,
             cancellation
         );
-        return events.IsEmpty ? null : (LastChangePerUpdate(events), events.Length, events[^1].At);
+        var pictured = events
+            .Select(it => EventJson<FeedEvent>.Read(it.Type, it.Payload))
+            .OfType<EntryPictureChanged>()
+            .Select(it => it.Update);
+        return events.IsEmpty ? null : new(LastChangePerUpdate(events), [.. pictured], events[^1].At);
     }
 
     /// <summary>The version of the feed.</summary>
@@ -110,7 +121,10 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
         change switch
         {
             EntryJoined joined => new(joined.Update, joined.Source, false, at),
-            EntryChanged changed => new(changed.Update, changed.Source, false, at),
+            EntryChanged changed => new(changed.Update, changed.Source, false, at)
+            {
+                ChangedWithinRevision = changed.At,
+            },
             EntryLeft left => new(left.Update, left.Source, true, at),
             _ => null,
         };

@@ -234,6 +234,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
         {
             Joined = row.EnteredSelectionAt
                 ?? (FeedSortKey.IsSortedByPublicationDate(entry.Stands, entry.Place) ? null : body.JoinedAt),
+            Changed = body.ChangedAt,
             Announces = entry.Announces,
             Gallery = entry.Gallery,
             Byline = body.Attached.Byline,

@@ -126,11 +126,15 @@ internal sealed class SyndicationQueries(
         }
 
         var parts = FeedHistory.CountCompleteArchiveParts(await history.ReadVersion(feed, cancellation));
-        var changes = (await history.ReadNextArchivePart(feed, parts, cancellation))?.Changes ?? [];
-        var changed = extras.HasFlag(FeedExtras.ChangedSinceArchive) ? changes.Where(it => !it.HasLeftFeed) : [];
+        var part = await history.ReadNextArchivePart(feed, parts, cancellation);
+        var changes = part?.Changes ?? [];
+        var changed = changes
+            .Where(it => !it.HasLeftFeed)
+            .Select(it => it.Update)
+            .Union(part?.WithChangedPicture ?? []);
         var rows = await storedEntries.ListByUpdates(
             feed,
-            [.. changed.Select(it => it.Update)],
+            extras.HasFlag(FeedExtras.ChangedSinceArchive) ? [.. changed] : [],
             withBodies: true,
             cancellation
         );

@@ -29,12 +29,12 @@ public class InCalendars(RunningGateway gateway)
         var owner = await Centre();
         var path = await Propose(owner);
         await Done($"{path}/confirm");
-        Assert.Contains("SEQUENCE:0\r\n", await Calendar($"activities/{Id(path)}"));
+        Assert.Contains("SEQUENCE:2\r\n", await Calendar($"activities/{Id(path)}"));
 
         await Done($"{path}/shape", new { to = "cancelled", reason = "Ingen penger" });
         var calendar = await Calendar($"activities/{Id(path)}");
         Assert.Contains("STATUS:CANCELLED\r\n", calendar);
-        Assert.Contains("SEQUENCE:1\r\n", calendar);
+        Assert.Contains("SEQUENCE:3\r\n", calendar);
         Assert.Contains("SUMMARY;LANGUAGE=nb:AVLYST: Fagdag\r\n", calendar);
         Assert.Contains($"UID:{Id(path)}@", calendar);
     }

@@ -174,9 +174,7 @@ public class AgreeingOnWhatIsOn
             var first = own.Where(it => it.Offering is not null)
                 .DistinctBy(it => it.Offering)
                 .Union(own.Where(it => it.Activity is not null).DistinctBy(it => it.Activity));
-            var expected = first
-                .Select(it => $"{it.Page}{(it.Id == it.Activity ? "" : $"#{it.Id}")} {it.State}")
-                .ToArray();
+            var expected = first.Select(it => $"tag:recoveryknutepunkt.no,2018:agenda/{it.Id} {it.State}").ToArray();
 
             // A monthly offering can have its next date after these weeks.
             Same(

@@ -52,6 +52,7 @@ internal sealed class Mirror(Client client, Disk disk, string start, Action die)
             "membership" => [$"/v1/networks/{id.Split('/')[0]}/members/{id.Split('/')[1]}"],
             "update" => [$"/v1/updates/{id}", .. AddressesOf("recommendations", id)],
             "recommendations" => [$"/v1/updates/{id}/recommendations"],
+            "picture" => [$"/v1/pictures/{id}"],
             "offering" => [$"/v1/offerings/{id}"],
             "consultation" => [$"/v1/consultations/{id}", $"/v1/consultations/{id}/submission"],
             "activity" => [$"/v1/activities/{id}", .. AddressesOf("proceedings", id), .. AddressesOf("evaluation", id)],
