@@ -64,10 +64,12 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         CancellationToken cancellation
     )
     {
-        var found = await grains.Update(summary.Update.Id).Get(staff, cancellation);
-        if (found.Value is not { } update)
+        // Notices of corrections can stay for months, and each round of e-mail reads them, so those activate no grain.
+        var update = summary.Update;
+        if (!update.Redactions.IsEmpty)
         {
-            return [];
+            var found = await grains.Update(update.Id).Get(staff, cancellation);
+            update = found.Value ?? update;
         }
 
         var isWithdrawn = update.State == UpdateState.Withdrawn;
