@@ -280,6 +280,20 @@ internal static class ActivityApiRules
             """
         );
 
+    public static ApiRule RemovingAnOrganiser =>
+        new(
+            [ActivityOperations.UninviteOrganiser, ActivityOperations.RemoveOrganiser],
+            """
+            The organisation cannot accept until it is invited again, by a `PATCH` with `organisers` or `inviteMembers`.
+            An invitation that is taken back disappears from the activity.
+
+            A removed organiser is `withdrawn`, loses the same access as one that leaves, and has the task
+            `activity.organiser_removed`. Registrations and reserved seats stay. If the activity is at that centre, it
+            stays there, and the centre answers as its [host](/docs/manual/api/activities#partners-and-hosts): its
+            `accept` then only lends the house.
+            """
+        );
+
     public static ApiRule RegisteringAParticipant =>
         new(
             [ActivityOperations.Register],

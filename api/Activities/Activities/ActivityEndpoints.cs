@@ -35,6 +35,12 @@ internal sealed class ActivityEndpoints : IEndpoints
         group
             .MapPost("/{id}/organisers/{centre}/leave", DeclineOrLeave)
             .WithOperation(ActivityOperations.LeaveActivity);
+        group
+            .MapPost("/{id}/organisers/{centre}/uninvite", UninviteOrganiser)
+            .WithOperation(ActivityOperations.UninviteOrganiser);
+        group
+            .MapPost("/{id}/organisers/{centre}/remove", RemoveOrganiser)
+            .WithOperation(ActivityOperations.RemoveOrganiser);
         group.MapPost("/{id}/confirm", Confirm).WithOperation(ActivityOperations.ConfirmActivity);
         group.MapPost("/{id}/open", OpenForRegistration).WithOperation(ActivityOperations.OpenActivity);
         group.MapPost("/{id}/hold", MarkAsHeld).WithOperation(ActivityOperations.HoldActivity);
@@ -150,6 +156,28 @@ internal sealed class ActivityEndpoints : IEndpoints
     ) =>
         RunCommandCheckingRevision(write, grains, (command, _) =>
             grains.Activity(id).DeclineOrLeave(command, centre, cancellation)
+        );
+
+    private static Task<ApiResult<ActivityResponse>> UninviteOrganiser(
+        ActivityId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        RunCommandCheckingRevision(write, grains, (command, _) =>
+            grains.Activity(id).RemoveOrganiser(command, new(centre, IsInvitationOnly: true), cancellation)
+        );
+
+    private static Task<ApiResult<ActivityResponse>> RemoveOrganiser(
+        ActivityId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        RunCommandCheckingRevision(write, grains, (command, _) =>
+            grains.Activity(id).RemoveOrganiser(command, new(centre, IsInvitationOnly: false), cancellation)
         );
 
     private static Task<ApiResult<ActivityResponse>> Confirm(

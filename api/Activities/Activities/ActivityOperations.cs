@@ -29,6 +29,10 @@ internal static class ActivityOperations
     public static Operation LeaveActivity { get; } = Operation.CreateWrite(
         "leaveActivity", "Declines an invitation to arrange an activity, or withdraws an organiser, partner or host.",
         "activities.write").WithAccess(editorsOfInvited);
+    public static Operation UninviteOrganiser { get; } = Operation.CreateWrite(
+        "uninviteOrganiser", "Takes back an invitation to organise an activity, unless it has been accepted.", "activities.write").WithAccess(editorsOfOwner);
+    public static Operation RemoveOrganiser { get; } = Operation.CreateWrite(
+        "removeOrganiser", "Removes an organiser from an activity, or takes back its invitation.", "activities.write").WithAccess(editorsOfOwner);
     public static Operation ConfirmActivity { get; } = Operation.CreateConditionalWrite(
         "confirmActivity",
         "Confirms and publishes an activity, and announces it in a joint update, "

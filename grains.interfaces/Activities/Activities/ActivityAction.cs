@@ -53,4 +53,7 @@ public enum ActivityAction
 
     /// <summary>Copy it to another day, with the same length.</summary>
     Copy,
+
+    /// <summary>Take an invitation back, or remove an organiser.</summary>
+    RemoveOrganiser,
 }

@@ -119,9 +119,13 @@ public sealed class TaskPhrases(string language)
     public string Heading(string type) => type switch
     {
         WaitingTypes.Untold => this[
-            "Ring og si fra om en endring",
-            "Ring og sei frå om ei endring",
-            "Call participants to tell them about a change"],
+            "Ring og si fra om en endring eller beskjed",
+            "Ring og sei frå om ei endring eller ein beskjed",
+            "Call participants to tell them about a change or message"],
+        WaitingTypes.OrganiserRemoved => this[
+            "Dere er fjernet som arrangør av en aktivitet",
+            "De er fjerna som arrangør av ein aktivitet",
+            "You have been removed as an organiser of an activity"],
         WaitingTypes.Duplicate => this[
             "Påmeldt to ganger? Snakk med personen før dere melder av",
             "Påmeld to gonger? Snakk med personen før de melder av",

@@ -136,7 +136,7 @@ public sealed partial record WaitingTask(
     /// <summary>Returns the link for somebody who does not have the list of tasks before them.</summary>
     public string MailedLinkFor(OrganisationId organisation)
     {
-        var isExplainedByCard = Type is WaitingTypes.NetworkRemoved;
+        var isExplainedByCard = Type is WaitingTypes.NetworkRemoved or WaitingTypes.OrganiserRemoved;
         return isExplainedByCard ? $"/desk/{organisation}#{TaskAnchors.ForCard(this)}" : LinkFor(organisation);
     }
 
@@ -274,13 +274,16 @@ public static class WaitingTypes
     /// <summary>See an activity's new time, place, format, state or title, or who has said no to it.</summary>
     public const string Reshaped = "activity.reshaped";
 
+    /// <summary>Note that the owner of an activity has removed the organisation as an organiser.</summary>
+    public const string OrganiserRemoved = "activity.organiser_removed";
+
     /// <summary>Call people who are offered a seat and have not been reached by e-mail.</summary>
     public const string Call = "activity.call";
 
     /// <summary>Call participants who may not have got an e-mail about the activity.</summary>
     public const string Unheard = "activity.unheard";
 
-    /// <summary>Call participants about a change of which no e-mail tells them.</summary>
+    /// <summary>Call participants about a change or a message of which no e-mail tells them.</summary>
     public const string Untold = "activity.untold";
 
     /// <summary>Contact somebody who seems to have signed up twice.</summary>

@@ -238,7 +238,7 @@ public static class EarlierActivityMethods
         Command command,
         string text,
         CancellationToken cancellation
-    ) => grain.SendMessageToParticipants(command, text, cancellation);
+    ) => grain.SendMessageToParticipants(command, new ParticipantMessage(text), cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ActivityView>> Redact(

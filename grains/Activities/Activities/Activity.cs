@@ -173,6 +173,11 @@ internal sealed partial record Activity
     /// <summary>What each of <see cref="Unaware"/> has not seen.</summary>
     public OrganiserNotices Notices { get; init; } = OrganiserNotices.None;
 
+    /// <summary>The former organisers that have not yet read that the owner removed them.</summary>
+    public ImmutableArray<OrganisationId> UnawareOfRemoval { get; init; } = [];
+
+    public SentMessages Messages { get; init; } = SentMessages.None;
+
     public bool HasRepeatsToConvert { get; init; }
 
     [JsonIgnore]
@@ -288,7 +293,8 @@ internal sealed partial record Activity
         string text,
         string textHash,
         DateTimeOffset now,
-        string? rawText = null
+        string? rawText = null,
+        ImmutableArray<RegistrationId>? toCall = null
     ) =>
         CheckIsOrganiser(by) switch
         {
@@ -296,7 +302,7 @@ internal sealed partial record Activity
             _ when !IsPublic => ActivityRefusals.NotConfirmed,
             _ when string.IsNullOrWhiteSpace(text) => ActivityRefusals.NoMessage,
             _ when CommandTextFields.Message.Check(rawText ?? text) is { } tooLong => tooLong,
-            _ => new ActivityMessageSent(textHash, now),
+            _ => new ActivityMessageSent(textHash, now) { ToCall = toCall is [] ? null : toCall },
         };
 
     /// <summary>Records that an organiser sees a seat link, each time.</summary>
@@ -341,15 +347,22 @@ internal sealed partial record Activity
             OrganisersInvited invited => this with
             {
                 Others = Others.WithInvited(invited.Centres),
+                UnawareOfRemoval = UnawareOfRemoval.RemoveRange(invited.Centres),
                 Revision = Revision + 1,
             },
             MembersInvited invited => this with
             {
                 InvitedMembers = InvitedMembers.WithInvited(invited.Members, areMembers: true),
+                UnawareOfRemoval = UnawareOfRemoval.RemoveRange(invited.Members),
                 Revision = Revision + 1,
             },
             MemberAnswered { Consent: ConsentState.Accepted } answered => ApplyEvent(answered)
                 .WithoutDeclineNoticeFrom(answered.Member),
+            MemberAnswered { IsRemoval: true } removed => OrganiserRemovals.MarkRemoved(
+                this,
+                ApplyEvent(removed),
+                removed.Member
+            ),
             MemberAnswered answered => ApplyEvent(answered),
             OrganisationsNamed named => this with
             {
@@ -360,10 +373,20 @@ internal sealed partial record Activity
                 .WithoutDeclineNoticeFrom(yes.Organisation),
             MentionAnswered answered => ApplyEvent(answered),
             ActivityNetworkRemoved removed => ApplyEvent(removed),
+            RemovalSeen { FormerOrganiser: { } reader } => this with
+            {
+                UnawareOfRemoval = UnawareOfRemoval.Remove(reader),
+            },
             RemovalSeen => this with { HasUnreadRemoval = false },
             OrganiserAccepted accepted => WithOrganiserAnswer(accepted.Centre, ConsentState.Accepted)
                 .WithoutDeclineNoticeFrom(accepted.Centre),
             OrganiserDeclined declined => WithOrganiserAnswer(declined.Centre, ConsentState.Declined),
+            OrganiserUninvited uninvited => OrganiserRemovals.WithoutInvitation(this, uninvited.Organisation),
+            OrganiserWithdrew { IsRemoval: true } removed => OrganiserRemovals.MarkRemoved(
+                this,
+                WithOrganiserAnswer(removed.Centre, ConsentState.Withdrawn),
+                removed.Centre
+            ),
             OrganiserWithdrew withdrew => WithOrganiserAnswer(withdrew.Centre, ConsentState.Withdrawn),
             DatesOffered offered => this with { Dates = ApplyEvent(offered), Revision = Revision + 1 },
             DatesAnswered answered => this with { Dates = ApplyEvent(answered), Revision = Revision + 1 },
@@ -512,7 +535,15 @@ internal sealed partial record Activity
                 ),
                 HasRepeatsToConvert = false,
             },
-            RegistrantsForgotten => this with { IsForgotten = true },
+            ActivityMessageSent sent => this with
+            {
+                Messages = Messages.With(sent, [.. OwnerAndAcceptedCentres], IsOverAt(sent.At)),
+            },
+            ParticipantContacted { Kind: FollowUpKind.Message } called => this with
+            {
+                Messages = Messages.WithTold(called.Registration),
+            },
+            RegistrantsForgotten => this with { IsForgotten = true, Messages = SentMessages.None },
             DoorLinkMade made => this with { Door = made.Key },
             DoorLinkWithdrawn => this with { Door = null },
             _ => this,

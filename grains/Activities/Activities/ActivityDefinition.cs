@@ -53,7 +53,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             "reason",
         ]);
 
-    public int SnapshotFormatVersion => 7;
+    public int SnapshotFormatVersion => 8;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 
@@ -69,6 +69,12 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
                 $"invited {AuditActorText.JoinWithAnd(invited.Centres)} to co-organise the activity {id}",
             OrganiserAccepted accepted => $"accepted for {accepted.Centre} to co-organise the activity {id}",
             OrganiserDeclined declined => $"declined for {declined.Centre} to co-organise the activity {id}",
+            OrganiserUninvited uninvited =>
+                $"took back the invitation to {uninvited.Organisation} to co-organise the activity {id}",
+            OrganiserWithdrew { IsRemoval: true } removed =>
+                $"removed {removed.Centre} as organiser of the activity {id}",
+            MemberAnswered { IsRemoval: true } removed => $"removed {removed.Member} as partner of the activity {id}",
+            RemovalSeen { FormerOrganiser: { } reader } => $"read that {reader} was removed from the activity {id}",
             OrganiserWithdrew withdrew => $"withdrew {withdrew.Centre} as organiser of the activity {id}",
             MembersInvited invited =>
                 $"invited {AuditActorText.JoinWithAnd(invited.Members)} to co-organise the activity {id} as partners",
@@ -162,12 +168,15 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         {
             ActivityProposed proposed => proposed with { Facts = proposed.Facts with { Meeting = null } },
             ActivityChanged changed => changed with { Facts = changed.Facts with { Meeting = null } },
+            ActivityMessageSent sent => sent with { ToCall = null },
             _ => change,
         };
 
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Activity, ActivityEvent> applied) =>
         applied.Change switch
         {
+            OrganiserUninvited uninvited => applied.After.OrganisersAndInvitees.Append(uninvited.Organisation),
+            RemovalSeen { FormerOrganiser: { } reader } => [applied.After.Owner, reader],
             OrganiserDeclined declined => applied.After.OrganisersAndInvitees.Append(declined.Centre),
             OrganiserWithdrew withdrew => applied.After.OrganisersAndInvitees.Append(withdrew.Centre),
             Registered

@@ -16,6 +16,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(OrganiserAccepted), "activity.organiser_accepted")]
 [JsonDerivedType(typeof(OrganiserDeclined), "activity.organiser_declined")]
 [JsonDerivedType(typeof(OrganiserWithdrew), "activity.organiser_withdrew")]
+[JsonDerivedType(typeof(OrganiserUninvited), "activity.organiser_uninvited")]
 [JsonDerivedType(typeof(DatesOffered), "activity.dates_offered")]
 [JsonDerivedType(typeof(DatesAnswered), "activity.dates_answered")]
 [JsonDerivedType(typeof(ActivityConfirmed), "activity.confirmed")]
@@ -83,7 +84,12 @@ internal sealed record OrganisersInvited(ImmutableArray<OrganisationId> Centres)
 internal sealed record MembersInvited(ImmutableArray<OrganisationId> Members) : ActivityEvent;
 
 /// <summary>A member that accepts becomes a partner with the role of a co-organiser, until it withdraws.</summary>
-internal sealed record MemberAnswered(OrganisationId Member, ConsentState Consent, DateTimeOffset At) : ActivityEvent;
+internal sealed record MemberAnswered(OrganisationId Member, ConsentState Consent, DateTimeOffset At) : ActivityEvent
+{
+    /// <summary>True if the owner has removed it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRemoval { get; init; }
+}
 
 /// <summary>The published activity began to name these as partners or as its host, and they are notified.</summary>
 internal sealed record OrganisationsNamed(ImmutableArray<OrganisationId> Organisations) : ActivityEvent
@@ -108,7 +114,15 @@ internal sealed record OrganiserAccepted(OrganisationId Centre) : ActivityEvent;
 
 internal sealed record OrganiserDeclined(OrganisationId Centre) : ActivityEvent;
 
-internal sealed record OrganiserWithdrew(OrganisationId Centre) : ActivityEvent;
+internal sealed record OrganiserWithdrew(OrganisationId Centre) : ActivityEvent
+{
+    /// <summary>True if the owner has removed it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRemoval { get; init; }
+}
+
+/// <summary>The owner took back the invitation of a centre or a member.</summary>
+internal sealed record OrganiserUninvited(OrganisationId Organisation) : ActivityEvent;
 
 /// <summary>Dates were proposed, each with a start and an end.</summary>
 internal sealed record DatesOffered(ImmutableArray<PlannedTime> Dates) : ActivityEvent;
@@ -331,7 +345,12 @@ internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Re
 /// <summary>The organisers sent a message to the participants.</summary>
 /// <param name="TextHash">The hash of its text.</param>
 /// <param name="At">When.</param>
-internal sealed record ActivityMessageSent(string TextHash, DateTimeOffset At) : ActivityEvent;
+internal sealed record ActivityMessageSent(string TextHash, DateTimeOffset At) : ActivityEvent
+{
+    /// <summary>The participants who were put on the list of calls; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<RegistrationId>? ToCall { get; init; }
+}
 
 /// <summary>An organiser made a door link. It replaces the one before.</summary>
 internal sealed record DoorLinkMade(DoorLinkKey Key) : ActivityEvent;

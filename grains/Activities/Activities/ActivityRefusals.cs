@@ -87,6 +87,12 @@ internal static class ActivityRefusals
     public static Refusal PartnerDeclined { get; } = new(
         RefusalKind.Conflict, "activity.partner_declined",
         "An organisation in `partners` has said no to being named. Leave it out until it has agreed.");
+    public static Refusal OwnerRemoves { get; } = new(
+        RefusalKind.Forbidden, "organiser.owner_only", "Only the owner can take an invitation back or remove an organiser. Use a key of the owner.");
+    public static Refusal HasAccepted { get; } = new(
+        RefusalKind.Conflict, "organiser.has_accepted", "The organisation has accepted the invitation. Remove it with `POST …/remove`.");
+    public static Refusal WasRemoved { get; } = new(
+        RefusalKind.Conflict, "organiser.removed", "The owner has removed the organisation. It needs a new invitation before it can accept.");
     public static Refusal HasLeft { get; } = new(
         RefusalKind.Conflict, "organiser.has_left",
         "The centre withdrew after the activity was confirmed. An organiser has to invite it again first: `PATCH` with the centre in `organisers`.");

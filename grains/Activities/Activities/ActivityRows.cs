@@ -12,6 +12,9 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name <see cref="Activity.Unaware"/>.</summary>
     public const string UnawareLabel = "unaware";
 
+    /// <summary>The kind of the labels that name <see cref="Activity.UnawareOfRemoval"/>.</summary>
+    public const string RemovedLabel = "removed";
+
     /// <summary>The kind of the label that names the centre on whose premises it takes place.</summary>
     public const string HouseLabel = "house";
 
@@ -179,6 +182,7 @@ internal static class ActivityRows
             .. activity
                 .Unaware.Intersect(activity.PubliclyShownOrganisers)
                 .Select(it => (UnawareLabel, it.Value, dated)),
+            .. activity.UnawareOfRemoval.Select(it => (RemovedLabel, it.Value, dated)),
         ];
     }
 

@@ -142,6 +142,11 @@ internal static class RestoreStepWording
                 "Stengde og avlyste dagar",
                 "Closures and cancelled dates"
             ],
+            "organiser-removed" or "organiser-uninvited" => say[
+                "Fjernede arrangører og invitasjoner",
+                "Fjerna arrangørar og invitasjonar",
+                "Removed organisers and invitations"
+            ],
             "organiser-left" or "partner-removed" => say[
                 "Arrangører og partnere som gikk ut",
                 "Arrangørar og partnarar som gjekk ut",

@@ -85,6 +85,8 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             or "consent-ended"
             or "invitation-ended"
             or "organiser-left"
+            or "organiser-removed"
+            or "organiser-uninvited"
             or "partner-removed"
             or "party-left"
             or "party-taken-off"

@@ -56,6 +56,7 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
             .. await PhoneCallTasks(allActivities.Where(it => it.LastStart > now), centre, cancellation),
             .. await UndeliveredMailTasks(staff, centre, cancellation),
             .. await ChangedActivityTasks(staff, centre, now, cancellation),
+            .. await RemovalNotices(staff, centre, cancellation),
         ];
     }
 
@@ -105,6 +106,39 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
 
         static bool IsDeclineOrCancellation(TaskEvent taskEvent) =>
             taskEvent.Kind is TaskEventKind.Declined or TaskEventKind.Cancelled;
+    }
+
+    private async Task<WaitingTask[]> RemovalNotices(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var removals = await readModel.Query(
+            $"""
+            SELECT a.id AS id, a.owner AS owner FROM activity_label l JOIN activity_row a ON a.id = l.activity
+            WHERE l.kind = {ActivityRows.RemovedLabel} AND l.value = {centre.Value}
+            ORDER BY l.dated DESC, l.activity DESC LIMIT {(long)TaskPaging.PageSize}
+            """,
+            row => (Id: new ActivityId(row.Text("id")), Owner: new OrganisationId(row.Text("owner"))),
+            cancellation
+        );
+        return await Task.WhenAll(removals.Select(it => ReadNotice(it.Id, it.Owner)));
+
+        async Task<WaitingTask> ReadNotice(ActivityId id, OrganisationId owner)
+        {
+            var found = await grains.Activity(id).Get(staff, cancellation);
+            if (found.Value is { } activity)
+            {
+                return TaskOf(WaitingTypes.OrganiserRemoved, activity, deadline: null) with { AskedBy = owner };
+            }
+
+            // A former organiser no longer sees a draft, whose title can have changed since.
+            return new(WaitingTypes.OrganiserRemoved, "Utkast til en aktivitet", Activity: id, AskedBy: owner)
+            {
+                EnglishTitle = "Draft activity",
+            };
+        }
     }
 
     private Task<ImmutableArray<ActivityId>> FindRecentlyChanged(

@@ -102,7 +102,9 @@ internal sealed class ParticipantTasks(
             .Programme.Select(it => (DateTimeOffset?)it.Starts)
             .Concat([activity.Starts, activity.MovedFrom]);
         var deadline = starts.Where(it => it > clock.GetUtcNow()).Min();
-        var types = open.Select(it => it.Kind == FollowUpKind.Change ? WaitingTypes.Untold : WaitingTypes.Duplicate)
+        var types = open.Select(it =>
+                it.Kind is FollowUpKind.Change or FollowUpKind.Message ? WaitingTypes.Untold : WaitingTypes.Duplicate
+            )
             .Distinct();
 
         // A call about a change is due at once, because people make plans and travel.

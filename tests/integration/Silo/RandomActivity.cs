@@ -64,6 +64,12 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
             await Step();
         }
 
+        await There.SendMessageToParticipants(By(centres[0]), new("Ta med niste", ListsCalls: true), none).Succeeds();
+        await There.RemoveOrganiser(By(centres[0]), new(centres[2], IsInvitationOnly: true), none).Succeeds();
+        await There.Edit(By(centres[0]), null, ActivityChange.None with { Organisers = [centres[2]] }, none).Succeeds();
+        await There.AcceptInvitation(By(centres[2]), centres[2], none).Succeeds();
+        await There.RemoveOrganiser(By(centres[0]), new(centres[2], IsInvitationOnly: false), none).Succeeds();
+
         var part = PartId.OfQuestion(1);
         await grains.Proceedings(Id).Write(By(centres[0]), part, 0, new("Hva er mulig?", ""), none).Succeeds();
         await grains.Proceedings(Id).Write(By(centres[1]), part, 1, new("Hva er mulig?", "Mye."), none).Succeeds();

@@ -33,7 +33,6 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         var course = await CourseWithParticipant();
         server.Clock.Now += TimeSpan.FromDays(2);
         await computer.Open($"{Home}/aktiviteter/{course}");
-        await computer.Page.GetByText("Endre eller avlys").ClickAsync();
         await computer.Press("Avlys");
         await computer.Fill("grunn", "Snø");
         await computer.Press("Avlys aktiviteten");

@@ -97,7 +97,7 @@ public partial class WorkingInABrowser
             await page.GetByLabel("Hos et annet senter").CheckAsync();
             Assert.Empty(await Axe.Violations(page));
             await page.GetByLabel("Hos oss").CheckAsync();
-            await Press(page, "Avlys");
+            await SiteInABrowser.Follow(page.Locator(".facts").GetByText("Avlys"));
             Assert.Empty(await Axe.Violations(page));
         }
 

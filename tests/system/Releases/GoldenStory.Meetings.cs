@@ -31,6 +31,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{day}/organisers/sagatun/accept");
         await Send(HttpMethod.Post, $"{day}/organisers/bikuben/accept");
         await Send(HttpMethod.Post, $"{day}/organisers/varres/leave");
+        await Send(HttpMethod.Post, $"{day}/organisers/varres/uninvite");
         await Send(
             HttpMethod.Patch,
             day,

@@ -198,6 +198,7 @@ internal sealed class Checker(World world)
     private static bool Same(Update a, Update b) =>
         a.Others.SequenceEqual(b.Others)
         && a.Unconfirmed.SequenceEqual(b.Unconfirmed)
+        && a.DeclinedEarlierText.SequenceEqual(b.DeclinedEarlierText)
         && a.Answered.SequenceEqual(b.Answered)
         && a.AnswerNumbers.SequenceEqual(b.AnswerNumbers)
         && a.Comments.SequenceEqual(b.Comments)
@@ -210,6 +211,7 @@ internal sealed class Checker(World world)
             Others = [],
             Unconfirmed = [],
             Answered = [],
+            DeclinedEarlierText = [],
             AnswerNumbers = ImmutableSortedDictionary<string, int>.Empty,
             Comments = [],
             WithdrawalUnreadBy = [],

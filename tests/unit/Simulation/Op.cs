@@ -37,6 +37,27 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
                 )
         );
 
+    public static Op Rewrite(Caller by, string hash) =>
+        new($"rewrite to {hash}", by, (update, now) =>
+            update.Revise(
+                by,
+                new(content.Texts, null, null, null, null),
+                update.Hashes with
+                {
+                    Texts = [new("nb", hash)],
+                },
+                content,
+                nothingMissing,
+                now
+            )
+        );
+
+    public static Op TakeBack(Caller by, OrganisationId centre) =>
+        new($"take back from {centre}", by, (it, _) => it.TakeBack(by, centre));
+
+    public static Op AskAgain(Caller by, OrganisationId centre) =>
+        new($"ask {centre} again", by, (it, _) => it.ReinviteDeclined(by, [centre]));
+
     public static Op Publish(Caller by) => new("publish", by, (it, now) => it.Publish(by, nothingMissing, now));
 
     public static Op Withdraw(Caller by) => new("withdraw", by, (it, now) => it.Withdraw(by, "feil", "hash", now));

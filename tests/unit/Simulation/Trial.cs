@@ -25,7 +25,10 @@ internal sealed record Trial(int Seed, Bug Bug, int Commands, string? Violation,
                 1 => 50,
                 _ => 400,
             }
-        );
+        )
+        {
+            ChangesInvitations = bug == Bug.None,
+        };
         Visitor[] visitors =
         [
             .. Enumerable

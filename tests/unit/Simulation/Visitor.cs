@@ -19,7 +19,7 @@ internal sealed class Visitor(World world, Checker checker, Story story, string 
         {
             await Pause(0, story.Pace);
             var update = story.Updates[_random.Next(story.Updates.Length)];
-            var op = Story.Choose(checker.States(update)[^1], _random);
+            var op = story.Choose(checker.States(update)[^1], _random);
             Command command = new(
                 op.By,
                 $"{name}-{i}",
@@ -101,9 +101,12 @@ internal sealed class Story(int commands, int updates, double pace)
     public ImmutableArray<UpdateId> Updates { get; } =
     [.. Enumerable.Range(0, updates).Select(it => new UpdateId($"upd-aaaaaaa{it}"))];
 
+    /// <summary>False in the search for seeded bugs, whose seeds are chosen for stories without these steps.</summary>
+    public bool ChangesInvitations { get; init; }
+
     public bool Next() => _left-- > 0;
 
-    public static Op Choose(Update current, Random random)
+    public Op Choose(Update current, Random random)
     {
         var owner = Editor(centres[0]);
         var other = centres[random.Next(1, centres.Length)];
@@ -125,6 +128,9 @@ internal sealed class Story(int commands, int updates, double pace)
                 [.. centres[1..].Where(_ => random.Next(3) > 0)],
                 Said(random)
             ),
+            (_, >= 94) when ChangesInvitations => Op.TakeBack(owner, other),
+            (_, >= 88) when ChangesInvitations => Op.AskAgain(owner, current.DeclinedEarlierText.FirstOrDefault(other)),
+            (_, >= 82) when ChangesInvitations => Op.Rewrite(owner, $"hash{dice}"),
             (UpdateState.Draft or UpdateState.Inviting, < 45) => Op.Publish(owner),
             (UpdateState.Published, < 12) => Op.Publish(owner),
             (UpdateState.Published, < 16) or (_, < 11) => Op.Withdraw(owner),

@@ -42,7 +42,9 @@ function addCopying(input) {
   const { copy = '', copied, share, title } = input.dataset;
   if (share && 'share' in navigator) {
     // Whoever closes the phone's menu again has not done anything wrong.
-    addLinkButton(input, share, () => navigator.share({ title, url: input.value }).catch(() => {}));
+    const openMenu = () => navigator.share({ title, url: input.value }).catch(() => {});
+    addLinkButton(input, share, openMenu);
+    input.closest('.share')?.querySelector('summary')?.addEventListener('click', () => input.closest('[open]') || openMenu());
   }
   addLinkButton(input, copy, async (button) => {
     if (await copyLink(input) && copied) {

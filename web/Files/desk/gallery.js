@@ -29,11 +29,20 @@ async function uploadPicture(file, { upload = '', unreadable, failed }) {
 }
 
 /**
- * Requires a description of a picture that has no caption, is no decoration, and is not removed.
- * @param {Element} row
+ * Shows the description of the first picture that is not removed, and folds the others. It is required unless the picture has a caption or is
+ * a decoration.
+ * @param {Element[]} rows
  */
-function requireDescription(row) {
-  inputIn(row, '[name^=alt]').required = !row.querySelector(':checked') && !inputIn(row, '[name^=bildetekst]').value.trim();
+function askForDescription(rows) {
+  const first = rows.find((it) => !inputIn(it, '[name^=uten-]').checked);
+  for (const row of rows) {
+    const input = inputIn(row, '[name^=alt]');
+    const label = /** @type {Element} */ (input.parentElement);
+    const isFolded = input.closest('li details');
+    if (row === first && isFolded) row.querySelector('details')?.before(label);
+    if (row !== first && !isFolded) row.querySelector('summary')?.after(label);
+    input.required = row === first && !row.querySelector(':checked') && !inputIn(row, '[name^=bildetekst]').value.trim();
+  }
 }
 
 /** @param {HTMLElement} gallery */
@@ -85,7 +94,7 @@ function editGallery(gallery) {
       inputIn(replaced, '[name^=uten-]').checked = true;
     }
     storeOrder();
-    if (isIdle()) inputIn(row, '[name^=alt]').focus();
+    if (isIdle()) inputIn(row, ':required')?.focus();
   };
 
   /**
@@ -117,7 +126,7 @@ function editGallery(gallery) {
     input.value = '';
   });
 
-  // Pictures that are on their way would be lost, and they need a description first.
+  // Pictures that are on their way would be lost.
   form.addEventListener('submit', (event) => {
     if (unsent.length === 0) return;
     event.preventDefault();
@@ -125,7 +134,7 @@ function editGallery(gallery) {
     status.scrollIntoView({ block: 'center' });
   });
 
-  list.addEventListener('input', () => rows().forEach(requireDescription));
+  list.addEventListener('input', () => askForDescription(rows()));
 
   list.addEventListener('click', (event) => {
     const button = /** @type {Element} */ (event.target).closest('button');
@@ -139,13 +148,13 @@ function editGallery(gallery) {
     [button, ...row.querySelectorAll('button')].find((it) => it.offsetParent)?.focus();
   });
 
-  // Enter leads to the same input of the next picture.
+  // In a fold, Enter leads to the same input of the next picture.
   list.addEventListener('keydown', (event) => {
     const input = /** @type {HTMLInputElement} */ (event.target);
     if (event.key !== 'Enter' || input.type !== 'text') return;
     event.preventDefault();
-    const next = input.closest('li')?.nextElementSibling;
-    if (input.closest('li details')) next?.querySelector('details')?.setAttribute('open', '');
+    const next = input.closest('li details')?.closest('li')?.nextElementSibling;
+    next?.querySelector('details')?.setAttribute('open', '');
     if (next) inputIn(next, `[name^=${input.name.split('-')[0]}]`).focus();
     else input.blur();
   });

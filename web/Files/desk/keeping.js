@@ -134,7 +134,7 @@ function keepTyped(form) {
     isTyped = false;
     turn += 1;
     const names = new Set(['nr', 'opphav', ...origin.value.split('|').slice(3).map((it) => it.slice(0, -9))]);
-    const fields = [...new FormData(form)].filter(([name, value]) => names.has(name.replace('~html', '')) && typeof value === 'string');
+    const fields = [...new FormData(form)].filter(([name, value]) => names.has(name.replace(/^(min|deres)-|~html/, '')) && typeof value === 'string');
     const body = `${new URLSearchParams(/** @type {[string, string][]} */ (fields))}`;
     const text = { writer, to: `${keep}?tur=${turn}`, page: origin.value.split('|')[0], at: Date.now(), body };
     const name = `${prefix}${number.value}:${form.dataset.keep}`;

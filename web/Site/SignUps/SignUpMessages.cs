@@ -26,15 +26,6 @@ internal sealed class SignUpMessages : IDeskMessages
         "Påmeldinga di er oppdatert.",
         "Your sign-up has been updated.");
 
-    public static DeskMessage ParticipantAdded { get; } = new(
-        "deltaker-ok",
-        "Personen er lagt til på lista.",
-        "Personen er lagd til på lista.",
-        "Person added to the list.");
-
-    public static DeskMessage ParticipantCancelled { get; } =
-        new("deltaker-av-ok", "Personen er meldt av.", "Personen er meld av.", "Sign-up cancelled.");
-
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(

@@ -16,6 +16,21 @@ public interface IActivityCoOrganising : IGrainWithStringKey
     [Alias("decline-or-leave")]
     Task<Outcome<ActivityView>> DeclineOrLeave(Command command, OrganisationId centre, CancellationToken cancellation);
 
+    /// <summary>
+    /// Takes an invitation back, or removes an organiser. It cannot accept until it is invited again. For the owner.
+    /// Idempotent.
+    /// </summary>
+    [Alias("remove-organiser")]
+    Task<Outcome<ActivityView>> RemoveOrganiser(
+        Command command,
+        OrganiserRemoval removal,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Records that an organisation has read that the owner removed it. Idempotent.</summary>
+    [Alias("acknowledge-own-removal")]
+    Task<Refusal?> AcknowledgeOwnRemoval(Command command, OrganisationId organisation, CancellationToken cancellation);
+
     /// <summary>Answers only as partner or host, which makes nobody an organiser. Idempotent.</summary>
     [Alias("answer-as-partner-or-host")]
     Task<Refusal?> AnswerAsPartnerOrHost(

@@ -5,14 +5,20 @@ namespace NetworkBackend.Activities;
 public interface IActivityNotifying : IGrainWithStringKey
 {
     /// <summary>
-    /// Sends an e-mail to everybody who has a seat. Those without an address have to be called. For organisers.
+    /// Sends an e-mail to everybody who has a seat. The view lists them in <see cref="ActivityView.Told"/>.
+    /// For organisers.
     /// </summary>
     [Alias("send-message-to-participants")]
-    Task<Outcome<ActivityView>> SendMessageToParticipants(Command command, string text, CancellationToken cancellation);
+    Task<Outcome<ActivityView>> SendMessageToParticipants(
+        Command command,
+        ParticipantMessage message,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Records that an organiser has contacted a participant. <paramref name="changesSeen"/> is the
     /// <see cref="ParticipantChanges.Count"/> that the organiser knew of: a later change stays to be told.
+    /// For <see cref="FollowUpKind.Message"/>, it is the <see cref="SentMessageView.Number"/> of the last one told.
     /// </summary>
     [Alias("complete-follow-up")]
     Task<Refusal?> CompleteFollowUp(
@@ -35,6 +41,13 @@ public interface IActivityNotifying : IGrainWithStringKey
     /// <param name="hasMail">False if the installation sends no e-mail.</param>
     [Alias("list-follow-ups")]
     Task<ImmutableArray<ParticipantFollowUp>> ListFollowUps(Caller by, bool hasMail, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the messages that were sent while the caller's centre was an organiser, oldest first. Empty for callers
+    /// who may not see the participants.
+    /// </summary>
+    [Alias("list-sent-messages")]
+    Task<ImmutableArray<SentMessageView>> ListSentMessages(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the notifications of a registration, oldest first, after a cursor, at most <paramref name="limit"/>. For

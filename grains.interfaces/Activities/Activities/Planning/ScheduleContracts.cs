@@ -52,6 +52,9 @@ public enum FollowUpKind
 
     /// <summary>An e-mail to them was given up. The mail queue lists these people.</summary>
     Undelivered,
+
+    /// <summary>The organisers have sent a message, and no e-mail has carried it to them.</summary>
+    Message,
 }
 
 /// <summary>A participant whom organisers should contact.</summary>

@@ -52,6 +52,10 @@ public sealed partial record CentreConsent(
     /// <summary>True for a member organisation, false for a centre.</summary>
     [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsMember { get; init; }
+
+    /// <summary>True for a former organiser that the activity's owner has removed. It needs a new invitation.</summary>
+    [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRemoved { get; init; }
 }
 
 /// <summary>An invited centre's answer.</summary>

@@ -56,6 +56,7 @@ internal sealed class AllowedActivityActions(Activity activity, OrganiserCommand
             ActivityAction.MakeDoorLink => activity.MakeDoorLink(By, AnyText, now).Refusal is null,
             ActivityAction.Report => CanPublishReport(),
             ActivityAction.Copy => CanCopy(),
+            ActivityAction.RemoveOrganiser => OrganiserRemovals.CheckIsOwner(activity, By) is null,
             _ => false,
         };
 

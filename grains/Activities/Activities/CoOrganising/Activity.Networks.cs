@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
 
@@ -7,7 +8,12 @@ namespace NetworkBackend.Activities;
 internal sealed record ActivityNetworkRemoved(NetworkId Network, string Reason, DateTimeOffset At) : ActivityEvent;
 
 /// <summary>The owner has read why.</summary>
-internal sealed record RemovalSeen : ActivityEvent;
+internal sealed record RemovalSeen : ActivityEvent
+{
+    /// <summary>Set if it was this organisation instead, which has read that it is no longer an organiser.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? FormerOrganiser { get; init; }
+}
 
 /// <summary>What networks decide about an activity.</summary>
 internal sealed partial record Activity

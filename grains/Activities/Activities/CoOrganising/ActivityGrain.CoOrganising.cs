@@ -15,6 +15,36 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
         CancellationToken cancellation
     ) => RecordAcceptanceOrDecline(command, centre, agrees: false, cancellation);
 
+    public async Task<Outcome<ActivityView>> RemoveOrganiser(
+        Command command,
+        OrganiserRemoval removal,
+        CancellationToken cancellation
+    )
+    {
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        return await RecordOrganiserCommand(
+            command,
+            checks,
+            it => OrganiserRemovals.Remove(it, command.By, removal, checks.Venues, Clock.Now()),
+            cancellation
+        );
+    }
+
+    public async Task<Refusal?> AcknowledgeOwnRemoval(
+        Command command,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await Record(
+            command,
+            it => OrganiserRemovals.Acknowledge(it, command.By, organisation),
+            AppendExtras.SkipIfNoEvents,
+            cancellation
+        );
+        return outcome.Refusal;
+    }
+
     public async Task<Refusal?> AnswerAsPartnerOrHost(
         Command command,
         OrganisationId organisation,

@@ -23,6 +23,10 @@ internal static class ActivityNotices
                 "activity.accepted",
                 applied.After.OwnerAndAcceptedCentres
             ),
+            OrganiserWithdrew { IsRemoval: true } or MemberAnswered { IsRemoval: true } => Notify(
+                "activity.left",
+                applied.Before.PubliclyShownOrganisers
+            ),
             OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify(
                 "activity.declined",
                 applied.After.OwnerAndAcceptedCentres

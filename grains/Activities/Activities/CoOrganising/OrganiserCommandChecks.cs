@@ -72,6 +72,7 @@ internal sealed record OrganiserCommandChecks(
     private static OrganisationId? DecliningOrganisation(ActivityEvent change) =>
         change switch
         {
+            OrganiserWithdrew { IsRemoval: true } or MemberAnswered { IsRemoval: true } => null,
             OrganiserDeclined declined => declined.Centre,
             OrganiserWithdrew withdrew => withdrew.Centre,
             MemberAnswered { Consent: not ConsentState.Accepted } answer => answer.Member,

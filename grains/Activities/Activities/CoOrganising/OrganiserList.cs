@@ -24,6 +24,12 @@ internal sealed record OrganiserList(
     public IEnumerable<OrganisationId> Commissioners =>
         Partners.Where(it => it.Role == PartnerRole.Commissioner).Select(it => it.Id);
 
+    /// <summary>All that were invited, whatever they have answered, unless the invitation was taken back.</summary>
+    public IEnumerable<OrganisationId> AskedIds => InvitedCentres.Concat(InvitedMembers).Select(it => it.Id);
+
+    public IEnumerable<OrganisationId> RemovedIds =>
+        InvitedCentres.Concat(InvitedMembers).Where(it => it.IsRemoved).Select(it => it.Id);
+
     private bool IsPublic => Phase >= ActivityPhase.Confirmed;
 
     /// <summary>Null if the organisation was never invited.</summary>
@@ -55,6 +61,7 @@ internal sealed record OrganiserList(
         {
             ConsentState.Owner or ConsentState.Accepted => Decision.AlreadySo,
             _ when Phase >= ActivityPhase.Held => ActivityRefusals.IsOver,
+            _ when RemovedIds.Contains(invited) => ActivityRefusals.WasRemoved,
             ConsentState.Withdrawn when IsPublic => ActivityRefusals.HasLeft,
             _ when Commissioners.Contains(invited) => ActivityRefusals.CommissionerSeesNoNames,
             _ => new OrganiserAccepted(invited),

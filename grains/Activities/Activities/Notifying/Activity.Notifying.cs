@@ -138,7 +138,7 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var isOver = Phase >= ActivityPhase.Held || (Schedule.IsPast(now) && Halt != ActivityHaltState.Postponed);
+        var isOver = IsOverAt(now);
         return
         [
             .. from followUp in storedSignUps
@@ -147,7 +147,8 @@ internal sealed partial record Activity
 
             // A postponed activity can be cancelled after its date, while people wait for a new one.
             let isLateNews = followUp.Kind == FollowUpKind.Change && registration.Changed?.At > Times.Ends
-            where !isOver || isLateNews
+            let hasMessage = Messages.UntoldTo(followUp.Id).Any(it => !isOver || it.IsAfterEnd)
+            where followUp.Kind == FollowUpKind.Message ? hasMessage : !isOver || isLateNews
             where followUp.Kind != FollowUpKind.Change || !HasArrivedForOnlyDay(registration)
             orderby registration.Order
             group followUp by (followUp.Kind, Person: registration.DuplicateOf ?? registration.Id) into same
@@ -165,13 +166,18 @@ internal sealed partial record Activity
             (_, { } registration)
                 when followUp.Kind is FollowUpKind.Change or FollowUpKind.Undelivered
                     && (registration.Changed?.Count ?? 0) != changesSeen => Decision.AlreadySo,
+            _ when followUp.Kind == FollowUpKind.Message
+                    && Messages.UntoldTo(followUp.Id).LastOrDefault()?.Number != changesSeen => Decision.AlreadySo,
             _ => new ParticipantContacted(followUp.Id, followUp.Kind),
         };
+
+    private bool IsOverAt(DateTimeOffset now) =>
+        Phase >= ActivityPhase.Held || (Schedule.IsPast(now) && Halt != ActivityHaltState.Postponed);
 
     private bool HasArrivedForOnlyDay(Registration registration) =>
         registration.State == RegistrationState.Attended && Halt == ActivityHaltState.None && DaysIfMultiDay.IsEmpty;
 
-    private PlacedActivity ToPlacedActivity(VenueLookup venues) =>
+    public PlacedActivity ToPlacedActivity(VenueLookup venues) =>
         venues.ResolvePlace(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
 
     private ActivityEvent[] MoveToVenue(OrganisationId house, string? place, DateTimeOffset now)

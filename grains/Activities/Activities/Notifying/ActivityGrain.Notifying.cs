@@ -1,3 +1,4 @@
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Texts;
@@ -9,33 +10,35 @@ internal sealed partial class ActivityGrain : IActivityNotifying
 {
     public async Task<Outcome<ActivityView>> SendMessageToParticipants(
         Command command,
-        string text,
+        ParticipantMessage message,
         CancellationToken cancellation
     )
     {
-        var (writtenText, refusal) = NormalisedText.Normalise(text);
+        var (writtenText, refusal) = NormalisedText.Normalise(message.Text);
         if (writtenText is null)
         {
             return refusal!;
         }
 
-        var message = StoredTextFactory.FromBody(writtenText.Text.Trim());
-        AppendExtras extras = new(
-            [message],
-            ParticipantMail.QueueForParticipantsStatements(
-                ParticipantsInStates(RegistrationState.Registered, RegistrationState.Attended),
-                ParticipantMail.MessageTypeFor(message.Hash),
-                Clock.Now()
-            )
+        var text = StoredTextFactory.FromBody(writtenText.Text.Trim());
+        var checks = await LoadOrganiserCommandChecks(command.By, [], cancellation);
+        var recipients = await LoadMessageRecipients(cancellation);
+        var withoutMail = recipients.Where(it => !it.HasEmail || !mail.HasMailServer).Select(it => it.Id);
+        ImmutableArray<RegistrationId> toCall = message.ListsCalls ? [.. withoutMail] : [];
+        var mails = ParticipantMail.QueueForParticipantsStatements(
+            recipients.Select(it => it.Id),
+            ParticipantMail.MessageTypeFor(text.Hash),
+            Clock.Now()
         );
         var outcome = await RecordWithCommandChecks(
             command,
-            await LoadOrganiserCommandChecks(command.By, [], cancellation),
-            it => it.SendMessageToParticipants(command.By, message.Body, message.Hash, Clock.Now(), rawText: text),
-            extras,
+            checks,
+            it => it.SendMessageToParticipants(command.By, text.Body, text.Hash, Clock.Now(), message.Text, toCall),
+            new AppendExtras([text], mails),
             cancellation
         );
-        return await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
+        var view = await DispatchOutboxAndBuildView(outcome, command.By, cancellation);
+        return view.Select(it => it with { Told = recipients });
     }
 
     public Task<Refusal?> CompleteFollowUp(
@@ -65,6 +68,29 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         bool hasMail,
         CancellationToken cancellation
     ) => GetOrCreateParticipants().FollowUps.List(by, hasMail, cancellation);
+
+    public async Task<ImmutableArray<SentMessageView>> ListSentMessages(Caller by, CancellationToken cancellation)
+    {
+        DeactivateSoonIfUnknown();
+        ParticipantAccess access = new(Committed, by);
+        var messages = Committed.Messages.All.RemoveAll(it => !it.Readers.Any(by.MayEditFor));
+        if (messages.IsEmpty || access is not { CanReadParticipants: true, SeeNamesRefusal: null })
+        {
+            return [];
+        }
+
+        var hashes = messages.Select(it => it.TextHash).Distinct();
+        var texts = await store.ReadTexts(Journal.Stream, [.. hashes], cancellation);
+        return
+        [
+            .. messages.Select(it => new SentMessageView(
+                it.Number,
+                it.At,
+                texts.GetValueOrDefault(it.TextHash)?.Body,
+                it.Untold
+            )),
+        ];
+    }
 
     public Task<Outcome<ImmutableArray<RegistrationNotice>>> ListRegistrationNotices(
         Caller by,
@@ -99,6 +125,21 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>
     private void WakeMailer() => GrainFactory.Mailer.LookNow(CancellationToken.None).Ignore();
 
-    private IEnumerable<RegistrationId> ParticipantsInStates(params RegistrationState[] states) =>
-        Committed.Seats.All.Values.Where(it => it.IsSeatedOrWaiting && states.Contains(it.State)).Select(it => it.Id);
+    /// <summary>Everybody with a seat, except those who were erased.</summary>
+    private async Task<ImmutableArray<AffectedParticipant>> LoadMessageRecipients(CancellationToken cancellation)
+    {
+        var known = await registrants.RegistrationsNotErased(Id, cancellation);
+        HashSet<RegistrationId> withEmail = [.. await followUps.RegistrationsWithEmail(Id, cancellation)];
+        return
+        [
+            .. from registration in known.Select(Committed.Seats.FindRegistration)
+            where
+                registration
+                    is { IsSeatedOrWaiting: true, State: RegistrationState.Registered or RegistrationState.Attended }
+            select new AffectedParticipant(registration.Id, ScheduleAspects.None)
+            {
+                HasEmail = withEmail.Contains(registration.Id),
+            },
+        ];
+    }
 }

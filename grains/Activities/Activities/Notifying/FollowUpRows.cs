@@ -10,6 +10,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
         return applied.Change switch
         {
             ParticipantsNotified notified => notified.Registrations.Select(id => Add(id, FollowUpKind.Change)),
+            ActivityMessageSent { ToCall: { } toCall } => toCall.Select(id => Add(id, FollowUpKind.Message)),
             Registered { DuplicateOf: { } first } registered =>
             [
                 Add(first, FollowUpKind.Duplicate),
@@ -90,7 +91,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             cancellation
         );
 
-    /// <summary>The unfinished activities of an organiser that have rows.</summary>
+    /// <summary>An organiser's activities that have rows. After the end, only those of messages count.</summary>
     public Task<ImmutableArray<ActivityId>> ActivitiesWithFollowUps(
         OrganisationId organiser,
         DateTimeOffset now,
@@ -100,8 +101,10 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             $"""
             SELECT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind = 'any.party' AND l.value = {organiser.Value}
-              AND (a.ends > {now} OR a.state IN ({ActivityState.Postponed.LowerCaseName()}, {ActivityState.Cancelled.LowerCaseName()}))
-              AND EXISTS (SELECT 1 FROM follow_up f WHERE f.activity = a.id)
+              AND EXISTS (
+                SELECT 1 FROM follow_up f WHERE f.activity = a.id
+                  AND (a.ends > {now} OR f.kind = {FollowUpKind.Message.LowerCaseName()}
+                    OR a.state IN ({ActivityState.Postponed.LowerCaseName()}, {ActivityState.Cancelled.LowerCaseName()})))
             """,
             row => new ActivityId(row.Text("id")),
             cancellation

@@ -2,7 +2,6 @@ using System.Globalization;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
 using NetworkBackend.Networks;
-using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities;
@@ -18,6 +17,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string ClosingApplies = "closing-applies";
     private const string Unlisted = "unlisted";
     private const string OrganiserLeft = "organiser-left";
+    private const string OrganiserRemoved = "organiser-removed";
+    private const string Uninvited = "organiser-uninvited";
     private const string PartnerRemoved = "partner-removed";
     private const string NetworkRemoved = "network-removed";
     private const string DayCancelled = "day-cancelled";
@@ -45,22 +46,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 after.Halt == ActivityHaltState.Postponed
             ),
             .. Removal.ForFlagChange(Unlisted, before.Facts!.IsUnlisted, after.Facts!.IsUnlisted),
-            .. Removal.ForLostSubjects(
-                OrganiserLeft,
-                before.Others.AcceptedOrInvitedIds,
-                after.Others.AcceptedOrInvitedIds
-            ),
-            .. Removal.ForRegainedSubjects(OrganiserLeft, before.Others.AcceptedIds, after.Others.AcceptedIds),
-            .. Removal.ForLostSubjects(
-                OrganiserLeft,
-                before.InvitedMembers.AcceptedOrInvitedIds,
-                after.InvitedMembers.AcceptedOrInvitedIds
-            ),
-            .. Removal.ForRegainedSubjects(
-                OrganiserLeft,
-                before.InvitedMembers.AcceptedIds,
-                after.InvitedMembers.AcceptedIds
-            ),
+            .. RemovalsOfOrganisers(before, after),
             .. Removal.ForListChange(
                 PartnerRemoved,
                 before.Facts.Profile.Partners.Select(PartnerKey),
@@ -113,6 +99,13 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 new OrganisationId(removal.AffectedIdsOrDates),
                 context.Now
             ),
+            OrganiserRemoved or Uninvited => OrganiserRemovals.Remove(
+                state,
+                Caller.System,
+                new OrganiserRemoval(new OrganisationId(removal.AffectedIdsOrDates), IsInvitationOnly: false),
+                VenueLookup.None,
+                context.Now
+            ),
             DayCancelled => state.RepeatDayCancellation(ParseRemovedDay(removal), context.Now),
             NetworkRemoved when NetworkIds(facts).Contains(removal.AffectedIdsOrDates) => Write(
                 facts with
@@ -139,6 +132,29 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
 
     public OrganisationId? OrganisationThatMustRewrite(Activity state, ImmutableArray<string> hashes, string id) =>
         state.Facts is { Profile.Title: "" } ? state.Owner : null;
+
+    private static IEnumerable<Removal> RemovalsOfOrganisers(Activity before, Activity after)
+    {
+        // An invitation that was taken back must not return as a no.
+        var stillAsked = before.OrganisersAndInvitees.Intersect(after.OrganiserList.AskedIds);
+        return
+        [
+            .. Removal.ForLostSubjects(Uninvited, before.OrganiserList.AskedIds, after.OrganiserList.AskedIds),
+            .. Removal.ForRegainedSubjects(Uninvited, before.OrganisersAndInvitees, after.OrganisersAndInvitees),
+            .. Removal.ForLostSubjects(
+                OrganiserRemoved,
+                after.OrganiserList.RemovedIds,
+                before.OrganiserList.RemovedIds
+            ),
+            .. Removal.ForRegainedSubjects(OrganiserRemoved, before.OrganisersAndInvitees, after.OrganisersAndInvitees),
+            .. Removal.ForLostSubjects(OrganiserLeft, stillAsked, after.OrganisersAndInvitees),
+            .. Removal.ForRegainedSubjects(
+                OrganiserLeft,
+                before.PubliclyShownOrganisers,
+                after.PubliclyShownOrganisers
+            ),
+        ];
+    }
 
     /// <summary>True if people who trust the earlier plan come at the wrong time, or to the wrong place.</summary>
     private static bool HasChangedTimeOrPlace(Transition<Activity, ActivityEvent> transition)

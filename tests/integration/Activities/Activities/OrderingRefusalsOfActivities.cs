@@ -111,8 +111,8 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
         var padding = new string(' ', 4001);
         var wordy = SeatRequest() with { Details = kari with { Phone = "91234567", Note = tooLong } };
 
-        await Refused("activity.no_message", Activity.SendMessageToParticipants(ByEditor(), padding, default));
-        await Refused("text.too_long", Activity.SendMessageToParticipants(ByEditor(), "Hei" + padding, default));
+        await Refused("activity.no_message", Activity.SendMessageToParticipants(ByEditor(), new(padding), default));
+        await Refused("text.too_long", Activity.SendMessageToParticipants(ByEditor(), new("Hei" + padding), default));
         await Refused(
             ActivityRefusals.PartyTooLarge.Code,
             Activity.RegisterByName(ByEditor(), wordy with { Party = 999 }, default)

@@ -173,6 +173,9 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         var staffed = await server.CreateActivity(owner, days: 20);
         var door = (await server.Do("POST", $"{staffed}/door-link")).Text("link").Split('/')[^1];
         var id = joint.Split('/')[^1];
+        var shared = await server.CreateActivity(owner, days: 20, organisers: other);
+        var invite = Sends("PATCH", staffed, new { organisers = new[] { other } });
+        await invite();
         await server.Enter(cancelled, "kari");
         return
         [
@@ -185,6 +188,17 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
                 Sends("PATCH", joint, new { listed = true })
             ),
             new("organiser", Shows(joint, $"\"{other}\""), Sends("POST", $"{joint}/organisers/{other}/leave")),
+            new(
+                "removed organiser",
+                Shows(shared, $"\"{other}\""),
+                Sends("POST", $"{shared}/organisers/{other}/remove")
+            ),
+            new(
+                "invitation to organise",
+                Has(staffed, $"\"{other}\""),
+                Sends("POST", $"{staffed}/organisers/{other}/uninvite"),
+                invite
+            ),
             new(
                 "door link",
                 async () =>

@@ -99,7 +99,7 @@ public class DeliveringMail
         _mailRecorder.Sent.Clear();
         await later
             .Grains.Activity(id)
-            .SendMessageToParticipants(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)
+            .SendMessageToParticipants(new(Editor(Sagatun), "warm", ""), new("Ta med varme klær"), none)
             .Succeeds();
         await Round(later);
         Assert.Equal(

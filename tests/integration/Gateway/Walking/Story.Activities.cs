@@ -46,6 +46,11 @@ internal sealed partial class Story
         var itemPath = $"/v1/activities/{(await Post("/v1/activities", plan)).Text("id")}";
         await Post($"{itemPath}/organisers/{_invited}/accept", null, _invited);
         await Post($"{itemPath}/organisers/{_invited}/leave", null, _invited);
+        await Patch(itemPath, new { organisers = new[] { _invited } }, itemPath);
+        await Post($"{itemPath}/organisers/{_invited}/uninvite");
+        await Patch(itemPath, new { organisers = new[] { _invited } }, itemPath);
+        await Post($"{itemPath}/organisers/{_invited}/accept", null, _invited);
+        await Post($"{itemPath}/organisers/{_invited}/remove");
         await Patch(itemPath, new { rules = new { offerHours = 24 } }, itemPath);
         await Post($"{itemPath}/redactions", new { reason = NameThere });
         await Post($"{itemPath}/again", new { starts = later });

@@ -157,7 +157,11 @@ internal sealed partial class MarkedStory
             activity.RegisterByName(By(), SeatRequest() with { Details = details with { Answers = answers } }, default)
         );
         await AssertSucceeded(
-            activity.SendMessageToParticipants(By(), markers.For(CommandTextFields.Message), default)
+            activity.SendMessageToParticipants(
+                By(),
+                new(markers.For(CommandTextFields.Message), ListsCalls: true),
+                default
+            )
         );
         return entered.Id;
     }

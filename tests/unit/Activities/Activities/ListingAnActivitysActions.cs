@@ -50,7 +50,13 @@ public class ListingAnActivitysActions
     [Fact]
     public void a_year_later_nobody_can_be_added_or_let_in() =>
         Assert.Equal(
-            [ActivityAction.Organise, ActivityAction.SendMessage, ActivityAction.Report, ActivityAction.Copy],
+            [
+                ActivityAction.Organise,
+                ActivityAction.SendMessage,
+                ActivityAction.Report,
+                ActivityAction.Copy,
+                ActivityAction.RemoveOrganiser,
+            ],
             ActionsOf(Opened.Held(), Ends.AddYears(1))
         );
 

@@ -64,7 +64,7 @@ public class WritingMailAboutTasks
     {
         var (subject, _) = Write(leader, new(WaitingTypes.Sent, Title), request, new(WaitingTypes.Untold, Title));
 
-        Assert.Equal("Ring og si fra om en endring (og 2 oppgaver til)", subject);
+        Assert.Equal("Ring og si fra om en endring eller beskjed (og 2 oppgaver til)", subject);
     }
 
     [Theory]

@@ -47,14 +47,20 @@ internal sealed class ActivityMessages : IDeskMessages
         "Her er utkastet. Legg til bilete, og publiser når det er klart.",
         "Draft created. Add photos, and publish it when you are ready.");
 
-    public static DeskMessage PersonAdded { get; } =
-        new("deltaker-lagt-til", "Personen står på lista.", "Personen står på lista.", "Added to the list.");
-
-    public static DeskMessage PersonRemoved { get; } =
-        new("deltaker-fjernet", "Personen er meldt av.", "Personen er meld av.", "Removed from the list.");
+    public static DeskMessage ParticipantTold { get; } = new(
+        "deltaker-varslet",
+        "Personen har fått beskjed.",
+        "Personen har fått beskjed.",
+        "Marked as notified.");
 
     public static DeskMessage ListUpdated { get; } =
         new("deltaker-lagret", "Lista er oppdatert.", "Lista er oppdatert.", "List updated.");
+
+    public static DeskMessage ParticipantCorrected { get; } = new(
+        "deltaker-rettet",
+        "Opplysningene er rettet.",
+        "Opplysningane er retta.",
+        "Details saved.");
 
     public static DeskMessage ParticipantErased { get; } = new(
         "deltaker-slettet",
@@ -90,15 +96,45 @@ internal sealed class ActivityMessages : IDeskMessages
 
     public static DeskMessage Declined { get; } = new(
         "ikke-arrangor",
-        "Dere har svart nei, og står ikke som arrangør.",
-        "De har svart nei, og står ikkje som arrangør.",
-        "You have declined and will not be listed as an organiser.");
+        "Dere har svart nei, og står ikke som arrangør. Var det feil, så be dem spørre dere igjen.",
+        "De har svart nei, og står ikkje som arrangør. Var det feil, så be dei spørje dykk igjen.",
+        "You have declined and will not be listed as an organiser. If that was a mistake, ask them to invite you again.");
 
     public static DeskMessage DeclinedAsHost { get; } = new(
         "ikke-vert",
         "Dere står ikke som arrangør, og vi ber folk ringe først. Kan de låne huset likevel, sier dere ja her.",
         "De står ikkje som arrangør, og vi ber folk ringje først. Kan dei låne huset likevel, seier de ja her.",
         "You are not an organiser, so visitors will be asked to call first. You can still agree to host the activity.");
+
+    public static DeskMessage InvitationTakenBack { get; } = new(
+        "arrangor-ikke-spurt",
+        "Spørsmålet er tatt tilbake.",
+        "Spørsmålet er teke tilbake.",
+        "Invitation withdrawn.");
+
+    public static DeskMessage OrganiserAskedAgain { get; } = new(
+        "arrangor-spurt",
+        "Spurt igjen om å være med og arrangere.",
+        "Spurd igjen om å vere med og arrangere.",
+        "Invited again to co-organise.");
+
+    public static DeskMessage OrganiserRemoved { get; } = new(
+        "arrangor-fjernet",
+        "Fjernet som arrangør.",
+        "Fjerna som arrangør.",
+        "Removed as an organiser.");
+
+    public static DeskMessage AcceptedOnlyAsHostOrPartner { get; } = new(
+        "bare-nevnt",
+        "Dere er ikke lenger spurt om å arrangere. Dere har bare sagt ja til å stå som sted eller partner, og kan endre det her.",
+        "De er ikkje lenger spurde om å arrangere. De har berre sagt ja til å stå som stad eller partnar, og kan endre det her.",
+        "You are no longer invited to co-organise. You have only agreed to be listed as the venue or a partner, which you can change here.");
+
+    public static DeskMessage MessageListed { get; } = new(
+        "beskjed-ringes",
+        "Beskjeden står på ringelista. Ingen får den på e-post.",
+        "Beskjeden står på ringjelista. Ingen får han på e-post.",
+        "Message added to the call list. It will not be e-mailed.");
 
     public static DeskMessage Copied { get; } = new(
         "ny-av-denne",
@@ -152,9 +188,29 @@ internal sealed class ActivityMessages : IDeskMessages
             "People who have already attended keep their places. Increase the number of places, or cancel some sign-ups first."),
         new(
             "activity.not_organiser",
-            "Senteret deres arrangerer ikke denne aktiviteten. Svar ja på invitasjonen først.",
-            "Senteret dykkar arrangerer ikkje denne aktiviteten. Svar ja på invitasjonen først.",
-            "Your centre is not an organiser of this activity. Accept the invitation first."),
+            "Senteret deres arrangerer ikke denne aktiviteten. Er dere spurt, så svar ja først.",
+            "Senteret dykkar arrangerer ikkje denne aktiviteten. Er de spurde, så svar ja først.",
+            "Your centre is not an organiser of this activity. If you have an invitation, accept it first."),
+        new(
+            "organiser.not_invited",
+            "Dere er ikke lenger spurt om å være med.",
+            "De er ikkje lenger spurde om å vere med.",
+            "You are no longer invited."),
+        new(
+            "organiser.removed",
+            "Hovedarrangøren har fjernet dere, og må spørre dere igjen først.",
+            "Hovudarrangøren har fjerna dykk, og må spørje dykk igjen først.",
+            "The lead organiser has removed you, and would have to invite you again."),
+        new(
+            "organiser.has_accepted",
+            "De har sagt ja i mellomtiden. Velg «Fjern som arrangør» hvis de ikke skal være med.",
+            "Dei har sagt ja i mellomtida. Vel «Fjern som arrangør» om dei ikkje skal vere med.",
+            "They have accepted in the meantime. Choose ‘Remove as organiser’ if they should not take part."),
+        new(
+            "organiser.owner_only",
+            "Bare hovedarrangøren kan gjøre dette.",
+            "Berre hovudarrangøren kan gjere dette.",
+            "Only the lead organiser can do this."),
         new(
             "organiser.has_left",
             "Dere har trukket dere fra aktiviteten. Be dem som arrangerer, om å spørre dere igjen.",

@@ -37,6 +37,8 @@ internal sealed record ActivityLinks(string Path) : DeskAddress(Path)
 
     public string AnswerInvitationPath => $"{Path}/svar";
 
+    public string Organisers => $"{Path}/arrangorer";
+
     public string DatePoll => $"{Path}/datoer";
 
     public string ProposeAgainPath => $"{Path}/igjen";

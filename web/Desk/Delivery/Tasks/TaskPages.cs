@@ -58,6 +58,9 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     /// <summary>What the organisation is asked about as a partner or a host.</summary>
     public ImmutableArray<Mention> MentionsToAnswer { get; init; } = [];
 
+    /// <inheritdoc cref="CallTasks.FindMerged"/>
+    public ILookup<string, WaitingTask> MergedCalls { get; init; } = CallTasks.FindMerged([]);
+
     /// <summary>The number of tasks for which the page has no room.</summary>
     public int TaskCountBeyondPage { get; init; }
 
@@ -98,7 +101,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             )
             {
                 ButtonName = "svar",
-                AllowedButtonValues = OrganiserButtons.All,
+                AllowedButtonValues = OrganiserButtons.Answers,
             },
         ];
 
@@ -125,6 +128,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
         // Invitations have no deadline, so the query has them last.
         ImmutableArray<WaitingTask> shownTasks = [.. TaskOrder.Sort(tasks.Value).Take(MaxTasks)];
+        var mergedCalls = CallTasks.FindMerged(shownTasks);
         var networks = await LoadJoinedNetworks(request, cancellation);
         var unseen = await grains.Attention.See(
             request.By,
@@ -135,8 +139,9 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
         return await renderer.RenderDeskPage<TasksPage>(
             request.Context,
-            new TaskListModel(shownTasks, unseen)
+            new TaskListModel(shownTasks.RemoveRange(mergedCalls.SelectMany(it => it)), unseen)
             {
+                MergedCalls = mergedCalls,
                 MailPreferences = mail,
                 NextSignIn = await NextSignInOptions.Load(request, grains, cancellation),
                 UnreadConsentAnswers = await LoadConsentAnswers(request, shownTasks, cancellation),
@@ -277,14 +282,24 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     private async Task<DeskResponse> AnswerActivityInvitation(DeskRequest request, CancellationToken cancellation)
     {
         var button = request.ReadText("svar");
-        var isKnownButton =
-            button is OrganiserButtons.Accept or OrganiserButtons.Decline or OrganiserButtons.Acknowledge;
-        if (request.RouteId<ActivityId>() is not { } id || !isKnownButton)
+        if (request.RouteId<ActivityId>() is not { } id || !OrganiserButtons.Answers.Contains(button))
         {
             return DeskResponse.Redirect(request.Context.HomePath);
         }
 
         var activity = grains.Activity(id);
+        if (button == OrganiserButtons.AcknowledgeRemoval)
+        {
+            var refusal = await activity.AcknowledgeOwnRemoval(
+                request.CreateCommand(),
+                request.Organisation,
+                cancellation
+            );
+            return refusal is null
+                ? DeskResponse.Redirect(request.Context.HomePath)
+                : await List(request.WithError(refusal), cancellation);
+        }
+
         var answer = button switch
         {
             OrganiserButtons.Accept => await activity.AcceptInvitation(
@@ -307,7 +322,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         return button switch
         {
             _ when !answer.Succeeded => await List(request.WithError(answer.Refusal), cancellation),
-            OrganiserButtons.Accept => RedirectAfterAccepting(request.Context, id.Value),
+            OrganiserButtons.Accept => RedirectAfterAcceptingActivity(request.Context, answer.Value),
             OrganiserButtons.Decline => await RedirectAfterDecliningActivity(
                 request.Context,
                 answer.Value,
@@ -315,6 +330,15 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             ),
             _ => DeskResponse.Redirect(request.Context.HomePath),
         };
+    }
+
+    /// <summary>A host or partner whose invitation was taken back meanwhile has only agreed to be named.</summary>
+    private static DeskResponse RedirectAfterAcceptingActivity(DeskContext at, ActivityView activity)
+    {
+        var consent = activity.OrganisersAndMembers().FirstOrDefault(it => it.Id == at.Organisation)?.Consent;
+        return consent is ConsentState.Owner or ConsentState.Accepted
+            ? RedirectAfterAccepting(at, activity.Id.Value)
+            : DeskResponse.Redirect(at.Links.Mentions, ActivityMessages.AcceptedOnlyAsHostOrPartner);
     }
 
     /// <summary>Leads a host to the page where it can still lend its venue.</summary>

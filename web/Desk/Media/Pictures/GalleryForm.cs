@@ -94,12 +94,10 @@ public sealed class GalleryForm
         {
             var savedPicture = storedPictures.FirstOrDefault(it => it.Id == picture?.Id);
             var alt = savedPicture is null ? null : picture?.Caption.Alt;
-            return PictureUploads.AltTextFields(
-                words,
-                alt,
-                isDecoration: alt is "" && savedPicture?.Caption is null,
-                suffix
-            );
+
+            // Only the first picture was asked about. Another one is asked about when it takes that place.
+            var isDecoration = alt is "" && savedPicture is { Caption: null } && savedPicture == storedPictures[0];
+            return PictureUploads.AltTextFields(words, alt, isDecoration, suffix);
         }
     }
 
@@ -135,21 +133,25 @@ public sealed class GalleryForm
     internal ImmutableArray<AltText> ReadAltTexts(SubmittedEdit edit) =>
         [.. ReadPictures(edit).Select(it => new AltText(it.Id, ReadAltText(edit, it.Id)))];
 
-    /// <summary>Names the first picture that says nothing to people who cannot see it, unless that is meant.</summary>
+    /// <summary>Refuses a first picture that says nothing to people who cannot see it, unless that is meant.</summary>
     internal Refusal? CheckAltTexts(SubmittedEdit edit)
     {
-        var words = edit.MergedRequest.Context.Words;
-        var undescribed = ReadPictures(edit)
-            .FirstOrDefault(picture =>
-                picture.Id != edit.Picture
-                && picture.Caption is ""
-                && ReadAltText(edit, picture.Id) is ""
-                && !edit.MergedRequest.HasField($"pynt-{picture.Id}")
-            );
-        var number = OrderedPicturesWithLead(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
-        return undescribed is null
-            ? null
-            : DeskWords.InvalidInputRefusal($"{words.Picture} {number}: {words.DescribePicture}");
+        var request = edit.MergedRequest;
+        if (ReadPictures(edit) is not [var first, ..])
+        {
+            return null;
+        }
+
+        var isDecoration = request.HasField(first.Id == edit.Picture ? "pynt" : $"pynt-{first.Id}");
+        var isDescribed = first.Caption is not "" || ReadAltText(edit, first.Id) is not "" || isDecoration;
+        var words = request.Context.Words;
+        if (!isDescribed)
+        {
+            var number = OrderedPicturesWithLead(edit.Picture).TakeWhile(it => it.Id != first.Id).Count() + 1;
+            return DeskWords.InvalidInputRefusal($"{words.Picture} {number}: {words.DescribePicture}");
+        }
+
+        return KeepsReplacedDescription(edit) ? DeskWords.InvalidInputRefusal(words.CheckOldDescription) : null;
     }
 
     /// <summary>Erases uploads that were removed before they were ever saved. No page would lead to them.</summary>
@@ -161,6 +163,17 @@ public sealed class GalleryForm
                 .MergedRequest.Context.Grains.Picture(id)
                 .RemoveUnused(edit.MergedRequest.CreateCommand($":{id}"), cancellation);
         }
+    }
+
+    /// <summary>Without scripts, a file that replaces the first picture is sent with that picture's inputs.</summary>
+    private bool KeepsReplacedDescription(SubmittedEdit edit)
+    {
+        var isReplaced = edit.MergedRequest.SubmittedFields.Files[PictureUploads.First] is { Length: > 0 };
+        var oldDescription = ExistingPictures.FirstOrDefault(it => it.Id == LeadPictureId)?.Caption.Alt;
+        return isReplaced
+            && edit.Picture != LeadPictureId
+            && oldDescription is not ""
+            && oldDescription == edit.PictureAltText;
     }
 
     private static string ReadAltText(SubmittedEdit edit, PictureId id) =>

@@ -131,9 +131,15 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
 
     /// <summary>
     /// An empty description means decoration, so the form has to say that it is meant, or have a caption.
+    /// A gallery checks the picture that is first now, which can be another.
     /// </summary>
     public static Refusal? CheckAltText(SubmittedEdit edit)
     {
+        if (edit.MergedRequest.HasField(PictureOrder.Before))
+        {
+            return null;
+        }
+
         var isMeant =
             edit.MergedRequest.HasField("pynt")
             || edit.MergedRequest.ReadTextOrNull(GalleryForm.CaptionFieldName(edit.Picture)) is not null;

@@ -17,9 +17,13 @@ internal static class PictureWords
         public string MovePictureDown => words["Flytt ned", "Flytt ned", "Move down"];
         public string PutPictureFirst => words["Sett først", "Set først", "Move to top"];
         public string FirstPictureLeads => words[
-            "Det første bildet står øverst i saken og i lister. De andre står under teksten.",
-            "Det første bildet står øvst i saka og i lister. Dei andre står under teksten.",
-            "The first photo appears at the top and in listings. The rest appear below the text."];
+            "Det første bildet står øverst. Beskrivelsen kan gjelde alle.",
+            "Det første bildet står øvst. Skildringa kan gjelde alle.",
+            "The first photo appears at the top. Its description can cover them all."];
+        public string CheckOldDescription => words[
+            "Ikke lagret ennå. Beskrivelsen gjelder det gamle bildet. Skriv hva det nye viser.",
+            "Ikkje lagra enno. Skildringa gjeld det gamle bildet. Skriv kva det nye viser.",
+            "Not saved yet. The description belongs to the old photo. Describe the new one."];
         public string SendingPicture => words["Laster opp", "Lastar opp", "Uploading"];
         public string PictureNotSent => words[
             "Bildet kom ikke fram. Velg det på nytt. Alt annet står her fortsatt.",

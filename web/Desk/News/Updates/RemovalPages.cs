@@ -1,6 +1,7 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
@@ -73,7 +74,11 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         {
             // A colleague was faster.
             UpdateState.Withdrawn or UpdateState.Deleted => update,
-            UpdateState.Published => await grain.Withdraw(request.CreateCommand(), ReadReason(request), cancellation),
+            UpdateState.Published => await grain.Withdraw(
+                request.CreateCommand(),
+                ReadReason(request, update),
+                cancellation
+            ),
             _ => await grain.DeleteDraft(request.CreateCommand(expected: update.Version), cancellation),
         };
     }
@@ -92,18 +97,23 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             return await grain.Erase(command, request.Context.Words.DeletedAsDraft, cancellation);
         }
 
-        var erased = await grain.Erase(request.CreateCommand(), ReadReason(request), cancellation);
+        var erased = await grain.Erase(request.CreateCommand(), ReadReason(request, update), cancellation);
         if (!erased.Succeeded || update.State != UpdateState.Withdrawn)
         {
             return erased;
         }
 
         // The reason for the earlier withdrawal can name the same person.
-        return await grain.Withdraw(request.CreateCommand(":reason"), ReadReason(request), cancellation);
+        return await grain.Withdraw(request.CreateCommand(":reason"), ReadReason(request, update), cancellation);
     }
 
-    private static string ReadReason(DeskRequest request) =>
-        request.ReadLine("grunn", CommandTextLimits.WithdrawalReason);
+    /// <summary>The reason is public, so the one that stands in for an empty field is in the update's language.</summary>
+    private static string ReadReason(DeskRequest request, UpdateView update)
+    {
+        var language = update.Content.Texts.FirstOrDefault()?.Language ?? request.Context.WrittenLanguage;
+        return request.ReadLineOrNull("grunn", CommandTextLimits.WithdrawalReason)
+            ?? DeskWords.ForLanguage(language).NeutralWithdrawalReason;
+    }
 
     private async Task<DeskResponse> EraseAnnouncement(
         DeskRequest request,
@@ -135,7 +145,9 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         var corrected =
             update.State != UpdateState.Withdrawn
                 ? update
-                : await grains.Update(update.Id).Withdraw(request.CreateCommand(), ReadReason(request), cancellation);
+                : await grains
+                    .Update(update.Id)
+                    .Withdraw(request.CreateCommand(), ReadReason(request, update), cancellation);
         return corrected.Succeeded
             ? DeskResponse.Redirect(request.Context.Links.Update(update.Id).RemovedPage, UpdateMessages.ReasonSaved)
             : await RenderRemovedUpdate(request.WithError(corrected.Refusal), update, cancellation);

@@ -54,7 +54,13 @@ internal static class RemovingWords
             "Saka forsvinn frå nettstaden, og dei som følgjer nyheitene, får vite at ho er trekt. De kan lage ei ny sak av den etterpå.",
             "The update will be removed from the site, and followers will be notified that it was withdrawn. You can copy it to a new update afterwards."];
         public string WhyTakenBack => words[
-            "Hvorfor? Alle kan lese dette.", "Kvifor? Alle kan lese dette.", "Reason (shown publicly)"];
+            "Hvorfor? Alle kan lese dette. Du kan la det stå tomt.",
+            "Kvifor? Alle kan lese dette. Du kan la det stå tomt.",
+            "Reason (optional, shown publicly)"];
+        public string NeutralWithdrawalReason => words[
+            "Saken er ikke lenger tilgjengelig.",
+            "Saka er ikkje lenger tilgjengeleg.",
+            "This update is no longer available."];
         public string EraseTextToo => words[
             "Slett også teksten og bildet for godt",
             "Slett òg teksten og bildet for godt",

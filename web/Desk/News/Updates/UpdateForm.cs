@@ -129,7 +129,8 @@ internal static class UpdateForm
         [
             title with
             {
-                IsRequired = isOnly,
+                IsRequired = false,
+                Placeholder = words.TitleFromFirstSentence,
                 TextLanguage = language,
             },
             body with

@@ -243,6 +243,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             );
         }
 
+        if (request.Context.MergeConflicts.IsEmpty && SuggestedTitles.ForEmptyFields(content) is [_, ..] titles)
+        {
+            var withTitles = request.WithFields(titles).WithError(request.Context.Words.CheckSuggestedTitle);
+            return await renderer.RenderDeskPage<UpdateFormPage>(withTitles.Context, model);
+        }
+
         if (request.Context.MergeConflicts.IsEmpty && model.Gallery.CheckAltTexts(edit) is { } undescribed)
         {
             return undescribed;

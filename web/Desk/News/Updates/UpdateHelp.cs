@@ -32,9 +32,9 @@ internal static class UpdateHelp
                     $"**{words.Share}** gives you a link to post on Facebook or send by e-mail."]),
             new(words["Ha bilder i saken", "Ha bilde i saka", "Add photos to an update"],
                 words[
-                    $"Trykk på **{words.ChoosePictures}**, og velg opptil 30. Skriv hva hvert bilde viser, eller en bildetekst.",
-                    $"Trykk på **{words.ChoosePictures}**, og vel opptil 30. Skriv kva kvart bilde viser, eller ein bildetekst.",
-                    $"Press **{words.ChoosePictures}** and choose up to 30. Give each one a description or a caption."],
+                    $"Trykk på **{words.ChoosePictures}**, og velg opptil 30. Skriv hva det første viser, eller en bildetekst.",
+                    $"Trykk på **{words.ChoosePictures}**, og vel opptil 30. Skriv kva det første viser, eller ein bildetekst.",
+                    $"Press **{words.ChoosePictures}** and choose up to 30. Give the first one a description or a caption."],
                 words[
                     $"Du endrer rekkefølgen under **{words.CaptionAndMore}**. **{words.RemovePicture}** gjelder bare denne saken.",
                     $"Du endrar rekkjefølgja under **{words.CaptionAndMore}**. **{words.RemovePicture}** gjeld berre denne saka.",
@@ -91,9 +91,9 @@ internal static class UpdateHelp
                     $"**{words.DeleteDraft}** removes a draft. You have 30 days to change your mind and press **{words.Restore}**."]),
             new(words["Slette noe om en person", "Slette noko om ein person", "Erase personal details"],
                 words[
-                    $"Kryss av for **{words.EraseOld}** når du retter. {words.EraseWhenAsked}",
-                    $"Kryss av for **{words.EraseOld}** når du rettar. {words.EraseWhenAsked}",
-                    $"Tick **{words.EraseOld}** when you remove the details. {words.EraseWhenAsked}"],
+                    $"Åpne **{words.WasRemovalRequested}** og kryss av for **{words.EraseOld}** når du retter. {words.EraseWhenAsked}",
+                    $"Opne **{words.WasRemovalRequested}** og kryss av for **{words.EraseOld}** når du rettar. {words.EraseWhenAsked}",
+                    $"Open **{words.WasRemovalRequested}** and tick **{words.EraseOld}**. {words.EraseWhenAsked}"],
                 words[
                     $"Tar du bort hele saken, krysser du av for **{words.EraseTextToo}**.",
                     $"Tek du bort heile saka, kryssar du av for **{words.EraseTextToo}**.",

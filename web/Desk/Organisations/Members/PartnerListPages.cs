@@ -1,9 +1,9 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Activities;
+using NetworkBackend.Web.Desk.Activities.Attendance;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.SignUps;
 
 namespace NetworkBackend.Web.Desk.Members;
 
@@ -23,7 +23,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
     public ImmutableArray<DeskPage> Pages =>
     [
         new("partnerListPage", "GET", ActivityLinks.Route.PartnerSignUpList, Role.Editor,
-            renderer.CreateShowPageHandler<PartnerListPage, PartnerListModel>(LoadModel))
+            DeskHandlers.WithRouteItemOrRedirect<PartnerListModel>(LoadModel, Show))
             { NeedsRecentSignIn = true },
         new("changePartnerList", "POST", ActivityLinks.Route.PartnerSignUpList, Role.Editor,
             DeskHandlers.WithRouteItemOrRedirect<PartnerListModel>(LoadModel, RegisterOrCancelParticipant))
@@ -32,6 +32,17 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             DropsFormFromHistory = true,
         },
     ];
+
+    private async Task<DeskResponse> Show(DeskRequest request, PartnerListModel model, CancellationToken cancellation)
+    {
+        var at = await ParticipantConfirmation.Complete(
+            request,
+            model.Activity.Id,
+            model.SignedUpByPartner,
+            cancellation
+        );
+        return await renderer.RenderDeskPage<PartnerListPage>(at, model);
+    }
 
     private async Task<PartnerListModel?> LoadModel(DeskRequest request, CancellationToken cancellation)
     {
@@ -52,7 +63,6 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
                 return page.OrEmpty();
             }
         );
-        people = people.RemoveAll(it => it.State == RegistrationState.Cancelled);
         ParticipantActionsQuery query = new([.. people.Select(it => it.Id)]);
         var actions = await grains.Activity(activity.Id).ParticipantActions(request.By, query, cancellation);
         return new(activity, people, actions.ByRegistration());
@@ -77,7 +87,6 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             details
         );
         var isCancelling = RegistrationId.TryFrom(request.ReadText("meld-av"), out var leaving);
-        var message = isCancelling ? SignUpMessages.ParticipantCancelled : SignUpMessages.ParticipantAdded;
         var outcome = isCancelling
             ? await activity.CancelRegistration(
                 request.CreateCommand(),
@@ -86,7 +95,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             )
             : await activity.RegisterByName(request.CreateCommand(), entered, cancellation);
         return outcome.Succeeded
-            ? DeskResponse.Redirect(request.Path, message)
+            ? ParticipantConfirmation.Redirect(request.Path, outcome.Value, ActivityMessages.ListUpdated)
             : await renderer.RenderDeskPage<PartnerListPage>(request.Context.WithError(outcome.Refusal), model);
     }
 }

@@ -141,8 +141,12 @@ public sealed class FormState(
     /// <summary>An input counts as changed for as long as it differs from what it had when the person began.</summary>
     private string OriginalDigest(Field input) =>
         _typed.GetValueOrDefault(input.Name)?.Before
-        ?? (form is null ? SubmittedInitialDigest(input) : null)
+        ?? (form is null || HasConflict(input) ? SubmittedInitialDigest(input) : null)
         ?? Digests.HashInputValues(input.StoredValues);
+
+    /// <summary>Until the question is answered, unsaved text keeps its old base, so that saving it asks again.</summary>
+    private bool HasConflict(Field input) =>
+        at.MergeConflicts.SelectMany(it => it.Field.GroupInputsOrSelf).Any(it => it.Name == input.Name);
 
     private string? SubmittedInitialDigest(Field input) =>
         IsSubmittedButUnsaved

@@ -6,6 +6,7 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Materials;
 using NetworkBackend.Web.Desk.Pictures;
+using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.UnsavedTexts;
 
@@ -160,8 +161,14 @@ internal sealed partial record FormOrigin(
             .Select(value =>
                 name == FileUploads.Ids
                     ? FileUploads.NewestVersionId(form, value ?? "")
-                    : (value ?? "").ReplaceLineEndings("\n")
+                    : WithoutOtherSideOfConflict(form, name, (value ?? "").ReplaceLineEndings("\n"))
             );
+
+    /// <summary>A text with both sides would later be merged without a question, as if both had been chosen.</summary>
+    private static string WithoutOtherSideOfConflict(IFormCollection form, string name, string text) =>
+        form.TryGetValue($"{FormMerge.Theirs}-{name}", out var theirs)
+            ? RejectedParagraphs.RemoveFrom(text, form[$"{FormMerge.Mine}-{name}"].ToString(), theirs.ToString())
+            : text;
 
     private static InitialFieldState? ParseField(string text) =>
         InitialFieldStatePattern().Match(text) is { Success: true } match

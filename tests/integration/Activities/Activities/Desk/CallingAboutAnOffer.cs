@@ -87,17 +87,17 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         Assert.Equal(mailedBefore + 2, CallMailCount);
     }
 
-    [Theory, InlineData("Har takket nei"), InlineData("Meld av")]
-    public async Task an_older_page_does_not_cancel_somebody_who_has_accepted_since(string button)
+    [Theory, InlineData("Har takket nei"), InlineData("Får dere ikke svar? Meld av")]
+    public async Task an_older_page_does_not_cancel_somebody_who_has_accepted_since(string link)
     {
         using var vera = await gateway.SignUp(ApiPath, "Vera", Phone);
         await FreeSeat();
         using var staff = await OpenList();
-        await staff.Follow("Får dere ikke svar? Meld av");
+        await staff.Follow(link);
         await vera.Open(vera.Path);
         await vera.Press("Ja, jeg vil ha plassen");
 
-        await staff.Press(button);
+        await staff.Press("Meld av");
 
         staff.Shows("i mellomtiden");
         await vera.Open(vera.Path);
@@ -114,7 +114,8 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         await FreeSeat();
         await staff.Open(staff.Path);
 
-        await staff.Press("Har takket nei");
+        await staff.Follow("Har takket nei");
+        await staff.Press("Meld av");
         await _centre.WaitForMail();
 
         Assert.Equal([_starts], await ReadOfferDeadlines());
@@ -237,6 +238,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         await caller.Press("Har fått beskjed");
 
         caller.Shows("Vera har gått glipp av en e-post til");
+        Assert.Equal("Ta med varme klær.", caller.Page.QuerySelector("#ring blockquote")?.TextContent);
         Assert.True(await HasUndeliveredMailTask());
         await caller.Press("Har fått beskjed");
         Assert.False(await HasUndeliveredMailTask());

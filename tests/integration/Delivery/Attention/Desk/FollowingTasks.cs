@@ -147,6 +147,8 @@ public class FollowingTasks(AgeingSessions gateway)
         await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.Start(default);
         gateway.Clock.Now += TimeSpan.FromHours(1);
         await _follower.Follow(owner, WaitingTypes.Unheard, "Per");
+        await Post($"{activity}/organisers/{partner}/remove", null);
+        await _follower.Follow(partner, WaitingTypes.OrganiserRemoved, "Fagdag");
 
         _follower.AssertAllFollowed("activity");
     }

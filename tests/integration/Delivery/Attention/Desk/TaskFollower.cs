@@ -22,7 +22,12 @@ internal sealed class TaskFollower(RunningGateway gateway)
         Assert.True(task is not null, $"No {type} among {string.Join(", ", tasks.Value.Select(it => it.Type))}");
         using var staff = await Visitor.SignInAt(gateway, centre, role);
         var card = staff.Page.GetElementById(TaskAnchors.ForCard(task))!;
-        Assert.NotNull(card.QuerySelector($"a[href='{task.LinkFor(organisation)}']"));
+        var isMergedCall = card.LocalName != "li";
+        var target = isMergedCall ? $"{task.AddressFor(organisation)}#{TaskAnchors.Calls}" : task.LinkFor(organisation);
+
+        // A removed organiser has no page of the activity any more.
+        var hasLink = card.Closest("li")!.QuerySelector($"a[href='{target}']") is not null;
+        Assert.Equal(type != WaitingTypes.OrganiserRemoved, hasLink);
 
         var link = task.MailedLinkFor(organisation);
         await staff.Open(link);

@@ -29,8 +29,6 @@ public class EditingAGallery(RunningGateway gateway)
 
         kari.Shows("feil.jpg");
         Assert.Equal(("Tur", 2), (Typist.ValueOf(kari, "tittel-nb"), Rows(kari).Length));
-        await kari.Press("Publiser");
-        kari.Shows("Bilde 2: Skriv hva bildet viser");
 
         var discarded = Rows(kari)[1];
         await kari.Press("Publiser", ($"uten-{discarded}", "on"));
@@ -105,6 +103,48 @@ public class EditingAGallery(RunningGateway gateway)
             await kari.Open($"/desk/{centre}/saker?sok={name}");
             Assert.Equal(isFound, kari.Page.QuerySelector("main a[href*='/saker/upd-']") is not null);
         }
+    }
+
+    [Theory, InlineData("removed"), InlineData("moved"), InlineData("erased"), InlineData("replaced")]
+    public async Task one_description_is_enough_until_the_first_picture_goes(string how)
+    {
+        using var kari = await Visitor.SignInAt(gateway, await gateway.CreateCentre());
+        await kari.Follow("Skriv en sak");
+        await kari.Press(
+            "Publiser",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Vi gikk."),
+            ("bilde", new[] { photo, photo, photo }),
+            ("alt", "Fjellet")
+        );
+        var page = kari.Path;
+        await kari.Open(kari.Page.QuerySelector("aside .panel > p > a")!.GetAttribute("href")!);
+        Assert.Equal(
+            ["Fjellet", "Bilde 2 av 3", "Bilde 3 av 3"],
+            kari.Page.QuerySelectorAll("figure img").Select(it => it.GetAttribute("alt"))
+        );
+        await kari.Open(page);
+        if (how == "moved")
+        {
+            await kari.Press("Flytt ned");
+        }
+        else if (how == "erased")
+        {
+            await kari.Follow("Slett bildet overalt");
+            await kari.Press("Slett for godt");
+            await kari.Open(page);
+        }
+
+        await kari.Press(
+            Save,
+            ("uten-bilde", how == "removed" ? "on" : null),
+            ("bilde", how == "replaced" ? photo : null)
+        );
+
+        kari.Shows(how == "replaced" ? "Skriv hva det nye viser" : "Skriv hva bildet viser");
+        var unfolded = Assert.Single(kari.Page.QuerySelectorAll(".picture-rows .words > label input"));
+        await kari.Press(Save, (unfolded.GetAttribute("name")!, "Vannet"));
+        Assert.Equal("Vannet", kari.Page.QuerySelector(".preview img")!.GetAttribute("alt"));
     }
 
     private static async Task<string[]> Publish(Visitor writer)

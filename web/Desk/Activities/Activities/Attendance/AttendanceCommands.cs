@@ -1,53 +1,69 @@
 using System.Globalization;
+using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Web.Desk.Activities.Changes;
+using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Attendance;
 
-/// <summary>Turns the pressed button of an attendance list into a command.</summary>
+/// <summary>Turns the pressed button of an attendance list into a command, and leads to its result.</summary>
 internal sealed class AttendanceCommands(
     DeskRequest request,
     IActivityGrain activity,
     IAttention attention,
-    DateOnly? day
+    AttendanceListAddress address
 )
 {
     public const string ShownStateField = "vist-status";
     public const string ListedAtField = "vist-tid";
+    public const string LastMessageField = "sett-beskjed";
+    public const string ListsCallsField = "ringeliste";
 
     private string Button => AttendanceButtons.PressedIn(request);
 
-    /// <summary>Null where the page shows the result itself.</summary>
-    public DeskMessage? SuccessMessage =>
-        Button switch
-        {
-            AttendanceButtons.TickOff
-            or AttendanceButtons.UndoTick
-            or AttendanceButtons.MakeDoorLink
-            or AttendanceButtons.WithdrawDoorLink => null,
-            AttendanceButtons.Erase => ActivityMessages.ParticipantErased,
-            AttendanceButtons.SendMessage => ActivityMessages.MessageSent,
-            AttendanceButtons.Add => ActivityMessages.PersonAdded,
-            AttendanceButtons.Remove => ActivityMessages.PersonRemoved,
-            _ => ActivityMessages.ListUpdated,
-        };
-
-    public async Task<Refusal?> Send(RegistrationId? person, CancellationToken cancellation)
+    public async Task<Outcome<DeskResponse>> Send(CancellationToken cancellation)
     {
         var command = request.CreateCommand();
-        return (Button, person) switch
+        return (Button, address.Person) switch
         {
             (AttendanceButtons.Add, _) => await AddParticipant(command, cancellation),
             (AttendanceButtons.SendMessage, _) => await SendMessage(command, cancellation),
-            (AttendanceButtons.MakeDoorLink, _) => (await activity.MakeDoorLink(command, cancellation)).Refusal,
-            (AttendanceButtons.WithdrawDoorLink, _) => await activity.WithdrawDoorLink(command, cancellation),
-            (AttendanceButtons.CompleteFollowUp, { } id) => await CompleteFollowUp(command, id, cancellation),
-            (_, { } id) => (await ChangeRegistration(command, id, cancellation)).Refusal,
+            (AttendanceButtons.MakeDoorLink or AttendanceButtons.WithdrawDoorLink, _) => await ChangeDoorLink(
+                command,
+                cancellation
+            ),
+            (AttendanceButtons.CompleteFollowUp, { } id) => await CompleteFollowUps(id, cancellation),
+            (_, { } id) => (await ChangeRegistration(command, id, cancellation)).Select(RedirectAfterChange),
             _ => request.Context.Words.UnknownButton,
         };
+    }
+
+    private DeskResponse RedirectAfterChange(RegistrationView person) =>
+        Button switch
+        {
+            // The row shows the result itself.
+            AttendanceButtons.TickOff or AttendanceButtons.UndoTick => DeskResponse.Redirect(
+                $"{address.ListUrl}#{address.Person}"
+            ),
+            AttendanceButtons.Erase => ParticipantConfirmation.Redirect(
+                address.ListUrl,
+                person,
+                ActivityMessages.ParticipantErased
+            ),
+            _ => ParticipantConfirmation.Redirect(address.ListUrl, person, ActivityMessages.ListUpdated),
+        };
+
+    private async Task<Outcome<DeskResponse>> ChangeDoorLink(Command command, CancellationToken cancellation)
+    {
+        var refusal =
+            Button == AttendanceButtons.MakeDoorLink
+                ? (await activity.MakeDoorLink(command, cancellation)).Refusal
+                : await activity.WithdrawDoorLink(command, cancellation);
+        return refusal is null ? DeskResponse.Redirect($"{address.Url}#dor") : refusal;
     }
 
     private async Task<Outcome<RegistrationView>> ChangeRegistration(
@@ -57,7 +73,7 @@ internal sealed class AttendanceCommands(
     )
     {
         var mode = request.ReadChoice("hvordan", AttendanceMode.Physical);
-        AttendanceMark mark = new(id, day);
+        AttendanceMark mark = new(id, address.Day);
         RegistrationState? shownState = request.ReadChoices<RegistrationState>(ShownStateField) is [var shown]
             ? shown
             : null;
@@ -73,7 +89,7 @@ internal sealed class AttendanceCommands(
         };
     }
 
-    private async Task<Refusal?> AddParticipant(Command command, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> AddParticipant(Command command, CancellationToken cancellation)
     {
         var party = request.PartySize ?? 1;
         var added = await activity.RegisterAndRecordAttendance(
@@ -81,39 +97,85 @@ internal sealed class AttendanceCommands(
             request.Organisation,
             request.ReadRegistrant(),
             party,
-            day,
+            address.Day,
             cancellation
         );
-        return added.Refusal;
+
+        // The form stays open, because staff often add several people in a row.
+        return added.Select(it => ParticipantConfirmation.Redirect(address.Url, it, ActivityMessages.ListUpdated));
     }
 
-    private async Task<Refusal?> SendMessage(Command command, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SendMessage(Command command, CancellationToken cancellation)
     {
         var text = request.ReadText("beskjed", CommandTextLimits.Message);
-        var sent = await activity.SendMessageToParticipants(command, text, cancellation);
+        ParticipantMessage message = new(text, ListsCalls: request.HasField(ListsCallsField));
+        var sent = await activity.SendMessageToParticipants(command, message, cancellation);
+        if (!sent.Succeeded)
+        {
+            return sent.Refusal;
+        }
+
+        var recipients = await AffectedPeople.Load(request, activity: null, sent.Value.Told, cancellation);
         await request.Context.Grains.Mailer.LookNow(cancellation);
-        return sent.Refusal;
+        var counts = QueryHelpers.ParseQuery(ActivitySaveFeedback.QueryWithCounts(recipients).Value);
+        var done = recipients.CanSendMail ? ActivityMessages.MessageSent : ActivityMessages.MessageListed;
+        return DeskResponse.Redirect(QueryHelpers.AddQueryString(address.Url, counts), done);
     }
 
-    private async Task<Refusal?> CompleteFollowUp(Command command, RegistrationId id, CancellationToken cancellation)
+    /// <summary>One call settles everything that the page listed for the person.</summary>
+    private async Task<Outcome<DeskResponse>> CompleteFollowUps(RegistrationId id, CancellationToken cancellation)
     {
-        var kind = request.ReadChoice("om", FollowUpKind.Change);
-        ParticipantFollowUp followUp = new(id, kind) { ListedAt = ReadListedAt() };
-        var changesSeen = request.ReadNumber("sett") ?? 0;
         var registration = await activity.Registration(request.By, id, cancellation);
-        var isCall = followUp.Kind is FollowUpKind.Change or FollowUpKind.Undelivered;
-        if (isCall && registration.Value?.Changed?.Count > changesSeen)
+        if (!registration.Succeeded)
+        {
+            return registration.Refusal;
+        }
+
+        var kinds = request.ReadChoices<FollowUpKind>("om").DefaultIfEmpty(FollowUpKind.Change);
+        foreach (var kind in kinds)
+        {
+            if (await CompleteFollowUp(registration.Value, kind, cancellation) is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        var done = kinds.Any(AttendanceListModel.IsAboutDuplicate)
+            ? ActivityMessages.ListUpdated
+            : ActivityMessages.ParticipantTold;
+        return ParticipantConfirmation.Redirect(address.ListUrl, registration.Value, done);
+    }
+
+    private async Task<Refusal?> CompleteFollowUp(
+        RegistrationView person,
+        FollowUpKind kind,
+        CancellationToken cancellation
+    )
+    {
+        var seen = request.ReadNumber(kind == FollowUpKind.Message ? LastMessageField : "sett") ?? 0;
+        if (kind is FollowUpKind.Change or FollowUpKind.Undelivered && person.Changed?.Count > seen)
         {
             return DeskWords.InvalidInputRefusal(request.Context.Words.ChangedSinceTheCall);
         }
 
-        var refusal = await activity.CompleteFollowUp(command, followUp, changesSeen, cancellation);
-        if (refusal is not null || followUp.Kind != FollowUpKind.Undelivered || !registration.Succeeded)
+        ParticipantFollowUp followUp = new(person.Id, kind) { ListedAt = ReadListedAt() };
+        var refusal = await activity.CompleteFollowUp(request.CreateCommand($":{kind}"), followUp, seen, cancellation);
+        return kind switch
         {
-            return refusal;
-        }
+            _ when refusal is not null => refusal,
+            FollowUpKind.Undelivered => await WarnOfLaterFailedMail(person, cancellation),
+            FollowUpKind.Message => await WarnOfLaterMessage(person, cancellation),
+            _ => null,
+        };
+    }
 
-        return await WarnOfLaterFailedMail(registration.Value, cancellation);
+    private async Task<Refusal?> WarnOfLaterMessage(RegistrationView person, CancellationToken cancellation)
+    {
+        var words = request.Context.Words;
+        var messages = await activity.ListSentMessages(request.By, cancellation);
+        return messages.Any(it => it.Untold.Contains(person.Id))
+            ? DeskWords.InvalidInputRefusal(words.MessageSinceTheCall(words.NameOf(person)))
+            : null;
     }
 
     /// <summary>Explains why somebody is still listed after a call has been recorded; null if they are not.</summary>

@@ -33,6 +33,9 @@ public sealed record AttendanceListModel(
     /// <summary>Those whom organisers should contact.</summary>
     public ImmutableArray<ParticipantFollowUp> FollowUps { get; init; } = [];
 
+    /// <summary>The messages to all participants, oldest first.</summary>
+    public ImmutableArray<SentMessageView> Messages { get; init; } = [];
+
     public IEnumerable<RegistrationView> Offered => Registrations.Where(it => it.State == RegistrationState.Offered);
 
     /// <summary>Participants with a seat or recorded attendance, by name.</summary>
@@ -57,6 +60,11 @@ public sealed record AttendanceListModel(
 
     /// <summary>How many have not answered since the activity was changed.</summary>
     public int UnansweredChangeCount => Registrations.Count(it => it.ChooseUntil is not null);
+
+    public static bool IsAboutDuplicate(FollowUpKind kind) => kind is FollowUpKind.Duplicate or FollowUpKind.Converted;
+
+    public ImmutableArray<FollowUpKind> FollowUpsOf(RegistrationView registration) =>
+        [.. FollowUps.Where(it => it.Id == registration.Id).Select(it => it.Kind)];
 
     public bool Allows(RegistrationAction action, RegistrationView registration) =>
         Actions[registration.Id].Contains(action);

@@ -43,7 +43,12 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             return DeskResponse.Redirect(request.Context.Links.Activity(id));
         }
 
-        var context = ActivitySaveFeedback.WithFullSuccessMessage(request).Context;
+        var context = await ParticipantConfirmation.Complete(
+            ActivitySaveFeedback.WithFullSuccessMessage(request),
+            id,
+            list.Registrations,
+            cancellation
+        );
         return await renderer.RenderDeskPage<AttendanceListPage>(
             context,
             list with
@@ -81,10 +86,11 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     private async Task<DeskResponse> SendCommand(DeskRequest request, ActivityId id, CancellationToken cancellation)
     {
         var address = AttendanceListAddress.Read(request, id);
-        AttendanceCommands commands = new(request, grains.Activity(id), grains.Attention, address.Day);
-        if (await commands.Send(address.Person, cancellation) is { } refusal)
+        AttendanceCommands commands = new(request, grains.Activity(id), grains.Attention, address);
+        var outcome = await commands.Send(cancellation);
+        if (!outcome.Succeeded)
         {
-            return await Show(request.WithError(refusal), cancellation);
+            return await Show(request.WithError(outcome.Refusal), cancellation);
         }
 
         if (
@@ -96,16 +102,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             return await renderer.RenderDeskPage<TickedRow>(request.Context, row);
         }
 
-        var url = request.PressedButton switch
-        {
-            AttendanceButtons.MakeDoorLink or AttendanceButtons.WithdrawDoorLink => $"{address.Url}#dor",
-            AttendanceButtons.TickOff or AttendanceButtons.UndoTick => $"{address.ListUrl}#{address.Person}",
-
-            // Staff often add several people in a row, and call some after a message.
-            AttendanceButtons.Add or AttendanceButtons.SendMessage => address.Url,
-            _ => address.ListUrl,
-        };
-        return DeskResponse.Redirect(url, commands.SuccessMessage);
+        return outcome.Value;
     }
 
     private async Task<DeskResponse> ShowOrReplacePrivateLink(
@@ -155,9 +152,10 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         }
 
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.Redirect(
+        return ParticipantConfirmation.Redirect(
             AttendanceListAddress.Read(request, id).ListUrl,
-            corrected.Value!.PrivateCode is null ? ActivityMessages.ListUpdated : ActivityMessages.LinkReplaced
+            corrected.Value!,
+            corrected.Value!.PrivateCode is null ? ActivityMessages.ParticipantCorrected : ActivityMessages.LinkReplaced
         );
     }
 }

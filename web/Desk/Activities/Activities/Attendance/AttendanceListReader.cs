@@ -24,6 +24,7 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
             CanSendMail = mail.IsAvailable,
             CheckInLink = await grain.DoorLink(request.By, cancellation),
             FollowUps = await grain.ListFollowUps(request.By, mail.IsAvailable, cancellation),
+            Messages = await grain.ListSentMessages(request.By, cancellation),
         };
     }
 

@@ -87,6 +87,30 @@ internal static class AttendanceWords
             : $"{people} {words["har ikke svart på endringen ennå.", "har ikkje svara på endringa enno.", "people have not responded to the change yet."]}";
         public string Message => words["Hva vil dere si?", "Kva vil de seie?", "Your message"];
         public string SendToAll => words["Send til alle", "Send til alle", "Send message"];
+        public string ListThoseWithoutEmail => words[
+            "Sett dem uten e-post på ringelista",
+            "Set dei utan e-post på ringjelista",
+            "Add people with no e-mail to the call list"];
+        public string ListEverybody => words[
+            "Sett alle på ringelista",
+            "Set alle på ringjelista",
+            "Add everyone to the call list"];
+        public string MessageIsFinal => words[
+            "En sendt beskjed kan ikke angres.",
+            "Ein send beskjed kan ikkje angrast.",
+            "You cannot take a message back once it is sent."];
+        public string MessageSentAt(string time) => words[
+            $"Beskjed til alle, {time}:",
+            $"Beskjed til alle, {time}:",
+            $"Message to all participants, {time}:"];
+        public string MessageIsErased => words[
+            "Teksten er slettet. Spør den som sendte den.",
+            "Teksten er sletta. Spør den som sende han.",
+            "Its text has been erased. Ask the person who sent it."];
+        public string MessageSinceTheCall(string name) => words[
+            $"Det har kommet en ny beskjed siden du åpnet lista. Gi den også til {name}.",
+            $"Det har kome ein ny beskjed sidan du opna lista. Gi han òg til {name}.",
+            $"Another message has been sent since you opened the list. Pass it on to {name} too."];
         public string AddingMeans => words[
             "Den du legger til, har møtt.", "Den du legg til, har møtt.", "Anyone you add now will be checked in."];
         public string SignSomebodyUp => words["Meld på noen", "Meld på nokon", "Sign someone up"];
@@ -198,9 +222,9 @@ internal static class AttendanceWords
             "Aktiviteten er endra igjen sidan du opna lista. Sjå etter at personen har fått vite det som gjeld no.",
             "The activity has changed again since you opened the list. Make sure this person has the current details."];
         public string MailFailedSinceTheCall(string name) => words[
-            $"{name} har gått glipp av en e-post til, som ble sendt etter at du åpnet lista. Hør om noen har sendt en beskjed til alle, og gi den videre.",
-            $"{name} har gått glipp av ein e-post til, som vart send etter at du opna lista. Høyr om nokon har sendt ein beskjed til alle, og gi han vidare.",
-            $"{name} has missed another e-mail, sent after you opened the list. Check whether anyone has messaged all participants, and pass that on."];
+            $"{name} har gått glipp av en e-post til, som ble sendt etter at du åpnet lista. Står det en ny beskjed under, så gi den videre.",
+            $"{name} har gått glipp av ein e-post til, som vart send etter at du opna lista. Står det ein ny beskjed under, så gi han vidare.",
+            $"{name} has missed another e-mail, sent after you opened the list. Pass on any new message shown below."];
         public string OwnerContactsEarlierSignUps(string owner) => words[
             $"Noen meldte seg på før dere ble med. {owner} har opplysningene deres, og må ta seg av allergier og telefoner.",
             $"Nokre melde seg på før de vart med. {owner} har opplysningane deira, og må ta seg av allergiar og telefonar.",

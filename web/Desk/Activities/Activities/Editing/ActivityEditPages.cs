@@ -5,6 +5,7 @@ using NetworkBackend.Proceedings;
 using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Copies;
 using NetworkBackend.Web.Desk.Activities.Locations;
+using NetworkBackend.Web.Desk.Activities.Organisers;
 using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Closings;
@@ -74,6 +75,8 @@ internal sealed class ActivityEditPages(
         new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { AllowedButtonValues = buttons },
         new("moveActivity", "POST", ActivityLinks.Route.ChangeStatePath, Role.Editor,
             SaveReportOrChangeState) { AllowedButtonValues = ActivityButtons.StateChangeButtons },
+        new("changeOrganisers", "POST", ActivityLinks.Route.Organisers, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ChangeOrganisers))
+            { AllowedButtonValues = OrganiserButtons.OfOwner },
         new("startAgain", "POST", ActivityLinks.Route.ProposeAgainPath, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ProposeAgain)),
         new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, WithRouteItemOrRedirect(FindOwnActivity, ChangeDatePoll))
             { AllowedButtonValues = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
@@ -233,6 +236,16 @@ internal sealed class ActivityEditPages(
         var occurrences = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
         var house = occurrences.LastOrDefault()?.Place.House;
         return await HostQuestion.RenderQuestionIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
+    }
+
+    private async Task<DeskResponse> ChangeOrganisers(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await OrganiserCommands.Send(request, activity.Id, cancellation);
+        return outcome.Succeeded ? outcome.Value : await Show(request.WithError(outcome.Refusal), cancellation);
     }
 
     private Task<DeskResponse> ProposeAgain(

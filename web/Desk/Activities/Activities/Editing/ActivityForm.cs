@@ -138,9 +138,9 @@ internal static class ActivityForm
         var partners = at
             .PartnerOptions.IntersectBy(stored.Concat(request.SubmittedFields["partner"]), it => it.Value)
             .ToArray();
-        var askedConsents = (activity?.Members ?? [])
-            .Where(it => it.Consent is not (ConsentState.Declined or ConsentState.Withdrawn))
-            .Concat(activity?.Organisers ?? []);
+        var askedConsents = (activity?.OrganisersAndMembers() ?? []).Where(it =>
+            it.Consent is not (ConsentState.Declined or ConsentState.Withdrawn)
+        );
         var others = at.OtherOrganisationOptions.ExceptBy(askedConsents.Select(it => it.Id.Value), it => it.Value);
         form.Add(Field.OrganisationCheckboxes(at.Words.WithWhom, "spor", others.Except(partners)))
             .Add(PartnerOnlyCheckboxes(request))
@@ -187,9 +187,9 @@ internal static class ActivityForm
         var reason = Field.ForDeclaredText(ShapeChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
         var kinds = Field.EnumOptions<ActivityKind>(at.Site.Words.DisplayName);
         var shares =
-            from centre in activity is { Organisers.Length: > 1 } ? activity.Organisers : []
-            let held = activity!.Pools[0].Shares.FirstOrDefault(it => it.Centre == centre.Id)?.Seats
-            select Field.Number(at.Site.NameOf(centre.Id), $"holdt-{centre.Id}", held, min: 0);
+            from centre in activity is null ? [] : ActivitySeats.CentresWithShareField(activity)
+            let held = activity!.Pools[0].Shares.FirstOrDefault(it => it.Centre == centre)?.Seats
+            select Field.Number(at.Site.NameOf(centre), $"holdt-{centre}", held, min: 0);
         form.AddText(ActivityProfileFields.Price, at.Site.Words.Price, "pris")
             .Add(Field.ForDeclaredText(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))
             .Add(programme)

@@ -11,6 +11,9 @@ namespace NetworkBackend.Web.Desk.Activities.Editing;
 /// <summary>Says what holds after the form of an activity is saved. Its address has only keys and numbers.</summary>
 internal static class ActivitySaveFeedback
 {
+    /// <summary>The query parameter with the organisation that the message is about.</summary>
+    public const string Organisation = "gjelder";
+
     private const string Mails = "eposter",
         Calls = "ringes",
         Erased = "slettet";
@@ -26,11 +29,7 @@ internal static class ActivitySaveFeedback
         bool showsList = false
     )
     {
-        var query = QueryString.Empty;
-        if (affected is not null)
-        {
-            query = query.Add(Mails, $"{affected.MailCount}").Add(Calls, $"{affected.CallCount}");
-        }
+        var query = affected is null ? QueryString.Empty : QueryWithCounts(affected);
 
         if (request.ErasesEarlierVersions)
         {
@@ -42,12 +41,21 @@ internal static class ActivitySaveFeedback
         return DeskResponse.Redirect($"{page}{query}", SuccessMessageFor(request, savedActivity));
     }
 
+    public static QueryString QueryWithCounts(AffectedPeople affected) =>
+        QueryString.Create(Mails, $"{affected.MailCount}").Add(Calls, $"{affected.CallCount}");
+
     /// <summary>Completes the success message of the page that <see cref="RedirectAfterSaving"/> leads to.</summary>
     public static DeskRequest WithFullSuccessMessage(DeskRequest request)
     {
         if (request.Context.SuccessMessage is not { } done)
         {
             return request;
+        }
+
+        var names = request.Context.Site.OrganisationNames;
+        if (OrganisationId.TryFrom(request.Query[Organisation], out var other) && names.ContainsKey(other))
+        {
+            done = $"{request.Context.Site.NameOf(other)}: {done}";
         }
 
         var words = request.Context.Words;

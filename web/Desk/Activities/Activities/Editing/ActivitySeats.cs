@@ -19,12 +19,13 @@ internal static class ActivitySeats
     public static SeatPlan? ReadChangedSeatPlan(DeskRequest request, ActivityView activity, ActivityFormat format)
     {
         var storedPlans = activity.Pools.Select(it => new PoolPlan(it.Capacity, it.Shares)).ToArray();
+        var centres = CentresWithShareField(activity);
         var shares =
-            from centre in activity.Organisers
-            let kept = request.ReadNumber($"holdt-{centre.Id}")
+            from centre in centres
+            let kept = request.ReadNumber($"holdt-{centre}")
             where kept > 0
-            select new SeatShare(centre.Id, kept.Value);
-        var keepsShares = activity.Organisers.Length == 1 || shares.ToHashSet().SetEquals(storedPlans[0].Shares);
+            select new SeatShare(centre, kept.Value);
+        var keepsShares = centres.IsEmpty || shares.ToHashSet().SetEquals(storedPlans[0].Shares);
         var wasHybrid = activity.Format == ActivityFormat.Hybrid;
         PoolPlan first = new(ReadSeatLimit(request, "plasser"), keepsShares ? storedPlans[0].Shares : [.. shares]);
         PoolPlan online = new(ReadSeatLimit(request, "nettplasser"), wasHybrid ? storedPlans[^1].Shares : []);
@@ -36,6 +37,14 @@ internal static class ActivitySeats
 
         var hasShares = !first.Shares.IsEmpty || !online.Shares.IsEmpty;
         return hasShares ? plan with { SharesUntil = ReservedSeatsDeadline(activity, request.Context.Site.Now) } : plan;
+    }
+
+    /// <summary>Empty for an owner alone. A centre keeps its share when its invitation is taken back.</summary>
+    public static ImmutableArray<OrganisationId> CentresWithShareField(ActivityView activity)
+    {
+        var withShares = activity.Pools[0].Shares.Select(it => it.Centre);
+        ImmutableArray<OrganisationId> centres = [.. activity.Organisers.Select(it => it.Id).Union(withShares)];
+        return centres.Length > 1 ? centres : [];
     }
 
     /// <summary>The number in a field; null for no limit.</summary>

@@ -15,6 +15,14 @@ internal static class EvaluationWords
         public string Answered => words["Har svart:", "Har svara:", "Responses:"];
         public string HowManySlips => words["Hvor mange lapper?", "Kor mange lappar?", "Number of slips"];
         public string MakeSlips => words["Lag lapper", "Lag lappar", "Create slips"];
+        public string CloseEvaluation => words[
+            "Se svarene",
+            "Sjå svara",
+            "View results"];
+        public string ClosingEvaluationMeans => words[
+            "Da avslutter dere evalueringen, og ingen flere kan svare.",
+            "Då avsluttar de evalueringa, og ingen fleire kan svare.",
+            "This closes the evaluation, so no one else can respond."];
         public string CloseAndSee => words[
             "Avslutt, og se svarene", "Avslutt, og sjå svara", "Close and view results"];
         public string PrintThem => words[

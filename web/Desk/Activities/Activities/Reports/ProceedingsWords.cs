@@ -26,10 +26,14 @@ internal static class ProceedingsWords
             ? words["Hvor mange møtte opp?", "Kor mange møtte opp?", "How many people came in person?"]
             : words["Hvor mange var med på nett?", "Kor mange var med på nett?", "How many people joined online?"];
         public string WhatHappened => words["Hva skjedde?", "Kva skjedde?", "What happened?"];
-        public string PublishingEndsIt => words[
-            "Aktiviteten pågår. Publiserer du nå, står det på nettstedet at den er over.",
-            "Aktiviteten er i gang. Publiserer du no, står det på nettstaden at han er over.",
-            "The activity is still under way. If you publish now, the site will show it as ended."];
+        public string EndActivityNow => words[
+            "Avslutt aktiviteten nå",
+            "Avslutt aktiviteten no",
+            "End the activity now"];
+        public string EndingMeans => words[
+            "Aktiviteten pågår. Avslutter du nå, med eller uten rapport, står det på nettstedet at den er over.",
+            "Aktiviteten er i gang. Avsluttar du no, med eller utan rapport, står det på nettstaden at han er over.",
+            "The activity is still under way. If you end it now, with or without a report, the site will show it as ended."];
         public string EndWithoutPublishing => words[
             "Avslutt uten rapport", "Avslutt utan rapport", "End without publishing"];
         public string UpdateReport => words["Oppdater rapporten", "Oppdater rapporten", "Update report"];
