@@ -165,7 +165,10 @@ public sealed partial record ActivityView(
     [Id(45)]
     public ImmutableArray<Waiting.TaskEvent> UnseenEvents { get; init; } = [];
 
-    /// <summary>In the first answer to <see cref="IActivityEditing.EditAndReshape"/>: the participants who are told.</summary>
+    /// <summary>
+    /// The participants who are told: in the first answer to <see cref="IActivityEditing.EditAndReshape"/>, and in the
+    /// answer to a message.
+    /// </summary>
     [Id(21)]
     public ImmutableArray<AffectedParticipant> Told { get; init; } = [];
 

@@ -24,7 +24,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
 
             await kari.Press("Forhåndsvis", ("alt", "Et fjell"), ($"fil-ny-{file}", Pdf("andre")));
             Assert.Equal(("Et bål", 1), await Shown());
-            await kari.Press("Lagre endringen", ("tittel-nb", ""));
+            await kari.Press("Lagre endringen", ("tittel-nb", ""), ("tekst-nb", "…"));
             kari.Shows("Saken trenger en tittel");
             Assert.Equal(("Et bål", 1), await Shown());
             await kari.Press("Lagre endringen", ("tittel-nb", "Fjelltur"));

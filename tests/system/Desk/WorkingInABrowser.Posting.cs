@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Site;
 
@@ -40,12 +41,11 @@ public partial class WorkingInABrowser
         await AddCoPublishers(page);
         await page.GetByText("Rett saken").ClickAsync();
         var text = await page.Locator("main").InnerTextAsync();
-        Assert.InRange(text.Split().Count(it => it.Any(char.IsLetter)), 50, 220);
-        Assert.InRange(
-            await page.EvaluateAsync<int>("document.documentElement.scrollHeight"),
-            PhoneHeight,
-            4 * PhoneHeight
-        );
+        var words = text.Split().Count(it => it.Any(char.IsLetter));
+        var height = await page.EvaluateAsync<int>("document.documentElement.scrollHeight");
+        Trials.Note($"Correcting a joint update, scripts {hasScripts}: {words} words, {height} px");
+        Assert.InRange(words, 50, 220);
+        Assert.InRange(height, PhoneHeight, 4 * PhoneHeight);
         Assert.Empty(hasScripts ? await Axe.Violations(page) : []);
 
         await page.Locator("[name=uten-bilde]").CheckAsync();

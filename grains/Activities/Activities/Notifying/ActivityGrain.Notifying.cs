@@ -26,7 +26,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         var withoutMail = recipients.Where(it => !it.HasEmail || !mail.HasMailServer).Select(it => it.Id);
         ImmutableArray<RegistrationId> toCall = message.ListsCalls ? [.. withoutMail] : [];
         var mails = ParticipantMail.QueueForParticipantsStatements(
-            recipients.Select(it => it.Id),
+            recipients.Select(it => it.Id).Except(toCall),
             ParticipantMail.MessageTypeFor(text.Hash),
             Clock.Now()
         );

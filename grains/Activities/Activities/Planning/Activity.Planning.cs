@@ -373,12 +373,17 @@ internal sealed partial record Activity
         basedOn is { } revision && revision != Revision ? ActivityRefusals.StaleRevision(Revision) : null;
 
     /// <summary>
-    /// An invited centre may answer again, also after it declined and can no longer see the activity.
+    /// An invited centre may answer again, also after it declined and can no longer see the activity. A removed one
+    /// may not, because the result would show it the draft.
     /// </summary>
-    private Refusal? CheckCanAnswer(Caller by, OrganisationId centre) =>
-        (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : CheckVisible(by))
-        ?? CheckIsEditorOf(by, centre)
-        ?? (ConsentOf(centre) is null ? ActivityRefusals.NotInvited : null);
+    private Refusal? CheckCanAnswer(Caller by, OrganisationId centre)
+    {
+        var wasInvited = ConsentOf(centre) is not null;
+        var mayAnswerUnseen = wasInvited && by.MayReadFor(centre) && !OrganiserList.RemovedIds.Contains(centre);
+        return (mayAnswerUnseen ? null : CheckVisible(by))
+            ?? CheckIsEditorOf(by, centre)
+            ?? (wasInvited ? null : ActivityRefusals.NotInvited);
+    }
 
     private static Refusal? CheckIsEditorOf(Caller by, OrganisationId organisation)
     {

@@ -30,8 +30,9 @@ public class RemovingAnOrganiser
     {
         var removed = Proposed.After(it => Answer(it, Kbt, agrees: true)).After(it => Remove(it, Kbt));
 
-        Assert.Equal("organiser.removed", OutcomeCode(Answer(removed, Kbt, agrees: true)));
-        Assert.NotNull(removed.CheckVisible(Editor(Kbt)));
+        Assert.Equal("activity.not_found", OutcomeCode(Answer(removed, Kbt, agrees: true)));
+        Assert.Equal("activity.not_found", OutcomeCode(Answer(removed, Kbt, agrees: false)));
+        Assert.Equal("organiser.removed", OutcomeCode(removed.AcceptCoOrganising(Caller.System, Kbt)));
     }
 
     [Fact]

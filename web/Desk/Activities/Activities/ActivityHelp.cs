@@ -3,8 +3,10 @@ using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.DoorLinks;
 using NetworkBackend.Web.Desk.Activities.Editing;
 using NetworkBackend.Web.Desk.Activities.Evaluations;
+using NetworkBackend.Web.Desk.Activities.Organisers;
 using NetworkBackend.Web.Desk.Activities.Reports;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.SignUps;
 using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
@@ -31,6 +33,11 @@ internal static class ActivityHelp
                     $"Ingen dato ennå? Velg **{words.SaveActivity}**, og så **{words.FindADate}**.",
                     $"Ingen dato enno? Vel **{words.SaveActivity}**, og så **{words.FindADate}**.",
                     $"No date yet? Choose **{words.SaveActivity}**, then **{words.FindADate}**."]),
+            new(words["Endre hvem som arrangerer", "Endre kven som arrangerer", "Change the organisers"],
+                words[
+                    $"Hovedarrangøren har **{words.TakeBackQuestion}**, **{words.InviteAgain}** eller **{words.RemoveOrganiser}** under hvert navn.",
+                    $"Hovudarrangøren har **{words.TakeBackQuestion}**, **{words.InviteAgain}** eller **{words.RemoveOrganiser}** under kvart namn.",
+                    $"The lead organiser has **{words.TakeBackQuestion}**, **{words.InviteAgain}** or **{words.RemoveOrganiser}** under each name."]),
             new(words["Endre dagene i et kurs", "Endre dagane i eit kurs", "Change the dates of a course"],
                 words[
                     $"Hver dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legger til en dag.",

@@ -45,14 +45,19 @@ public sealed class GalleryForm
         Field.ForDeclaredText(UpdatePictureFields.Credit, words.Credit, $"foto-{picture.Id}", picture.Credit);
 
     /// <param name="key">What the form's unsaved text is stored under.</param>
-    /// <param name="storedPictures">The update's pictures.</param>
+    /// <param name="update">The stored update; null for a new one.</param>
     internal static async Task<GalleryForm> Load(
         DeskRequest request,
         string key,
-        ImmutableArray<UpdatePicture> storedPictures,
+        UpdateView? update,
         CancellationToken cancellation
     )
     {
+        var storedPictures = update?.Content.Pictures ?? [];
+
+        // Only the first picture was asked about. An erasure since the last save can have put another in its place.
+        var hasErasure = update?.Redactions.Any(it => it.Revision == update.Revision && it.Languages.IsEmpty) == true;
+        var askedAbout = hasErasure ? null : storedPictures.FirstOrDefault();
         var unsaved = (await request.Context.UnsavedFormTexts.ReadUnsavedText(key))?.Fields ?? [];
         ImmutableArray<PictureId> storedIds = [.. storedPictures.Select(it => it.Id)];
         var before = Typed(PictureOrder.Before) ?? storedIds;
@@ -94,9 +99,7 @@ public sealed class GalleryForm
         {
             var savedPicture = storedPictures.FirstOrDefault(it => it.Id == picture?.Id);
             var alt = savedPicture is null ? null : picture?.Caption.Alt;
-
-            // Only the first picture was asked about. Another one is asked about when it takes that place.
-            var isDecoration = alt is "" && savedPicture is { Caption: null } && savedPicture == storedPictures[0];
+            var isDecoration = alt is "" && savedPicture is { Caption: null } && savedPicture == askedAbout;
             return PictureUploads.AltTextFields(words, alt, isDecoration, suffix);
         }
     }

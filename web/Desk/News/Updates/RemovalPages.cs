@@ -1,5 +1,6 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -27,6 +28,12 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         new("copyItem", "POST", UpdateLinks.Route.CopyToNewDraft, Role.Editor,
             RedirectAnnouncementToSource(CopyToNewDraft)),
     ];
+
+    public static Field ReasonField(DeskWords words, string? stored = null) =>
+        Field.ForDeclaredText(CommandTextFields.WithdrawalReason, words.WhyTakenBack, "grunn", stored) with
+        {
+            IsRequired = false,
+        };
 
     /// <summary>
     /// Withdraws a published update, deletes a draft for some time, or erases one of them permanently.

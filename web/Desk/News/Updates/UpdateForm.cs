@@ -130,7 +130,7 @@ internal static class UpdateForm
             title with
             {
                 IsRequired = false,
-                Placeholder = words.TitleFromFirstSentence,
+                Placeholder = words.TitleMayBeEmpty,
                 TextLanguage = language,
             },
             body with

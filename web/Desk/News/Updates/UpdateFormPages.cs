@@ -202,12 +202,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             savedUpdate?.Content.Networks,
             cancellation
         );
-        var gallery = await GalleryForm.Load(
-            request,
-            $"{request.Path}#{id}",
-            savedUpdate?.Content.Pictures ?? [],
-            cancellation
-        );
+        var gallery = await GalleryForm.Load(request, $"{request.Path}#{id}", savedUpdate, cancellation);
         var form = UpdateForm
             .Build(await UnsavedForms.WithUnsavedText(request, $"{request.Path}#{id}"), savedUpdate, networks)
             .AddFields(gallery.Fields);

@@ -10,10 +10,7 @@ internal static class UpdateWords
         public string WriteAnUpdate => words["Skriv en sak", "Skriv ei sak", "Write an update"];
         public string FinishUpdate => words["Skriv ferdig", "Skriv ferdig", "Continue writing"];
         public string CorrectUpdate => words["Rett saken", "Rett saka", "Edit update"];
-        public string TitleFromFirstSentence => words[
-            "Valgfri: vi bruker første setning",
-            "Valfri: vi bruker første setning",
-            "Optional: we use the first sentence"];
+        public string TitleMayBeEmpty => words["Kan stå tom", "Kan stå tom", "Optional"];
         public string CheckSuggestedTitle => words[
             "Ikke lagret ennå. Vi har satt inn første setning som tittel. Se over den, og trykk en gang til.",
             "Ikkje lagra enno. Vi har sett inn første setning som tittel. Sjå over han, og trykk ein gong til.",

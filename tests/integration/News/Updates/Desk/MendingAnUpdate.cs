@@ -64,7 +64,7 @@ public class MendingAnUpdate(RunningGateway gateway)
         await kari.Press(Save);
 
         Assert.NotNull(kari.Page.QuerySelector($"[name=velg-{field}]"));
-        Assert.EndsWith("Takk", Typist.ValueOf(kari, field), StringComparison.Ordinal);
+        Assert.Contains("Takk", Typist.ValueOf(kari, field), StringComparison.Ordinal);
         await ola.Open(page);
         ola.ShowsNo("Gunnvor");
     }

@@ -23,12 +23,12 @@ public class RemovingAnUpdate(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_erase_checkbox_stays_ticked_after_an_error_about_a_missing_reason()
+    public async Task the_erase_checkbox_stays_ticked_after_an_error_about_a_long_reason()
     {
         var (owner, id) = await Story(isPublished: true);
         using var kari = await AtRemoval(owner, id);
-        await kari.Press(Withdraw, ("grunn", " "), ("slett", "on"));
-        kari.Shows("Skriv hvorfor");
+        await kari.Press(Withdraw, ("grunn", new string('x', 5_000)), ("slett", "on"));
+        Assert.NotNull(kari.Page.QuerySelector("[role=alert]"));
 
         await kari.Press(Withdraw, ("grunn", "Etter ønske"));
 
@@ -36,14 +36,15 @@ public class RemovingAnUpdate(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task an_empty_withdrawal_reason_is_refused_and_an_erasure_replaces_the_reason()
+    public async Task an_emptied_reason_becomes_neutral_and_an_erasure_replaces_the_reason()
     {
         var (owner, id) = await Story(isPublished: true);
         using var kari = await AtRemoval(owner, id);
         await kari.Press(Withdraw, ("grunn", "Navngitt ba om det"));
 
         await kari.Press("Lagre", ("grunn", " "));
-        kari.Shows("Skriv hvorfor");
+        kari.Shows("Saken er ikke lenger tilgjengelig.");
+        await kari.Press("Lagre", ("grunn", "Navngitt ba om det"));
 
         await kari.Follow("Slett teksten og bildet for godt");
         await kari.Press("Slett for godt", ("grunn", "Etter ønske"));
