@@ -2,7 +2,7 @@ using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Updates.Desk;
 
-/// <summary>Withdrawing and erasing do what the form said, also late and after a refusal.</summary>
+/// <summary>Withdrawing and erasing do what the form said, also late and without a reason.</summary>
 [Collection("desk")]
 public class RemovingAnUpdate(RunningGateway gateway)
 {
@@ -23,14 +23,12 @@ public class RemovingAnUpdate(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_erase_checkbox_stays_ticked_after_an_error_about_a_long_reason()
+    public async Task an_erasure_needs_no_reason()
     {
         var (owner, id) = await Story(isPublished: true);
         using var kari = await AtRemoval(owner, id);
-        await kari.Press(Withdraw, ("grunn", new string('x', 5_000)), ("slett", "on"));
-        Assert.NotNull(kari.Page.QuerySelector("[role=alert]"));
 
-        await kari.Press(Withdraw, ("grunn", "Etter ønske"));
+        await kari.Press(Withdraw, ("grunn", " "), ("slett", "on"));
 
         await AssertErased(kari, owner, id);
     }
