@@ -173,6 +173,9 @@ public sealed partial record ActivityView(
     public DateTimeOffset? LastPublicChange { get; init; }
 
     /// <summary>In the first answer to <see cref="IActivityEditing.EditAndReshape"/>: the participants who are told.</summary>
+    /// The participants who are told: in the first answer to <see cref="IActivityEditing.EditAndReshape"/>, and in the
+    /// answer to a message.
+    /// </summary>
     [Id(21)]
     public ImmutableArray<AffectedParticipant> Told { get; init; } = [];
 

@@ -202,12 +202,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             savedUpdate?.Content.Networks,
             cancellation
         );
-        var gallery = await GalleryForm.Load(
-            request,
-            $"{request.Path}#{id}",
-            savedUpdate?.Content.Pictures ?? [],
-            cancellation
-        );
+        var gallery = await GalleryForm.Load(request, $"{request.Path}#{id}", savedUpdate, cancellation);
         var form = UpdateForm
             .Build(await UnsavedForms.WithUnsavedText(request, $"{request.Path}#{id}"), savedUpdate, networks)
             .AddFields(gallery.Fields);
@@ -241,6 +236,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                     PreviewContent = request.PressedButton == UpdateButtons.Preview ? content : null,
                 }
             );
+        }
+
+        if (request.Context.MergeConflicts.IsEmpty && SuggestedTitles.ForEmptyFields(content) is [_, ..] titles)
+        {
+            var withTitles = request.WithFields(titles).WithError(request.Context.Words.CheckSuggestedTitle);
+            return await renderer.RenderDeskPage<UpdateFormPage>(withTitles.Context, model);
         }
 
         if (request.Context.MergeConflicts.IsEmpty && model.Gallery.CheckAltTexts(edit) is { } undescribed)

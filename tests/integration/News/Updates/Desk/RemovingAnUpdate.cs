@@ -2,7 +2,7 @@ using NetworkBackend.Tests.Desk;
 
 namespace NetworkBackend.Tests.Updates.Desk;
 
-/// <summary>Withdrawing and erasing do what the form said, also late and after a refusal.</summary>
+/// <summary>Withdrawing and erasing do what the form said, also late and without a reason.</summary>
 [Collection("desk")]
 public class RemovingAnUpdate(RunningGateway gateway)
 {
@@ -23,27 +23,26 @@ public class RemovingAnUpdate(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_erase_checkbox_stays_ticked_after_an_error_about_a_missing_reason()
+    public async Task an_erasure_needs_no_reason()
     {
         var (owner, id) = await Story(isPublished: true);
         using var kari = await AtRemoval(owner, id);
-        await kari.Press(Withdraw, ("grunn", " "), ("slett", "on"));
-        kari.Shows("Skriv hvorfor");
 
-        await kari.Press(Withdraw, ("grunn", "Etter ønske"));
+        await kari.Press(Withdraw, ("grunn", " "), ("slett", "on"));
 
         await AssertErased(kari, owner, id);
     }
 
     [Fact]
-    public async Task an_empty_withdrawal_reason_is_refused_and_an_erasure_replaces_the_reason()
+    public async Task an_emptied_reason_becomes_neutral_and_an_erasure_replaces_the_reason()
     {
         var (owner, id) = await Story(isPublished: true);
         using var kari = await AtRemoval(owner, id);
         await kari.Press(Withdraw, ("grunn", "Navngitt ba om det"));
 
         await kari.Press("Lagre", ("grunn", " "));
-        kari.Shows("Skriv hvorfor");
+        kari.Shows("Saken er ikke lenger tilgjengelig.");
+        await kari.Press("Lagre", ("grunn", "Navngitt ba om det"));
 
         await kari.Follow("Slett teksten og bildet for godt");
         await kari.Press("Slett for godt", ("grunn", "Etter ønske"));
