@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154,SC2317
 # Measures the lead's page of a joint text, and single calls to its grain. Sourced by deploy/bench.sh.
 
-# Writes a letter with open suggestions on the running server: prepare_letter NAME PAGES
-prepare_letter() { bench letter "$address" "$folder/operator.key" "$2" "$suggestions" >"$folder.$1"; }
+# Writes a letter with open suggestions on the running server: prepare_letter NAME PAGES [COMMENTS]
+prepare_letter() { bench letter "$address" "$folder/operator.key" "$2" "$suggestions" "${3:-0}" >"$folder.$1"; }
 
 # Prints the mean time of a letter's page in milliseconds, and fails unless it has every suggestion: view_letter NAME
 view_letter() {
@@ -15,11 +15,13 @@ view_letter() {
 }
 
 measure_letter() { # sqlite or postgres
-  local folder=$work/letters-$1 suggestions what
+  local folder=$work/letters-$1 suggestions comments what
+  comments=$(scaled 200 4)
   suggestions=$(scaled 70 2)
   what="milliseconds for the page of 30 pages with $suggestions suggestions, $1"
   short_letter() { view_letter short; }
   long_letter() { view_letter long; }
+  discussed_letter() { view_letter discussed; }
   letters_a_minute() { long_letter | awk '{ print 60000 / $1 }'; }
   long_letter_of_other() { on_other long_letter; }
 
@@ -29,6 +31,10 @@ measure_letter() { # sqlite or postgres
   warm_up letters_a_minute
   take_turns long_letter short_letter
   compared_row long_letter short_letter "$what" '3 pages'
+  prepare_letter discussed 30 "$comments"
+  discussed_letter >/dev/null
+  take_turns discussed_letter long_letter
+  compared_row discussed_letter long_letter "$what, and $comments comments on $((comments / 4)) versions" 'no comments'
   if [ -n "$against" ]; then
     start_other "$(new_database "$1" other_letters)"
     on_other prepare_letter long 30

@@ -101,7 +101,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         await (
             consultation.IsSubmitted
                 ? FreezeAndCollectSignatures(consultation, centres, cancellation)
-                : SuggestAmendments(consultation, cancellation)
+                : Discuss(consultation, cancellation)
         );
     }
 
@@ -117,19 +117,49 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
                 : section.Text;
     }
 
-    private async Task SuggestAmendments(DemoFile.Consultation consultation, CancellationToken cancellation)
+    private async Task Discuss(DemoFile.Consultation consultation, CancellationToken cancellation)
     {
+        var grain = GrainOf(consultation);
+        if (consultation.Message is { } text)
+        {
+            NewComment message = new(Section: 1, Thread: null, text) { IsToAll = true, IsPartOfRequest = true };
+            var command = CommandBy(consultation.Lead, "message", consultation.Id);
+            DemoSteps.ThrowIfRefused(await grain.AddComment(command, message, cancellation));
+        }
+
         foreach (var (i, suggestion) in (consultation.Suggestions ?? []).Index())
         {
             var start = consultation.Sections[0].Text.IndexOf(suggestion.Replace, StringComparison.Ordinal);
             ProposedAmendment amendment = new(BasedOn: 1, start, start + suggestion.Replace.Length, suggestion.With);
-            Caller author = new(Person: null, new(suggestion.Centre), Role.Editor, Scopes: [], Key: null);
-            var command = DemoSteps.CommandFor("suggest", $"{consultation.Id}/{i}") with { By = author };
-            DemoSteps.ThrowIfRefused(
-                await GrainOf(consultation).ProposeAmendment(command, section: 1, amendment, cancellation)
-            );
+            var command = CommandBy(suggestion.Centre, "suggest", $"{consultation.Id}/{i}");
+            DemoSteps.ThrowIfRefused(await grain.ProposeAmendment(command, section: 1, amendment, cancellation));
+            await WriteThread(consultation, amendment: i + 1, suggestion.Comments ?? [], cancellation);
         }
     }
+
+    private async Task WriteThread(
+        DemoFile.Consultation consultation,
+        int amendment,
+        IReadOnlyList<DemoFile.Comment> comments,
+        CancellationToken cancellation
+    )
+    {
+        int? thread = null;
+        foreach (var (i, (centre, text)) in comments.Index())
+        {
+            NewComment comment = new(Section: 1, thread, text) { Amendment = thread is null ? amendment : null };
+            var command = CommandBy(centre, "comment", $"{consultation.Id}/{amendment}/{i}");
+            var added = await GrainOf(consultation).AddComment(command, comment, cancellation);
+            DemoSteps.ThrowIfRefused(added);
+            thread ??= added.Value?.Id;
+        }
+    }
+
+    private static Command CommandBy(string centre, string step, string subject) =>
+        DemoSteps.CommandFor(step, subject) with
+        {
+            By = new(Person: null, new(centre), Role.Editor, Scopes: [], Key: null),
+        };
 
     private async Task FreezeAndCollectSignatures(
         DemoFile.Consultation consultation,

@@ -346,7 +346,8 @@ internal sealed record DemoFile
         IReadOnlyList<string>? Questions = null,
         int? DaysAgo = null,
         IReadOnlyList<Reservation>? Reservations = null,
-        IReadOnlyList<Suggestion>? Suggestions = null
+        IReadOnlyList<Suggestion>? Suggestions = null,
+        string? Message = null
     )
     {
         public bool IsSubmitted => Deadline is not null || DaysAgo is not null;
@@ -355,7 +356,14 @@ internal sealed record DemoFile
     internal sealed record Reservation(string Centre, string Text);
 
     /// <summary>A centre's open suggestion to replace some words of the first section.</summary>
-    internal sealed record Suggestion(string Centre, string Replace, string With);
+    internal sealed record Suggestion(
+        string Centre,
+        string Replace,
+        string With,
+        IReadOnlyList<Comment>? Comments = null
+    );
+
+    internal sealed record Comment(string Centre, string Text);
 
     internal sealed record Document(string Title, string Url);
 

@@ -21,11 +21,12 @@ return args switch
     ["deep", var address, var pages] => await Deep.Run(address, pages),
     ["distance", var port, var target, var milliseconds] => await Distance.Run(port, target, milliseconds),
     ["responses", var folder, var database] => await Responses.Run(folder, database),
-    ["letter", var address, var keyFile, var pages, var suggestions] => await ReviewedLetter.Prepare(
+    ["letter", var address, var keyFile, var pages, var suggestions, var comments] => await ReviewedLetter.Prepare(
         address,
         keyFile,
         pages,
-        suggestions
+        suggestions,
+        comments
     ),
     ["registrations", var folder, var database] => await Registrations.Run(folder, database),
     ["offerings", var folder, var database] => await Offerings.Run(folder, database),

@@ -12,9 +12,16 @@ internal sealed class ReviewedLetter(HttpClient client)
     private const string ChangedWord = "mener";
     private const int SentencesOnAPage = 28;
     private const int SentencesInAParagraph = 4;
+    private const int CommentsOnAVersion = 4;
 
     /// <summary>Prints the page's path, and the cookie of a leader's session.</summary>
-    public static async Task<int> Prepare(string address, string keyFile, string pages, string suggestions)
+    public static async Task<int> Prepare(
+        string address,
+        string keyFile,
+        string pages,
+        string suggestions,
+        string comments
+    )
     {
         using HttpClient client = new(new SocketsHttpHandler()) { BaseAddress = new(address) };
         var key = await File.ReadAllTextAsync(keyFile);
@@ -23,6 +30,7 @@ internal sealed class ReviewedLetter(HttpClient client)
         var text = WriteText(int.Parse(pages, CultureInfo.InvariantCulture));
         var id = await letter.BeginResponse(text);
         await letter.Suggest(id, text, int.Parse(suggestions, CultureInfo.InvariantCulture));
+        await letter.Comment(id, int.Parse(comments, CultureInfo.InvariantCulture));
         Console.WriteLine($"/desk/{Lead}/svar/{id} {await letter.SignIn()}");
         return 0;
     }
@@ -51,7 +59,7 @@ internal sealed class ReviewedLetter(HttpClient client)
             new
             {
                 owner = Lead,
-                title = $"Lov {text.Length}",
+                title = $"Lov {Guid.NewGuid():N}",
                 issuer = "Departementet",
                 deadline,
             }
@@ -100,6 +108,30 @@ internal sealed class ReviewedLetter(HttpClient client)
         await Send(HttpMethod.Post, $"{responsePath}/amendments/1/accept", new { });
     }
 
+    /// <summary>Each comment begins a thread on a paragraph. Each new version moves all paragraphs.</summary>
+    private async Task Comment(string id, int count)
+    {
+        var sectionPath = $"/v1/consultations/{id}/response/sections/1";
+        foreach (var numbers in Enumerable.Range(0, count).Chunk(CommentsOnAVersion))
+        {
+            var section = await client.GetFromJsonAsync<JsonElement>(sectionPath);
+            var version = section.GetProperty("version").GetInt32();
+            var text = section.GetProperty("text").GetString()!;
+            foreach (var number in numbers)
+            {
+                var paragraph = new { version, offset = number * text.Length / count };
+                var comment = new
+                {
+                    text = $"Styret vårt vil gjerne se en kilde for dette, jamfør sak {number}.",
+                    paragraph,
+                };
+                await Send(HttpMethod.Post, $"{sectionPath}/comments", comment);
+            }
+
+            await Send(HttpMethod.Put, sectionPath, new { title = "Svaret vårt", text = $"Ja. {text}" }, version);
+        }
+    }
+
     private async Task<string> SignIn()
     {
         var registered = await Send(HttpMethod.Post, "/v1/persons", new { name = "Leder" });
@@ -130,9 +162,14 @@ internal sealed class ReviewedLetter(HttpClient client)
         return handler.CookieContainer.GetCookieHeader(new Uri(client.BaseAddress!, $"/desk/{Lead}"));
     }
 
-    private async Task<JsonElement> Send(HttpMethod method, string path, object body)
+    private async Task<JsonElement> Send(HttpMethod method, string path, object body, int? basedOn = null)
     {
         using HttpRequestMessage request = new(method, path) { Content = JsonContent.Create(body) };
+        if (basedOn is not null)
+        {
+            request.Headers.Add("If-Match", $"\"{basedOn}\"");
+        }
+
         using var response = await client.SendAsync(request);
         var json = await response.Content.ReadAsStringAsync();
         return response.IsSuccessStatusCode

@@ -84,8 +84,17 @@ internal static class ConsultationApiRules
         new(
             [ConsultationOperations.WriteComment],
             """
-            Starts a thread of comments on a section, or replies to the one in `thread`. When somebody resolves a
-            thread, its other writers get the task `response.decided`.
+            Starts a thread on the section, a `paragraph` or an `amendment`, or replies to the one in `thread`. A thread
+            follows its paragraph through later versions.
+
+            A comment gives the task `response.discussion` to the lead and to those who have written in the thread. Until
+            somebody answers, it also goes to the section's contributors, unless all parties are. On an amendment, it also
+            goes to its author; on a paragraph, to those with an open amendment there. `waitsFor` names them until they
+            reply or dismiss it. When somebody resolves a thread, its other writers get the task `response.decided`.
+
+            **With `toAll`**, the lead sends a message, also while a plan takes no comments. The others get the notice
+            `response.message`. The next message or request replaces it, so send a covering note *after* your request,
+            with `partOfRequest`. A reply to a message starts a new thread with the lead.
             """
         );
 

@@ -105,9 +105,11 @@ internal static class ConsultationOperations
     public static Operation ReplyNothingToAdd { get; } = Operation.CreateWrite(
         "replyNothingToAdd", "Replies that a party has read the draft and wants no change, without signing it.", "responses.write").WithAccess(editorsOfCentre);
     public static Operation WriteComment { get; } = Operation.CreateWrite(
-        "writeComment", "Adds a comment to a section, or a reply to a thread.", "responses.write", 201).WithAccess(editorsOfParticipants);
+        "writeComment", "Adds a comment, a reply to a thread, or a message to all parties.", "responses.write", 201).WithAccess(editorsOfParticipants);
     public static Operation ListComments { get; } = Operation.CreateRead(
         "listComments", "Lists the comments on a section, oldest first.", "responses.read").WithAccess(staffOfParticipants) with { Cost = RequestCosts.Page };
+    public static Operation DismissComment { get; } = Operation.CreateWrite(
+        "dismissComment", "Records that a comment, and those before it in its thread, need no reply from a party.", "responses.write").WithAccess(editorsOfCentre);
     public static Operation ResolveThread { get; } = Operation.CreateWrite(
         "resolveThread", "Resolves a thread of comments.", "responses.write").WithAccess(editorsOfParticipants);
     public static Operation GetDifferenceSinceVerdict { get; } = Operation.CreateRead(

@@ -231,7 +231,7 @@ internal static class DiscussionEndpoints
     {
         var outcome = await grains
             .Consultation(id)
-            .AddComment(write.Command, new NewComment(number, write.Body.Thread, write.Body.Text), cancellation);
+            .AddComment(write.Command, write.Body.ToComment(number), cancellation);
         return outcome.ToResult(CommentResponse.From) with { Status = StatusCodes.Status201Created };
     }
 

@@ -65,7 +65,46 @@ internal sealed record CommentRequest
     /// <summary>The first comment of the thread to reply to. Omit it to start a new thread.</summary>
     [Range(1, 1_000_000)]
     public int? Thread { get; init; }
+
+    /// <summary>The amendment in this section that a new thread is about.</summary>
+    [Range(1, 1_000_000)]
+    public int? Amendment { get; init; }
+
+    /// <summary>The paragraph that a new thread is about.</summary>
+    public ParagraphRequest? Paragraph { get; init; }
+
+    /// <summary>True for a message from the lead to all parties.</summary>
+    public bool ToAll { get; init; }
+
+    /// <summary>With <c>toAll</c>: true to give no further task or e-mail to those who are asked to read or sign.</summary>
+    public bool PartOfRequest { get; init; }
+
+    public NewComment ToComment(int section) =>
+        new(section, Thread, Text)
+        {
+            Amendment = Amendment,
+            Paragraph = Paragraph is null ? null : new(Paragraph.Version, Paragraph.Offset),
+            IsToAll = ToAll,
+            IsPartOfRequest = PartOfRequest,
+        };
 }
+
+/// <summary>A paragraph of a section.</summary>
+internal sealed record ParagraphRequest
+{
+    /// <summary>The section's version that you have read.</summary>
+    [Range(1, 1_000_000)]
+    public required int Version { get; init; }
+
+    /// <summary>Any offset in the paragraph, in UTF-16 code units from the start of the section.</summary>
+    [Range(0, 1_000_000)]
+    public required int Offset { get; init; }
+}
+
+/// <summary>Where a paragraph stands now.</summary>
+/// <param name="Version">The section's current version.</param>
+/// <param name="Offset">The start of the paragraph, in UTF-16 code units.</param>
+internal sealed record ParagraphResponse(int Version, int Offset);
 
 /// <summary>A passage of text.</summary>
 internal sealed record RunResponse(RunKind Kind, string Text)
@@ -198,6 +237,29 @@ internal sealed record CommentResponse(
     DateTimeOffset? Resolved
 )
 {
+    /// <summary>On a thread's first comment: the amendment that it is about.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Amendment { get; init; }
+
+    /// <summary>On a thread's first comment: its paragraph, unless that is gone.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ParagraphResponse? Paragraph { get; init; }
+
+    /// <summary>The paragraph that is gone, in Markdown. Empty if its version is erased.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Quotation { get; init; }
+
+    /// <summary>True for a message from the lead to all parties.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ToAll { get; init; }
+
+    /// <summary>True for the message that no later message or request has replaced.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Current { get; init; }
+
+    /// <summary>The parties that have a task about it.</summary>
+    public ImmutableArray<OrganisationId> WaitsFor { get; init; } = [];
+
     public static CommentResponse From(CommentView comment) =>
         new(
             comment.Id,
@@ -207,5 +269,13 @@ internal sealed record CommentResponse(
             comment.Person,
             comment.Organisation,
             comment.Resolved
-        );
+        )
+        {
+            Amendment = comment.Amendment,
+            Paragraph = comment.Paragraph is { } paragraph ? new(paragraph.Version, paragraph.Offset) : null,
+            Quotation = comment.Quotation,
+            ToAll = comment.IsToAll,
+            Current = comment.IsCurrentMessage,
+            WaitsFor = comment.WaitsFor,
+        };
 }

@@ -40,6 +40,9 @@ internal sealed class FeedbackEndpoints : IEndpoints
         group
             .MapPost("/{id}/response/centres/{centre}/nothing-to-add", ReplyNothingToAdd)
             .WithOperation(ConsultationOperations.ReplyNothingToAdd);
+        group
+            .MapPost("/{id}/response/centres/{centre}/comments/{number:int:min(1)}/dismiss", DismissComment)
+            .WithOperation(ConsultationOperations.DismissComment);
     }
 
     private static async Task<ApiResult<AmendmentShownResponse>> ExplainAmendment(
@@ -91,5 +94,19 @@ internal sealed class FeedbackEndpoints : IEndpoints
         NothingToAdd reply = new(centre);
         var outcome = await grains.Consultation(id).ReplyNothingToAdd(write.Command, reply, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
+    }
+
+    private static async Task<ApiResult<CommentResponse>> DismissComment(
+        ConsultationId id,
+        OrganisationId centre,
+        int number,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
+    {
+        CommentDismissal dismissal = new(centre, number);
+        var outcome = await grains.Consultation(id).DismissComment(write.Command, dismissal, cancellation);
+        return outcome.ToResult(CommentResponse.From);
     }
 }

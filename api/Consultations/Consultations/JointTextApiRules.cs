@@ -27,8 +27,8 @@ internal static class JointTextApiRules
             """
             **With `leadFinishes`**, the response is `signing` at once, and the parties' leaders sign at the desk.
             Reminders are sent 7, 2 and 1 days before the deadline. Comments and amendments go on while the response is
-            `signing` or `ready`. At the deadline, the parties' tasks end, but verdicts, corrections and the submission
-            remain possible. [Op-eds and oral hearings](/docs/consultations#discoverConsultation) have other dates.
+            `signing` or `ready`. At the deadline, the tasks to read and sign end, but comments, verdicts, corrections and the
+            submission remain possible. [Op-eds and oral hearings](/docs/consultations#discoverConsultation) have other dates.
 
             The response stays `drafting`, and asks nobody, if it has no text, has findings of personal data
             (`openFindings`), or names another centre than yours as the lead. The parties can already read such a draft.
@@ -44,6 +44,9 @@ internal static class JointTextApiRules
             **`replyBy`** is for op-eds and for responses with `leadFinishes`. The parties' tasks, e-mails and reminders use
             it, unless the deadline or `notesDue` is earlier. It locks nothing, and `plan` stays the same. If you move it
             earlier, those who have not answered get one e-mail. A date for feedback ends when the signing begins.
+
+            `PUT …/reply-by` with a date asks the parties for feedback on a draft, as soon as it has a text and no open
+            findings. A date in the request that begins the response asks nobody.
             """
         );
 

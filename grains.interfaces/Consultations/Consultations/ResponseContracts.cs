@@ -123,6 +123,10 @@ public sealed partial record NewResponse(
     /// <summary>The <see cref="ReplyDate"/> for feedback, or with <see cref="Asks"/> for verdicts.</summary>
     [Id(6)]
     public DateOnly? ReplyBy { get; init; }
+
+    /// <summary>The lead's message to all, which comes with the request; null for none.</summary>
+    [Id(10)]
+    public string? Message { get; init; }
 }
 
 /// <summary>The content of a section.</summary>

@@ -62,6 +62,23 @@ public interface IAttention : IGrainWithStringKey
     [Alias("unheard")]
     Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation);
 
+    /// <summary>Returns an organisation's leaders who get its tasks by e-mail. For its staff.</summary>
+    [Alias("list-leaders-with-mail")]
+    Task<ImmutableArray<Persons.PersonId>> ListLeadersWithMail(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Returns the same as <see cref="WithoutMail"/>, and those whose e-mail reaches only staff who cannot sign.
+    /// </summary>
+    [Alias("without-mail-to-leaders")]
+    Task<ImmutableArray<OrganisationId>> WithoutMailToLeaders(
+        ImmutableArray<OrganisationId> among,
+        CancellationToken cancellation
+    );
+
     /// <summary>
     /// Returns those of the organisations that have to be called: no e-mail reaches them, or nobody there has ever
     /// signed in. For the staff who ask them.

@@ -12,6 +12,9 @@ public static class TaskAnchors
     /// <summary>The first suggestion or comment that waits for an answer.</summary>
     public const string Contribution = "innspill";
 
+    /// <summary>The lead's message to all parties.</summary>
+    public const string Message = "melding";
+
     /// <summary>The possible personal data in a joint text.</summary>
     public const string Findings = "funn";
 
@@ -84,6 +87,7 @@ public static class TaskAnchors
             WaitingTypes.Signature => Text,
             WaitingTypes.Section => EmptySection,
             WaitingTypes.Discussion => Contribution,
+            WaitingTypes.Message => Message,
             WaitingTypes.Findings => Findings,
             WaitingTypes.Signing or WaitingTypes.Finishing => Status,
             WaitingTypes.Submission or WaitingTypes.Sending => Sending,

@@ -64,6 +64,7 @@ public static class TaskKinds
         new(WaitingTypes.Decided, TaskGroup.Notice, TaskPage.Item, ClearedBy.Person, MailedTo.Staff),
         new(WaitingTypes.ResponseAnswered, TaskGroup.Notice, TaskPage.Item, ClearedBy.Person, MailedTo.Staff),
         new(WaitingTypes.Withdrawal, TaskGroup.Notice, TaskPage.Item, ClearedBy.Anyone, MailedTo.Centre),
+        new(WaitingTypes.Message, TaskGroup.Notice, TaskPage.Item, ClearedBy.Anyone, MailedTo.Staff),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);

@@ -251,6 +251,10 @@ public sealed class TaskPhrases(string language)
             "Noen valgte en annen tekst enn deres. Se over den",
             "Nokon valde ein annan tekst enn dykkar. Sjå over han",
             "Your text was replaced. Review the new version"],
+        WaitingTypes.Message => this[
+            "Ny melding om den felles teksten",
+            "Ny melding om den felles teksten",
+            "New message about the joint text"],
         WaitingTypes.Discussion => this[
             "Svar på forslag og kommentarer",
             "Svar på forslag og kommentarar",

@@ -221,6 +221,9 @@ public static class WaitingTypes
     /// <summary>Respond to amendments or comments by others on a joint response.</summary>
     public const string Discussion = "response.discussion";
 
+    /// <summary>Read the lead's message about a joint text.</summary>
+    public const string Message = "response.message";
+
     /// <summary>
     /// Read the decision on the organisation's amendment, or the end of a thread in which it has written.
     /// </summary>

@@ -113,29 +113,6 @@ internal sealed partial record Consultation
         );
     }
 
-    /// <param name="storedText">The normalised text.</param>
-    public Decision<ConsultationEvent> AddComment(
-        ResponseWorkContext work,
-        int section,
-        int? thread,
-        string text,
-        StoredText storedText
-    ) =>
-        Response
-            .Comment(work, section, thread, storedText.Body, storedText.Hash)
-            .WithFallbackRefusal(CommandTextFields.Comment.Check(text));
-
-    /// <summary>Adds a last comment to a thread, and resolves it.</summary>
-    public Decision<ConsultationEvent> CommentAndResolveThread(
-        ResponseWorkContext work,
-        int section,
-        int thread,
-        string text,
-        StoredText storedText
-    ) =>
-        AddComment(work, section, thread, text, storedText)
-            .Then(events => With(events).Response.ResolveThread(work, thread));
-
     public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
         Response.BeginSigning(work).WithFallbackRefusal(Response.CheckSectionFindingsConfirmed());
 

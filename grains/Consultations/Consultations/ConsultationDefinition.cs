@@ -42,7 +42,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// </summary>
     public EventTexts TextLocations { get; } = EventTexts.FromJsonPaths("section.title", "reason");
 
-    public int SnapshotFormatVersion => 7;
+    public int SnapshotFormatVersion => 8;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
@@ -83,6 +83,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ReadersReminded => $"reminded the parties that had not replied to the draft of the response to {id}",
             RepliedNothingToAdd replied => $"replied that {replied.Party} has nothing to add to the response to {id}",
             Commented commented => $"commented on section {commented.Section} of the response to {id}",
+            CommentDismissed dismissed =>
+                $"noted for {dismissed.Party} that comment {dismissed.Id} on the response to {id} needs no reply",
             ThreadResolved resolved => $"resolved the thread {resolved.Id} on the response to {id}",
             ResponseFrozen { AsPlanned: true } => $"froze the response to {id}, as planned",
             ResponseFrozen => $"froze the response to {id}",

@@ -17,6 +17,7 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(AmendmentAccepted), "consultation.amendment_accepted")]
 [JsonDerivedType(typeof(AmendmentRejected), "consultation.amendment_rejected")]
 [JsonDerivedType(typeof(Commented), "consultation.commented")]
+[JsonDerivedType(typeof(CommentDismissed), "consultation.comment_dismissed")]
 [JsonDerivedType(typeof(ThreadResolved), "consultation.thread_resolved")]
 [JsonDerivedType(typeof(ResponseFrozen), "consultation.response_frozen")]
 [JsonDerivedType(typeof(SigningBegun), "consultation.signing_begun")]
@@ -156,13 +157,23 @@ internal sealed record AmendmentWithdrawn(int Id) : ConsultationEvent;
 
 /// <param name="Day">Null if the date was removed.</param>
 /// <param name="IsEarlier">True if the parties had been given more time.</param>
-internal sealed record ReplyDateSet(DateOnly? Day, DateTimeOffset At, bool IsEarlier) : ConsultationEvent;
+internal sealed record ReplyDateSet(DateOnly? Day, DateTimeOffset At, bool IsEarlier) : ConsultationEvent
+{
+    /// <summary>True if it asks for feedback on a draft about which nobody was asked.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RequestsFeedback { get; init; }
+}
 
 /// <summary>The parties that have not replied to the draft are reminded of the reply date.</summary>
 /// <param name="For">The planned time of the reminder.</param>
 internal sealed record ReadersReminded(DateTimeOffset For) : ConsultationEvent;
 
-internal sealed record RepliedNothingToAdd(OrganisationId Party) : ConsultationEvent;
+internal sealed record RepliedNothingToAdd(OrganisationId Party) : ConsultationEvent
+{
+    /// <inheritdoc cref="NewComment.ReadVersion"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? ReadVersion { get; init; }
+}
 
 /// <summary>The reason is personal text, so the event holds only its hash.</summary>
 internal sealed record AmendmentRejected(int Id, string ReasonHash) : ConsultationEvent
@@ -180,7 +191,22 @@ internal sealed record Commented(int Id, int Section, int? Thread, string Stored
     /// <summary>False before 0.12.0, when all that was open in a discussion shared one e-mail.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasOwnMail { get; init; }
+
+    /// <summary>What a new thread is about; null for a reply, and for the whole section.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ThreadSubject? Subject { get; init; }
+
+    /// <summary>The parties that it notifies because of its thread's subject; null before 0.13.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<OrganisationId>? To { get; init; }
+
+    /// <inheritdoc cref="NewComment.ReadVersion"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? ReadVersion { get; init; }
 }
+
+/// <summary>A comment, and those before it in its thread, no longer wait for a party.</summary>
+internal sealed record CommentDismissed(int Id, OrganisationId Party) : ConsultationEvent;
 
 /// <param name="Id">The first comment of the thread.</param>
 internal sealed record ThreadResolved(int Id) : ConsultationEvent

@@ -100,6 +100,14 @@ internal static class ConsultationRefusals
         + "`GET …/amendments/{a}` returns the current text in `collision`. "
         + "Send the whole section in your own wording with `POST …/accept-reworded`, reject the amendment, or have its author propose it again with `POST …/renew`.");
     public static Refusal NoComment { get; } = new(RefusalKind.Invalid, "comment.no_text", "Send the comment in `text`.");
+    public static Refusal SeveralPlaces { get; } = new(
+        RefusalKind.Invalid, "comment.several_places", "Send at most one of `thread`, `amendment`, `paragraph` and `toAll`. `partOfRequest` needs `toAll`.");
+    public static Refusal NoParagraph { get; } = new(
+        RefusalKind.Invalid, "comment.no_paragraph", "`paragraph.offset` is outside that version of the section. Send an offset in the paragraph, from 0.");
+    public static Refusal AmendmentInOtherSection { get; } = new(
+        RefusalKind.Invalid, "comment.other_section", "The amendment belongs to another section. Send the comment to that section.");
+    public static Refusal RecipientsChanged { get; } = new(
+        RefusalKind.Conflict, "comment.recipients_changed", "The comment would no longer notify everybody who was named. Check its recipients, and send it again.");
     public static Refusal NoThread { get; } = new(
         RefusalKind.NotFound, "comment.not_found", "The response has no comment with this number. `…/sections/{n}/comments` lists the comments.");
 

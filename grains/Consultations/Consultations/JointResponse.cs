@@ -43,6 +43,7 @@ internal sealed partial record JointResponse
     public int Comments { get; init; }
 
     public DiscussionFacts Discussion { get; init; } = DiscussionFacts.None;
+    public ThreadFacts Threads { get; init; } = ThreadFacts.None;
     public ReplyRound Round { get; init; } = ReplyRound.New;
 
     public SignOffOutcome SignOff { get; init; }
@@ -86,7 +87,7 @@ internal sealed partial record JointResponse
     public ImmutableHashSet<string> Redacted { get; init; } = [];
 
     /// <summary>
-    /// True if no party is asked to read the draft, or to sign it while it has an unconfirmed finding.
+    /// True if the parties are asked to read or sign only at the lead's request, once all findings are confirmed.
     /// </summary>
     public bool WaitsForReview { get; init; }
 
@@ -325,7 +326,9 @@ internal sealed partial record JointResponse
         return decision.WithFallbackRefusal(CommandTextFields.ResponseReason.Check(reason));
     }
 
-    public JointResponse With(ConsultationEvent change) =>
+    public JointResponse With(ConsultationEvent change) => WithWorkAfter(change).WithDiscussionAfter(change);
+
+    private JointResponse WithWorkAfter(ConsultationEvent change) =>
         change switch
         {
             ResponseBegun begun => this with
@@ -380,8 +383,14 @@ internal sealed partial record JointResponse
                 State = ResponseState.Signing,
                 SigningSince = begun.At,
 
-                // A draft that waits for its review asks for no feedback, so its date is for the verdicts.
-                Round = WaitsForReview ? Round with { TimesMovedEarlier = 0 } : ReplyRound.New,
+                // The date of a draft that has asked for no feedback is for the verdicts.
+                Round = AsksNobodyToRead
+                    ? Round with
+                    {
+                        TimesMovedEarlier = 0,
+                        Feedback = FeedbackRequest.None,
+                    }
+                    : ReplyRound.New,
             },
             ResponseReopened reopened => WithoutAbandonmentNotices().With(reopened),
             ResponseAbandoned { TellsParties: true } abandoned => With(abandoned with { TellsParties = false })

@@ -168,6 +168,33 @@ internal sealed class AttentionGrain(
     public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) =>
         mails.ActivitiesWithUndeliveredMail(organiser, cancellation);
 
+    public async Task<ImmutableArray<PersonId>> ListLeadersWithMail(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
+    {
+        if (!mailSender.IsConfigured || !by.MayReadFor(organisation))
+        {
+            return [];
+        }
+
+        var staff = await mailboxes.ListNotifiedStaff(cancellation);
+        return [.. staff.Where(it => it.Organisation == organisation && it.IsLeader).Select(it => it.Person)];
+    }
+
+    public async Task<ImmutableArray<OrganisationId>> WithoutMailToLeaders(
+        ImmutableArray<OrganisationId> among,
+        CancellationToken cancellation
+    )
+    {
+        var withoutMail = await WithoutMail(among, cancellation);
+        var staff = await mailboxes.ListNotifiedStaff(cancellation);
+        var withLeader = staff.Where(it => it.IsLeader).Select(it => it.Organisation);
+        var withOthersOnly = staff.Select(it => it.Organisation).Except(withLeader);
+        return [.. among.Intersect(withoutMail.Union(withOthersOnly))];
+    }
+
     public async Task<ImmutableArray<OrganisationId>> WithoutMail(
         ImmutableArray<OrganisationId> among,
         CancellationToken cancellation

@@ -1,4 +1,5 @@
 using NetworkBackend.Centres;
+using NetworkBackend.Persons;
 
 namespace NetworkBackend.Attention;
 
@@ -46,6 +47,26 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
         return [.. await OrganisationsWithNotifiedStaff(cancellation), .. answerable];
     }
 
+    /// <summary>A person whose last notification was given up does not count.</summary>
+    public Task<ImmutableArray<(OrganisationId Organisation, PersonId Person, bool IsLeader)>> ListNotifiedStaff(
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT a.organisation AS organisation, a.person AS person, r.role AS role
+            FROM attention a JOIN authority_row r ON r.organisation = a.organisation AND r.person = a.person
+            WHERE a.pace <> {MailFrequencyNames.NameOf(MailPace.Never)}
+              AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = a.organisation || '/' || a.person AND m.next IS NULL)
+            """,
+            row =>
+                (
+                    new OrganisationId(row.Text("organisation")),
+                    new PersonId(row.Text("person")),
+                    RoleName.Parse(row.Text("role")) == Role.Leader
+                ),
+            cancellation
+        );
+
     /// <summary>Ended sessions count too, as in the operator's list of what each centre lacks.</summary>
     private Task<ImmutableArray<OrganisationId>> CentresWithAnySession(CancellationToken cancellation) =>
         readModel.Query(
@@ -57,18 +78,11 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
             cancellation
         );
 
-    /// <summary>A person whose last notification was given up does not count.</summary>
-    private Task<ImmutableArray<OrganisationId>> OrganisationsWithNotifiedStaff(CancellationToken cancellation) =>
-        readModel.Query(
-            $"""
-            SELECT DISTINCT a.organisation AS organisation
-            FROM attention a JOIN authority_row r ON r.organisation = a.organisation AND r.person = a.person
-            WHERE a.pace <> {MailFrequencyNames.NameOf(MailPace.Never)}
-              AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = a.organisation || '/' || a.person AND m.next IS NULL)
-            """,
-            row => new OrganisationId(row.Text("organisation")),
-            cancellation
-        );
+    private async Task<IEnumerable<OrganisationId>> OrganisationsWithNotifiedStaff(CancellationToken cancellation)
+    {
+        var staff = await ListNotifiedStaff(cancellation);
+        return staff.Select(it => it.Organisation).Distinct();
+    }
 
     private static CentreMailbox ReadMailbox(IRow row)
     {

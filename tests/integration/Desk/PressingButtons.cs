@@ -35,7 +35,7 @@ public class PressingButtons(RunningGateway gateway)
         using var kari = await Visitor.SignInAt(gateway, centre);
         await kari.Open($"/desk/{centre}/svar/ny");
         await kari.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Departementet"), ("frist", "2099-01-19"));
-        await kari.Press("Skriv sammen først", ("med", null));
+        await kari.Press("Be om innspill", ("med", null));
         var response = kari.Address;
 
         foreach (var button in new[] { null, "ukjent", "lagre" })

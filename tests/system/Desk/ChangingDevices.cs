@@ -61,7 +61,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         using var lead = await Visitor.SignInAt(server, neighbour, "leader");
         await lead.Open($"/desk/{neighbour}/svar/ny");
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Departementet"), ("frist", "2099-03-01"));
-        await lead.Press("Be om svar", ("tekst-del", "Vi støtter forslaget."), ("med", "fyret"));
+        await lead.Press("Be om signaturer", ("tekst-del", "Vi støtter forslaget."), ("med", "fyret"));
 
         phone.Taps = 0;
         await phone.Open(await LinkTo("/svar/"));

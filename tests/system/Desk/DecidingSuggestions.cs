@@ -98,7 +98,7 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
         await lead.Tap(lead.Editor);
         await lead.Paste(string.Concat(paragraphs.Select(it => $"<p>{it}</p>")));
         await lead.Editor.GetByText("gammel21b").WaitForAsync();
-        await lead.Press("Be om svar");
+        await lead.Press("Be om signaturer");
     }
 
     private static async Task Suggest(Phone party, params string[] suggestions)
@@ -112,7 +112,10 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
             }
             """;
         await party.OpenTask();
-        await party.Follow("Foreslå endring");
+        var paragraph = party.Page.Locator(".letter > .text", new() { HasText = $"gammel{suggestions[0]}" });
+        await party.Tap(paragraph.Locator("summary"));
+        await party.Tap(paragraph.GetByText("Foreslå endring"));
+        await Assertions.Expect(party.Editor.GetByText($"gammel{suggestions[0]}")).ToBeInViewportAsync();
         foreach (var suggestion in suggestions)
         {
             await party.Editor.GetByText($"gammel{suggestion}").EvaluateAsync(SelectWord, $"gammel{suggestion}");
@@ -133,13 +136,12 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
             var isRejected = rejected.Contains(suggestion);
             if (isRejected)
             {
-                await lead.Tap(card.Locator("summary"));
+                await lead.Tap(card.Locator("summary.button"));
             }
 
             await lead.Tap(card.GetByRole(AriaRole.Button, new() { Name = isRejected ? "Avvis forslaget" : "Godta" }));
-            var paragraph = lead.Page.Locator(".letter > :target");
-            await Assertions.Expect(paragraph).ToContainTextAsync(suggestion);
-            await Assertions.Expect(paragraph).ToBeInViewportAsync();
+            await card.WaitForAsync(new() { State = WaitForSelectorState.Detached });
+            await Assertions.Expect(lead.Page.Locator(".done:target")).ToBeInViewportAsync();
         }
     }
 

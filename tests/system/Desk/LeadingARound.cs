@@ -44,7 +44,7 @@ public abstract class LeadingARound(RunningGateway server, int width) : IClassFi
         await reader.OpenTask();
         await reader.Press("Ingenting å legge til");
         await SettleAll(lead);
-        await lead.Press("Be om svar");
+        await lead.Press("Be om signaturer");
         foreach (var party in parties.Append(reader).Append(lead))
         {
             await party.Page.ReloadAsync();
@@ -55,8 +55,8 @@ public abstract class LeadingARound(RunningGateway server, int width) : IClassFi
         await parties[0].Examine();
         await lead.Shows("7 av 7 har signert");
         var letter = await lead
-            .Page.Locator(".letter > .text")
-            .EvaluateAllAsync<string>("all => all.map(it => it.innerHTML).join('')");
+            .Page.Locator(".letter > .text > :not(.tools)")
+            .EvaluateAllAsync<string>("all => all.map(it => it.outerHTML).join('')");
         var placed = string.Concat(authors.Reverse().Select(it => $"<p>Spør {it}.</p>"));
         Assert.Equal(placed + WriteLetter(authors, end: ""), letter.ReplaceLineEndings(""));
     }
@@ -84,7 +84,7 @@ public abstract class LeadingARound(RunningGateway server, int width) : IClassFi
         await lead.Press("Lagre");
         await PasteOverText(lead, WriteLetter([], $"<p>{Removed}</p>"));
         await lead.Fill("svar-innen", "2099-02-10");
-        await lead.Press("Skriv sammen først");
+        await lead.Press("Be om innspill");
     }
 
     private static async Task PasteOverText(Phone writer, string html)

@@ -63,7 +63,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await lead.Tap(lead.Page.GetByLabel("Spør alle de andre sentrene i Landsnettverket (64)"));
         await Assertions.Expect(lead.Page.Locator("[name=nettverk][value=landet]")).ToBeCheckedAsync();
         await lead.Examine();
-        await lead.Press("Be om svar");
+        await lead.Press("Be om signaturer");
     }
 
     private static async Task TakeOneOff(Phone lead)

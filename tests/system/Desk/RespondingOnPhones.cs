@@ -100,7 +100,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await lead.Tap(lead.Editor);
         await lead.Paste(draft);
         await lead.Editor.GetByText("Tema 6").WaitForAsync();
-        await lead.Press("Be om svar");
+        await lead.Press("Be om signaturer");
         Assert.Equal(150, (await lead.Text()).AsSpan().Count(Sentence.Trim()));
     }
 

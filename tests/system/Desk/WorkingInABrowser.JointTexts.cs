@@ -65,7 +65,7 @@ public partial class WorkingInABrowser
         var lead = parties[0];
         await lead.Open($"/svar/{text}");
         await lead.Page.ClickAsync("details:has([value=signering]) > summary");
-        await Press(lead.Page, "Be om svar");
+        await Press(lead.Page, "Be om signaturer");
         foreach (var party in parties.Reverse())
         {
             await party.Open("");
@@ -119,7 +119,7 @@ public partial class WorkingInABrowser
 
             await Page.Pick("med", "napha");
             await Page.CheckAsync("[name=nettverk][value=knutepunkt]");
-            await Press(Page, "Skriv sammen først");
+            await Press(Page, "Be om innspill");
             return new Uri(Page.Url).Segments[^1];
         }
 

@@ -58,7 +58,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
 
         await browser.Click("//h2/a[. = 'Ny lov']");
         await browser.Type(Editor, "Vi vil ha mindre tvang.");
-        await browser.Press("Be om svar");
+        await browser.Press("Be om signaturer");
         await browser.Click("//*[@value='SignExcept']");
         await browser.Type("//*[@name='ord']", "Ikke om natten.");
         await browser.Press("Gi svar");

@@ -44,7 +44,7 @@ internal sealed partial class GoldenStory
 
         await leader.Open("/desk/kbt/svar/ny");
         await leader.Press("Lagre", ("tittel", "Ettervern"), ("fra", "Departementet"), ("frist", "2099-03-01"));
-        await leader.Press("Be om svar", ("tekst-del", "Vi ber om mer tid."), ("med", "varres"));
+        await leader.Press("Be om signaturer", ("tekst-del", "Vi ber om mer tid."), ("med", "varres"));
         await leader.Press("Ta med", ("ny-part", "sagatun"));
         await leader.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Helst et helt år."));
         await leader.Press("Lag det ferdige svaret");

@@ -131,7 +131,32 @@ public sealed partial record CommentView(
     PersonId? Person,
     OrganisationId? Organisation,
     DateTimeOffset? Resolved
-);
+)
+{
+    /// <summary>On a thread's first comment: the amendment that it is about.</summary>
+    [Id(0)]
+    public int? Amendment { get; init; }
+
+    /// <summary>On a thread's first comment: where its paragraph now begins; null if it has none now.</summary>
+    [Id(1)]
+    public ParagraphPosition? Paragraph { get; init; }
+
+    /// <summary>If its paragraph is gone: that paragraph in Markdown, or empty if its version is erased.</summary>
+    [Id(2)]
+    public string? Quotation { get; init; }
+
+    /// <summary>True for a message from the lead to all parties.</summary>
+    [Id(3)]
+    public bool IsToAll { get; init; }
+
+    /// <summary>True for the message that no later message or request has replaced.</summary>
+    [Id(4)]
+    public bool IsCurrentMessage { get; init; }
+
+    /// <summary>The parties that it notifies, and that have neither replied to it nor dismissed it.</summary>
+    [Id(5)]
+    public ImmutableArray<OrganisationId> WaitsFor { get; init; } = [];
+}
 
 /// <summary>The word-by-word changes of a section.</summary>
 /// <param name="Number">The section's number.</param>

@@ -36,7 +36,12 @@ public sealed partial record ReplyDate(DateOnly? Day);
 
 /// <summary>The reply that a party has read the draft and wants no change. It is no signature.</summary>
 [GenerateSerializer, Immutable, Alias("nothing-to-add")]
-public sealed partial record NothingToAdd(OrganisationId Party);
+public sealed partial record NothingToAdd(OrganisationId Party)
+{
+    /// <inheritdoc cref="NewComment.ReadVersion"/>
+    [Id(0)]
+    public long? ReadVersion { get; init; }
+}
 
 /// <summary>How a party has replied to a draft.</summary>
 public enum FeedbackReply

@@ -12,13 +12,29 @@ public interface IConsultationFeedback : IGrainWithStringKey
     [Alias("reply-nothing-to-add")]
     Task<Outcome<ResponseView>> ReplyNothingToAdd(Command command, NothingToAdd reply, CancellationToken cancellation);
 
-    /// <summary>Adds a comment to a section, optionally as a reply in a thread.</summary>
+    /// <summary>Begins a thread, replies to one, or sends the lead's message to all.</summary>
     [Alias("add-comment")]
     Task<Outcome<CommentView>> AddComment(Command command, NewComment comment, CancellationToken cancellation);
 
     /// <summary>Resolves a comment thread.</summary>
     [Alias("resolve-thread")]
     Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation);
+
+    /// <summary>Says that a comment needs no reply from a party. For its editors. Idempotent.</summary>
+    [Alias("dismiss-comment")]
+    Task<Outcome<CommentView>> DismissComment(
+        Command command,
+        CommentDismissal dismissal,
+        CancellationToken cancellation
+    );
+
+    /// <summary>Returns the place and the recipients that a comment would have. Its text is ignored.</summary>
+    [Alias("preview-comment")]
+    Task<Outcome<CommentPreview>> PreviewComment(Caller by, NewComment comment, CancellationToken cancellation);
+
+    /// <summary>Returns the amendments and the threads, each with its place in the current text.</summary>
+    [Alias("get-discussion")]
+    Task<Outcome<DiscussionView>> GetDiscussion(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns a section's comments after a cursor, oldest first, at most <paramref name="limit"/>.</summary>
     [Alias("comments")]

@@ -82,4 +82,12 @@ public sealed partial record ReviewedAmendment(AmendmentView Amendment, PassageC
     /// <summary>True if the caller can explain or withdraw it now.</summary>
     [Id(5)]
     public bool CanBeWithdrawn { get; init; }
+
+    /// <summary>The parties that the caller's comment on it would notify.</summary>
+    [Id(10)]
+    public ImmutableArray<OrganisationId> CommentRecipients { get; init; } = [];
+
+    /// <summary>The parties that have a task to answer it.</summary>
+    [Id(11)]
+    public ImmutableArray<OrganisationId> WaitsFor { get; init; } = [];
 }

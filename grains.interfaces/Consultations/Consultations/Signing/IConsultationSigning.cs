@@ -47,6 +47,14 @@ public interface IConsultationSigning : IGrainWithStringKey
     [Alias("return-to-drafting")]
     Task<Outcome<ResponseView>> ReturnToDrafting(Command command, string reason, CancellationToken cancellation);
 
+    /// <summary>Returns what a party has to read before it gives its verdict.</summary>
+    [Alias("get-changes-since-reading")]
+    Task<Outcome<ChangesSinceReading>> GetChangesSinceReading(
+        Caller by,
+        OrganisationId party,
+        CancellationToken cancellation
+    );
+
     /// <summary>
     /// Compares the sections that a centre signed with the current ones, to show why its signature lapsed. Empty while
     /// the signature is valid.

@@ -15,4 +15,8 @@ public sealed partial record ReviewedStep(LockingStep Step, ImmutableArray<Findi
     /// <summary>The <see cref="ReplyDate"/> to set with the step; null for none.</summary>
     [Id(0)]
     public DateOnly? ReplyBy { get; init; }
+
+    /// <inheritdoc cref="NewResponse.Message"/>
+    [Id(1)]
+    public string? Message { get; init; }
 }

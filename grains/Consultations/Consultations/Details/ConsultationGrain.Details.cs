@@ -92,7 +92,8 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         }
 
         var accessRefusal = CheckCanRead(command.By) ?? Committed.CheckOwner(command.By, coordinates);
-        var refusal = written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? accessRefusal;
+        var (_, message, invalidMessage) = ResponseTexts.NormaliseTextForStorage(response.Message);
+        var refusal = written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? accessRefusal ?? invalidMessage;
         if (refusal is not null)
         {
             return refusal;
@@ -110,8 +111,10 @@ internal sealed partial class ConsultationGrain : IConsultationDetails
         };
         return await RecordAndViewResponse(
             command,
-            it => it.BeginResponse(command.By, response, context, [.. sections], Clock.Now()),
-            ExtrasWithTexts([.. written.Select(section => section.Text!).DistinctBy(text => text.Hash)]),
+            it =>
+                it.BeginResponse(command.By, response, context, [.. sections], Clock.Now())
+                    .Then(events => CommentsFor(it, command).WriteToAllAfter(events, message.FirstOrDefault())),
+            ExtrasWithTexts([.. message, .. written.Select(section => section.Text!).DistinctBy(text => text.Hash)]),
             cancellation
         );
     }

@@ -9,17 +9,17 @@ internal sealed class AmendmentReviews(
     TimeProvider clock
 ) : IScoped
 {
-    /// <inheritdoc cref="IConsultationAmendments.ListAmendmentsForReview"/>
-    public async Task<ImmutableArray<ReviewedAmendment>> ReadFor(
+    public async Task<ImmutableArray<ReviewedAmendment>> Read(
         ConsultationId id,
         Caller by,
+        Func<AmendmentView, bool> isWanted,
         CancellationToken cancellation
     )
     {
         var all = await discussion.ReadAmendments(id, state: null, after: 0, int.MaxValue, cancellation);
         var consultation = journal.LastCommit.State;
         var response = consultation.Response;
-        var shown = all.Where(it => IsShown(it.View, response, by)).ToLookup(it => it.View.Section);
+        var shown = all.Where(it => isWanted(it.View)).ToLookup(it => it.View.Section);
         if (shown.Count == 0)
         {
             return [];
@@ -36,13 +36,26 @@ internal sealed class AmendmentReviews(
             reviewed.AddRange(amendments.Select(it => review.Review(it.View, it.IsErased, response.Discussion)));
         }
 
-        return
-        [
-            .. reviewed.Select(it => it with { CanBeWithdrawn = decisions.CheckAuthorCanChange(it.Amendment) is null }),
-        ];
+        return [.. reviewed.Select(WithParties)];
+
+        ReviewedAmendment WithParties(ReviewedAmendment review)
+        {
+            var amendment = review.Amendment;
+            ThreadSubject subject = new() { Amendment = amendment.Id, Author = amendment.Organisation };
+            CommentThread thread = new(response, amendment.Section, subject, Comments: []);
+            var isWaiting = amendment.State == AmendmentState.Open && response.IsOpenForDiscussion;
+            var deciders = isWaiting ? response.PartiesResponsibleFor(amendment.Section) : [];
+            return review with
+            {
+                CanBeWithdrawn = decisions.CheckAuthorCanChange(amendment) is null,
+                CommentRecipients = thread.RecipientsOfNext(by.Organisation),
+                WaitsFor = [.. deciders.Where(it => it != amendment.Organisation)],
+            };
+        }
     }
 
-    private static bool IsShown(AmendmentView amendment, JointResponse response, Caller by) =>
+    /// <summary>True for an open amendment to a current section, and for the caller's own decided one.</summary>
+    public static bool IsShown(AmendmentView amendment, JointResponse response, Caller by) =>
         amendment.State == AmendmentState.Open
             ? response.IsCurrentSection(amendment.Section)
             : amendment.Organisation == by.Organisation && !response.Renewed.Contains(amendment.Id);

@@ -227,7 +227,10 @@ internal sealed partial class ConsultationGrain : IConsultationAmendments
     public async Task<Outcome<ImmutableArray<ReviewedAmendment>>> ListAmendmentsForReview(
         Caller by,
         CancellationToken cancellation
-    ) => CheckCanReadResponse(by) is { } refusal ? refusal : await reviews.ReadFor(Id, by, cancellation);
+    ) =>
+        CheckCanReadResponse(by) is { } refusal
+            ? refusal
+            : await reviews.Read(Id, by, it => AmendmentReviews.IsShown(it, Committed.Response, by), cancellation);
 
     private async Task<Outcome<Versioned<Consultation>>> TryAcceptAmendment(
         Command command,

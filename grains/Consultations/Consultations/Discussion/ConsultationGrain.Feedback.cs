@@ -22,43 +22,64 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
     ) =>
         RecordAndViewResponse(
             command,
-            it => FeedbackFor(it, command).ReplyNothingToAdd(reply.Party),
+            it => FeedbackFor(it, command).ReplyNothingToAdd(reply.Party, reply.ReadVersion),
             AppendExtras.None,
             cancellation
         );
 
-    public Task<Outcome<CommentView>> AddComment(Command command, NewComment comment, CancellationToken cancellation)
+    public async Task<Outcome<CommentView>> AddComment(
+        Command command,
+        NewComment comment,
+        CancellationToken cancellation
+    )
     {
-        if (comment is { ResolvesThread: true, Thread: { } thread })
+        var (_, storedTexts, invalid) = ResponseTexts.NormaliseTextForStorage(comment.Text);
+        if (invalid is not null)
         {
-            return CommentAndResolveThread(command, comment, thread, cancellation);
+            return invalid;
         }
 
-        return RecordComment(
-            command,
-            comment.Text,
-            (state, storedText) =>
-                state.AddComment(
-                    WorkContextFor(state, command),
-                    comment.Section,
-                    comment.Thread,
-                    comment.Text,
-                    storedText
-                ),
-            cancellation
-        );
+        var outcome = comment.IsToAll
+            ? await RecordMessage(command, comment, storedTexts[0], cancellation)
+            : await RecordComment(command, comment, storedTexts[0], cancellation);
+        return await outcome.Then(it => ViewComment(it.State, it.State.Response.Comments, cancellation));
     }
 
     public async Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation)
     {
-        var authors = await discussion.AuthorsOfThread(Id, comment, cancellation);
+        var thread = await ThreadsOf(Committed).FindThread(comment, cancellation);
         var outcome = await Record(
             command,
-            it => it.Response.ResolveThread(WorkContextFor(it, command) with { DiscussionAuthors = authors }, comment),
+            it => CommentsFor(it, command).Resolve(comment, thread, lastRecipients: []),
             cancellation
         );
-        return await CommentViewOf(outcome, _ => comment, cancellation);
+        return await outcome.Then(it => ViewComment(it.State, comment, cancellation));
     }
+
+    public async Task<Outcome<CommentView>> DismissComment(
+        Command command,
+        CommentDismissal dismissal,
+        CancellationToken cancellation
+    )
+    {
+        var outcome = await Record(command, it => CommentsFor(it, command).Dismiss(dismissal), cancellation);
+        return await outcome.Then(it => ViewComment(it.State, dismissal.Comment, cancellation));
+    }
+
+    public async Task<Outcome<CommentPreview>> PreviewComment(
+        Caller by,
+        NewComment comment,
+        CancellationToken cancellation
+    )
+    {
+        var thread = await FindThreadFor(by, comment, cancellation);
+        return await thread.Then(it => ThreadsOf(Committed).Preview(by, it, cancellation));
+    }
+
+    public async Task<Outcome<DiscussionView>> GetDiscussion(Caller by, CancellationToken cancellation) =>
+        CheckCanReadResponse(by) is { } refusal
+            ? refusal
+            : await ThreadsOf(Committed).ReadDiscussion(by, Clock.Now(), cancellation);
 
     public async Task<Outcome<ImmutableArray<CommentView>>> Comments(
         Caller by,
@@ -69,59 +90,64 @@ internal sealed partial class ConsultationGrain : IConsultationFeedback
     )
     {
         var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(section);
-        return refusal is not null ? refusal : await discussion.ListComments(Id, section, after, limit, cancellation);
+        return refusal is not null
+            ? refusal
+            : await ThreadsOf(Committed).ListComments(section, after, limit, cancellation);
     }
 
     private FeedbackDecisions FeedbackFor(Consultation state, Command command) => new(state, command.By, Clock.Now());
 
-    private async Task<Outcome<CommentView>> RecordComment(
-        Command command,
-        string text,
-        Func<Consultation, StoredText, Decision<ConsultationEvent>> decide,
-        CancellationToken cancellation
-    )
-    {
-        var (_, storedTexts, refusal) = ResponseTexts.NormaliseTextForStorage(text);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
+    private CommentDecisions CommentsFor(Consultation state, Command command) => new(state, command.By, Clock.Now());
 
-        var outcome = await Record(
-            command,
-            it => decide(it, storedTexts[0]),
-            ExtrasWithTexts(storedTexts),
-            cancellation
-        );
-        return await CommentViewOf(outcome, it => it.Response.Comments, cancellation);
-    }
+    private ThreadReader ThreadsOf(Consultation state) => new(readModel, texts, reviews, Id, state);
 
-    private Task<Outcome<CommentView>> CommentViewOf(
-        Outcome<Versioned<Consultation>> outcome,
-        Func<Consultation, int> selectId,
-        CancellationToken cancellation
-    ) =>
-        outcome.Then(async current =>
-        {
-            var id = selectId(current.State);
-            var section = await discussion.SectionOfComment(Id, id, cancellation);
-            return (await discussion.ListComments(Id, section!.Value, id - 1, 1, cancellation)).Single();
-        });
-
-    private async Task<Outcome<CommentView>> CommentAndResolveThread(
+    private async Task<Outcome<Versioned<Consultation>>> RecordComment(
         Command command,
         NewComment comment,
-        int thread,
+        StoredText text,
         CancellationToken cancellation
     )
     {
-        var authors = await discussion.AuthorsOfThread(Id, thread, cancellation);
-        return await RecordComment(command, comment.Text, Decide, cancellation);
+        var thread = await FindThreadFor(command.By, comment, cancellation);
+        return await Record(
+            command,
+            it => CommentsFor(it, command).AddComment(comment, text, thread),
+            ExtrasWithTexts([text]),
+            cancellation
+        );
+    }
 
-        Decision<ConsultationEvent> Decide(Consultation state, StoredText storedText)
-        {
-            var context = WorkContextFor(state, command) with { DiscussionAuthors = authors };
-            return state.CommentAndResolveThread(context, comment.Section, thread, comment.Text, storedText);
-        }
+    private async Task<Outcome<Versioned<Consultation>>> RecordMessage(
+        Command command,
+        NewComment message,
+        StoredText text,
+        CancellationToken cancellation
+    )
+    {
+        var contributions = await Contributions.Read(readModel, Id, Committed.Response, cancellation);
+        var replied = Committed.Response.Centres.RemoveAll(it => contributions.ReplyOf(it) == FeedbackReply.Pending);
+        return await Record(
+            command,
+            it => CommentsFor(it, command).WriteToAll(message, text, replied),
+            ExtrasWithTexts([text]),
+            cancellation
+        );
+    }
+
+    private async Task<Outcome<CommentThread>> FindThreadFor(
+        Caller by,
+        NewComment comment,
+        CancellationToken cancellation
+    )
+    {
+        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(comment.Section);
+        return refusal ?? await ThreadsOf(Committed).FindThreadFor(by, comment, cancellation);
+    }
+
+    private async Task<CommentView> ViewComment(Consultation state, int id, CancellationToken cancellation)
+    {
+        var section = await discussion.SectionOfComment(Id, id, cancellation);
+        var comments = await ThreadsOf(state).ListComments(section!.Value, id - 1, limit: 1, cancellation);
+        return comments.Single();
     }
 }

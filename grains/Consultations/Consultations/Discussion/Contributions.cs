@@ -6,18 +6,27 @@ namespace NetworkBackend.Consultations;
 /// The version of its first event, which gets it an e-mail of its own. Those from before 0.12.0 have none, and share
 /// the e-mail that was sent then.
 /// </param>
-internal sealed record WaitingContribution(int Section, OrganisationId? Author, int? Number);
+internal sealed record WaitingContribution(int Section, OrganisationId? Author, int? Number)
+{
+    /// <summary>
+    /// True for a comment, which neither hides another task nor ends with the deadline. Those from before 0.13.0 do
+    /// both, so that the upgrade creates no task.
+    /// </summary>
+    public bool IsIndependent { get; init; }
+}
 
 /// <summary>Who has proposed and commented on what. It reads no texts, so that lists of tasks stay cheap.</summary>
 internal sealed class Contributions
 {
     private readonly JointResponse _response;
-    private readonly ImmutableArray<Row> _rows;
+    private readonly List<CommentThread> _threads;
+    private readonly ImmutableArray<AmendmentRow> _amendments;
 
-    private Contributions(JointResponse response, ImmutableArray<Row> rows)
+    private Contributions(JointResponse response, List<CommentThread> threads, ImmutableArray<AmendmentRow> amendments)
     {
         _response = response;
-        _rows = rows;
+        _threads = threads;
+        _amendments = amendments;
     }
 
     public static async Task<Contributions> Read(
@@ -27,94 +36,66 @@ internal sealed class Contributions
         CancellationToken cancellation
     )
     {
-        if (response is { Comments: 0, Amendments: 0 })
+        var threads = await CommentRow.ReadThreads(readModel, id, response, (1, response.Comments), cancellation);
+        if (response.Amendments == 0)
         {
-            return new(response, []);
+            return new(response, threads, []);
         }
 
-        var rows = await readModel.Query(
+        var amendments = await readModel.Query(
             $"""
-            SELECT c.id AS id, c.section AS section, COALESCE(c.thread, c.id) AS thread, c.resolved AS resolved,
-              j.organisation AS organisation, j.version AS version
-            FROM response_comment c JOIN journal j ON j.position = c.seq
-            WHERE c.consultation = {id.Value} AND c.id <= {(long)response.Comments}
-            UNION ALL
-            SELECT a.id, a.section, NULL, NULL, j.organisation, j.version
+            SELECT a.id AS id, j.organisation AS organisation, j.version AS version
             FROM response_amendment a JOIN journal j ON j.position = a.seq
             WHERE a.consultation = {id.Value} AND a.id <= {(long)response.Amendments}
             """,
-            row => new Row(
+            row => new AmendmentRow(
                 (int)row.Long("id"),
-                (int)row.Long("section"),
-                row.LongOrNull("thread"),
-                IsResolved: row.TimeOrNull("resolved") is not null,
                 row.IdOrNull<OrganisationId>("organisation"),
                 (int)row.Long("version")
             ),
             cancellation
         );
-        return new(response, [.. rows.OrderBy(it => it.Id)]);
+        return new(response, threads, amendments);
     }
 
     /// <summary>How a party has replied to the current draft.</summary>
     public FeedbackReply ReplyOf(OrganisationId party)
     {
-        if (_rows.Any(it => it.Author == party && IsAboutCurrentDraft(it)))
+        var round = _response.Round;
+        var hasSuggested = _amendments.Any(it => it.Author == party && it.Id > round.EarlierAmendments);
+        var comments = _threads.SelectMany(it => it.Comments);
+        if (hasSuggested || comments.Any(it => it.Author == party && it.Id > round.EarlierComments))
         {
             return FeedbackReply.GaveFeedback;
         }
 
-        var hasNothingToAdd = _response.Round.PartiesWithNothingToAdd.Contains(party);
-        return hasNothingToAdd ? FeedbackReply.NothingToAdd : FeedbackReply.Pending;
+        return round.PartiesWithNothingToAdd.Contains(party) ? FeedbackReply.NothingToAdd : FeedbackReply.Pending;
     }
 
-    /// <summary>What waits for a party in the current sections, oldest first.</summary>
+    /// <summary>What waits for a party's answer, oldest first. A message needs none.</summary>
     public ImmutableArray<WaitingContribution> WaitingFor(OrganisationId party)
     {
-        var amendments = _rows.Where(it => it.Thread is null).ToDictionary(it => it.Id);
+        var amendments = _amendments.ToDictionary(it => it.Id);
         var edits =
             from open in _response.OpenAmendments
+            where _response.IsCurrentSection(open.Section)
             let first = amendments[open.FirstOfEdit ?? open.Id]
             where first.Author != party && _response.IsResponsibleForSection(party, open.Section)
             select new WaitingContribution(open.Section, first.Author, open.FirstOfEdit is null ? null : first.Version);
-        var threads = _rows.Where(it => it.Thread is not null).GroupBy(it => it.Thread);
-        var allContributions = edits.Concat(threads.SelectMany(it => FindUnansweredComments([.. it], party)));
-        return
-        [
-            .. allContributions.Where(it => _response.IsCurrentSection(it.Section)).Distinct().OrderBy(it => it.Number),
-        ];
+        var comments = _threads
+            .Where(it => it.Subject is not { IsMessage: true })
+            .SelectMany(it => it.WaitingFor(party));
+        return [.. edits.Union(comments.Select(ToContribution)).OrderBy(it => it.Number)];
     }
 
-    /// <summary>
-    /// A new thread waits for those who answer for its section. A reply waits for the lead, and for everybody else who
-    /// has written in the thread.
-    /// </summary>
-    private IEnumerable<WaitingContribution> FindUnansweredComments(List<Row> thread, OrganisationId party)
+    private WaitingContribution ToContribution(CommentRow comment)
     {
-        var first = thread[0];
-        if (first.IsResolved)
+        var hasOwnMail = comment.Id > _response.Discussion.LastCommentWithSharedMail;
+        return new(comment.Section, comment.Author, hasOwnMail ? comment.Version : null)
         {
-            return [];
-        }
-
-        var lastOwn = thread.FindLastIndex(it => it.Author == party);
-        var lastShared = _response.Discussion.LastCommentWithSharedMail;
-        var later = thread
-            .Skip(lastOwn + 1)
-            .Select(it => new WaitingContribution(it.Section, it.Author, it.Id > lastShared ? it.Version : null));
-        var isNew = thread.TrueForAll(it => it.Author == first.Author);
-        if (lastOwn >= 0 || (isNew && _response.IsResponsibleForSection(party, first.Section)))
-        {
-            return later;
-        }
-
-        // An earlier release ended the lead's task at another party's reply, and it must not come back.
-        return party == _response.Lead ? later.Where(it => it.Number is not null) : [];
+            IsIndependent = comment.Id > _response.Threads.LastCommentWithoutRecipients,
+        };
     }
 
-    private bool IsAboutCurrentDraft(Row row) =>
-        row.Id > (row.Thread is null ? _response.Round.EarlierAmendments : _response.Round.EarlierComments);
-
-    /// <param name="Thread">The first comment of a comment's thread; null for an amendment.</param>
-    private sealed record Row(int Id, int Section, long? Thread, bool IsResolved, OrganisationId? Author, int Version);
+    private sealed record AmendmentRow(int Id, OrganisationId? Author, int Version);
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace NetworkBackend.Consultations;
 
 /// <summary>
@@ -5,4 +7,9 @@ namespace NetworkBackend.Consultations;
 /// </summary>
 /// <param name="From">The party that decided; the lead, if the operator did.</param>
 /// <param name="To">The other parties among the authors.</param>
-internal sealed record DecisionNotice(OrganisationId From, ImmutableArray<OrganisationId> To);
+internal sealed record DecisionNotice(OrganisationId From, ImmutableArray<OrganisationId> To)
+{
+    /// <summary>Those of them for whom comments in the thread were still waiting.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<OrganisationId>? WithUnreadComments { get; init; }
+}

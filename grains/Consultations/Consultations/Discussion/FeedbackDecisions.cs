@@ -10,6 +10,14 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
 
     private JointResponse Response => jointText.Response;
 
+    private bool IsDraftWithoutRequest =>
+        Response
+            is {
+                State: ResponseState.Drafting or ResponseState.Frozen,
+                WaitsForReview: true,
+                Round.Feedback: FeedbackRequest.None
+            };
+
     /// <summary>Follows the step that asks the parties, so they have been told no other date.</summary>
     public Decision<ConsultationEvent> SetFirstReplyDate(DateOnly? day)
     {
@@ -45,7 +53,8 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             return refusal;
         }
 
-        if (day == Response.Round.ReplyBy)
+        var requestsFeedback = day is not null && IsDraftWithoutRequest;
+        if (day == Response.Round.ReplyBy && !requestsFeedback)
         {
             return Decision.AlreadySo;
         }
@@ -55,8 +64,10 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             return invalid;
         }
 
-        ReplyDateSet set = new(day, now, IsEarlier: false);
-        return set with { IsEarlier = jointText.With(set).AnswersDueAt < jointText.AnswersDueAt };
+        ReplyDateSet set = new(day, now, IsEarlier: false) { RequestsFeedback = requestsFeedback };
+        var haveBeenAsked =
+            Response.AsksForFeedback || Response.AcceptsVerdicts || Response.CurrentSections.Any(it => it.Bytes == 0);
+        return set with { IsEarlier = haveBeenAsked && jointText.With(set).AnswersDueAt < jointText.AnswersDueAt };
     }
 
     public Refusal? CheckCanSetReplyDate() =>
@@ -67,7 +78,7 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             _ => CheckHasNoStops(),
         };
 
-    public Decision<ConsultationEvent> ReplyNothingToAdd(OrganisationId party) =>
+    public Decision<ConsultationEvent> ReplyNothingToAdd(OrganisationId party, long? readVersion = null) =>
         Response.CheckCanDiscuss(jointText.WorkContextFor(by, now)) switch
         {
             { } refusal => refusal,
@@ -75,7 +86,7 @@ internal sealed class FeedbackDecisions(Consultation jointText, Caller by, DateT
             _ when !Response.Centres.Contains(party) => ConsultationRefusals.NotAParty,
             _ when !Response.AsksForFeedback || party == Response.Lead => ConsultationRefusals.NoFeedbackAsked,
             _ when Response.Round.PartiesWithNothingToAdd.Contains(party) => Decision.AlreadySo,
-            _ => new RepliedNothingToAdd(party),
+            _ => new RepliedNothingToAdd(party) { ReadVersion = readVersion },
         };
 
     /// <param name="amendment">Null if there is none with the requested number.</param>

@@ -151,11 +151,15 @@ internal sealed partial record JointResponse
         CheckCanDiscuss(work) switch
         {
             { } refusal => refusal,
-            _ when !IsCurrentSection(section) => ConsultationRefusals.NoSection,
+            _ when !TakesCommentsIn(section, thread) => ConsultationRefusals.NoSection,
             _ when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoComment,
             _ when thread > Comments => ConsultationRefusals.NoThread,
             _ => new Commented(Comments + 1, section, thread, stored) { HasOwnMail = true },
         };
+
+    /// <summary>A thread with a subject of its own goes on when its section is deleted.</summary>
+    public bool TakesCommentsIn(int section, int? thread) =>
+        IsCurrentSection(section) || (CheckSectionExists(section) is null && Threads.SubjectOf(thread) is not null);
 
     public Decision<ConsultationEvent> ResolveThread(ResponseWorkContext work, int comment) =>
         (CheckIsPartyEditor(work.By) ?? work.ClosedRefusal) switch
@@ -202,6 +206,16 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
+    private JointResponse WithDiscussionAfter(ConsultationEvent change)
+    {
+        var asksNow = Round.Feedback == FeedbackRequest.Pending && HasText && AreSectionFindingsConfirmed;
+        return this with
+        {
+            Threads = Threads.With(change, Comments),
+            Round = asksNow ? Round with { Feedback = FeedbackRequest.Made } : Round,
+        };
+    }
+
     private DecisionNotice? DecisionNoticeFor(ResponseWorkContext work)
     {
         var others = work
@@ -219,7 +233,10 @@ internal sealed partial record JointResponse
         }
 
         var number = DecisionNotices + 1;
-        var notifiedChanges = notice.To.Select(it => new UnseenChange(it, new(kind, notice.From), number));
+        var notifiedChanges = notice.To.Select(it => new UnseenChange(it, new(kind, notice.From), number)
+        {
+            HasUnreadComments = notice.WithUnreadComments?.Contains(it) == true,
+        });
         return this with { DecisionNotices = number, Unseen = Unseen.AddRange(notifiedChanges) };
     }
 

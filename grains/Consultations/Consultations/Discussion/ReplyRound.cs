@@ -2,6 +2,18 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Consultations;
 
+/// <summary>The request for feedback on a draft that <see cref="JointResponse.WaitsForReview"/>.</summary>
+internal enum FeedbackRequest
+{
+    None,
+
+    /// <summary>It waits for a text without open findings.</summary>
+    Pending,
+
+    /// <summary>The parties are asked. A later finding does not take their tasks away.</summary>
+    Made,
+}
+
 /// <summary>One request of the lead, for feedback or for verdicts. Signing and reopening each begin a new one.</summary>
 internal sealed record ReplyRound
 {
@@ -9,6 +21,8 @@ internal sealed record ReplyRound
     private static readonly TimeSpan quietTime = TimeSpan.FromDays(1);
 
     public static ReplyRound New { get; } = new();
+
+    public FeedbackRequest Feedback { get; init; }
 
     public DateOnly? ReplyBy { get; init; }
 
@@ -79,7 +93,9 @@ internal sealed record ReplyRound
             {
                 ReplyBy = set.Day,
                 ReplyDateSetAt = set.At,
-                QuietUntil = set.IsEarlier || ReplyDateSetAt is null ? set.At + quietTime : set.At,
+                Feedback = FeedbackAfter(set),
+                QuietUntil =
+                    set.IsEarlier || set.RequestsFeedback || ReplyDateSetAt is null ? set.At + quietTime : set.At,
                 TimesMovedEarlier = TimesMovedEarlier + (set.IsEarlier ? 1 : 0),
             },
             ReadersReminded reminded => this with { Reminders = Reminders + 1, RemindedFor = reminded.For },
@@ -88,5 +104,13 @@ internal sealed record ReplyRound
                 PartiesWithNothingToAdd = PartiesWithNothingToAdd.Add(replied.Party),
             },
             _ => this,
+        };
+
+    private FeedbackRequest FeedbackAfter(ReplyDateSet set) =>
+        set switch
+        {
+            { RequestsFeedback: true } => FeedbackRequest.Pending,
+            { Day: null } when Feedback == FeedbackRequest.Pending => FeedbackRequest.None,
+            _ => Feedback,
         };
 }

@@ -36,7 +36,7 @@ internal sealed record RebasedAmendment(
         };
 }
 
-/// <summary>Reads and merges amendments and comments. One instance per activation.</summary>
+/// <summary>Reads and merges amendments. One instance per activation.</summary>
 internal sealed class ResponseDiscussion(
     IReadModel readModel,
     ResponseTexts texts,
@@ -131,6 +131,11 @@ internal sealed class ResponseDiscussion(
         {
             var acceptsNothing = isReworded || merged?.Conflict is not null;
             return unchanged with { Refusal = acceptsNothing ? ConsultationRefusals.WordingUnchanged : null };
+        }
+
+        if (section is { Bytes: <= JointResponse.MaxBytes })
+        {
+            section = section with { Shifts = ParagraphShift.Between(current, storedText!.Body) };
         }
 
         return unchanged with
@@ -283,45 +288,6 @@ internal sealed class ResponseDiscussion(
         return amendments.ToImmutable();
     }
 
-    public async Task<ImmutableArray<CommentView>> ListComments(
-        ConsultationId id,
-        int section,
-        int after,
-        int limit,
-        CancellationToken cancellation
-    )
-    {
-        var rows = await readModel.Query(
-            $"""
-            SELECT c.id AS id, c.thread AS thread, c.stored AS stored, c.resolved AS resolved, j.at AS at, j.person AS person, j.organisation AS organisation
-            FROM response_comment c JOIN journal j ON j.position = c.seq
-            WHERE c.consultation = {id.Value} AND c.section = {(long)section} AND c.id > {(long)after} ORDER BY c.id LIMIT {(long)limit}
-            """,
-            row =>
-                (
-                    Id: (int)row.Long("id"),
-                    Thread: (int?)row.LongOrNull("thread"),
-                    Stored: row.Text("stored"),
-                    Resolved: row.TimeOrNull("resolved"),
-                    By: row.ReadAuthorship()
-                ),
-            cancellation
-        );
-        var read = await texts.ReadTexts([.. rows.Select(it => it.Stored).Distinct()], cancellation);
-        return
-        [
-            .. rows.Select(row => new CommentView(
-                row.Id,
-                row.Thread,
-                read[row.Stored],
-                row.By.At,
-                row.By.Person,
-                row.By.Organisation,
-                row.Resolved
-            )),
-        ];
-    }
-
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>
     public async Task<int?> SectionOfComment(ConsultationId id, int comment, CancellationToken cancellation)
     {
@@ -343,20 +309,6 @@ internal sealed class ResponseDiscussion(
             $"""
             SELECT j.organisation AS organisation FROM response_amendment a JOIN journal j ON j.position = a.seq
             WHERE a.consultation = {id.Value} AND a.id = {(long)amendment} AND j.organisation IS NOT NULL
-            """,
-            row => new OrganisationId(row.Text("organisation")),
-            cancellation
-        );
-
-    public Task<ImmutableArray<OrganisationId>> AuthorsOfThread(
-        ConsultationId id,
-        int thread,
-        CancellationToken cancellation
-    ) =>
-        readModel.Query(
-            $"""
-            SELECT j.organisation AS organisation FROM response_comment c JOIN journal j ON j.position = c.seq
-            WHERE c.consultation = {id.Value} AND COALESCE(c.thread, c.id) = {(long)thread} AND j.organisation IS NOT NULL
             """,
             row => new OrganisationId(row.Text("organisation")),
             cancellation

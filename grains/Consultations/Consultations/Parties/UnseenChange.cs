@@ -16,6 +16,10 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool CountsAsNo { get; init; }
 
+    /// <summary>True if it takes the place of a task to answer comments, and so needs an e-mail of its own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasUnreadComments { get; init; }
+
     public bool OutlastsSubmission(OrganisationId lead) =>
         TaskType() switch
         {

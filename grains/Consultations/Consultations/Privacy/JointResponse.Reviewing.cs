@@ -51,6 +51,13 @@ internal sealed partial record JointResponse
             review.Step == LockingStep.Freeze ? state.FreezeDraft(work) : state.BeginSigning(work);
     }
 
+    /// <summary>True if a step only confirms findings, because others still hold it up.</summary>
+    public bool LeavesFindingsOpen(ReviewedStep review)
+    {
+        var open = CurrentSections.SelectMany(it => it.Findings).Select(it => it.Id).Except(Confirmed);
+        return !AcceptsVerdicts && open.Except(review.Confirmed).Any();
+    }
+
     /// <summary>
     /// Refuses a step that <see cref="ConfirmFindingsAndAdvance"/> left out. Its confirmations stay recorded.
     /// </summary>

@@ -10,8 +10,17 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     private const int ReadAtOnce = 200;
     private const int ExcerptLength = 60;
 
+    /// <summary>The lead's page lists the parts at each visit, and the history grows with every comment.</summary>
+    private (long Version, TextInventory Inventory)? _lastRead;
+
     public async Task<TextInventory> ReadTextInventory(CancellationToken cancellation)
     {
+        var version = journal.LastCommit.Version;
+        if (_lastRead?.Version == version)
+        {
+            return _lastRead.Value.Inventory;
+        }
+
         List<RecordedText> texts = [];
         var response = JointResponse.None;
         await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
@@ -21,7 +30,9 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             response = after.Response;
         }
 
-        return new(response, [.. texts]);
+        TextInventory inventory = new(response, [.. texts]);
+        _lastRead = (version, inventory);
+        return inventory;
     }
 
     /// <inheritdoc cref="IConsultationPrivacy.ContainsWords"/>

@@ -27,6 +27,7 @@ internal sealed partial class ConsultationGrain : IConsultationSections
             ).FirstOrDefault()
             : null;
         var writtenSection = await findings.ScanForSaving(Id, section!, storedText!.Body);
+        writtenSection = await AddShifts(writtenSection, basedOn, storedText.Body, cancellation);
         var outcome = await Record(
             command,
             it => it.WriteSection(WorkContextFor(it, command), basedOn, text, writtenSection, replaced?.Organisation),
@@ -210,6 +211,19 @@ internal sealed partial class ConsultationGrain : IConsultationSections
         var original = await ReadTextCoveredBySignature(before, cancellation);
         var theirs = await ReadTextCoveredBySignature(current, cancellation);
         return stale with { Difference = SectionHistory.CompareThreeWay(original, mine, theirs) };
+    }
+
+    /// <summary>A new section has none, and an outdated or overlong edit is about to be refused.</summary>
+    private async Task<Section> AddShifts(Section section, int basedOn, string text, CancellationToken cancellation)
+    {
+        var previous = Committed.Response.Sections.ElementAtOrDefault(section.Number - 1);
+        if (previous?.Version != basedOn || section.Bytes > JointResponse.MaxBytes)
+        {
+            return section;
+        }
+
+        var before = await texts.ReadText(previous.Stored, cancellation);
+        return section with { Shifts = ParagraphShift.Between(before, text) };
     }
 
     private async Task<SectionView> BuildView(Section section, CancellationToken cancellation) =>

@@ -27,6 +27,10 @@ internal sealed record Section(
     /// <summary>The source from which the text was copied. Kept when the text is edited.</summary>
     public Provenance? Source { get; init; }
 
+    /// <summary>Where the previous version's paragraphs stand in this one; null if that is unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ParagraphShift>? Shifts { get; init; }
+
     [JsonIgnore]
     public SectionSummary Summary => new(Number, Title, Contributors, Version, Hash, Bytes, Source);
 

@@ -34,12 +34,21 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
         CancellationToken cancellation
     )
     {
+        var (_, message, invalid) = ResponseTexts.NormaliseTextForStorage(review.Message);
+        if (invalid is not null)
+        {
+            return invalid;
+        }
+
+        // No erasure would reach a text that was stored without its event.
+        message = Committed.Response.LeavesFindingsOpen(review) ? [] : message;
         var outcome = await RecordAndViewResponse(
             command,
             it =>
                 it.Response.ConfirmFindingsAndAdvance(WorkContextFor(it, command), review)
-                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, review.ReplyBy)),
-            AppendExtras.None,
+                    .Then(events => FeedbackFor(it, command).SetReplyDateAfter(events, review.ReplyBy))
+                    .Then(events => CommentsFor(it, command).WriteToAllAfter(events, message.FirstOrDefault())),
+            ExtrasWithTexts(message),
             cancellation
         );
         return JointResponse.CheckStepWasTaken(review.Step, outcome.Value?.State) ?? outcome;
@@ -127,6 +136,23 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
                 cancellation
             )
             : DiscardUnsentFile(command, cancellation);
+
+    public async Task<Outcome<ChangesSinceReading>> GetChangesSinceReading(
+        Caller by,
+        OrganisationId party,
+        CancellationToken cancellation
+    )
+    {
+        if (CheckCanReadResponse(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        UnreadChanges changes = new(readModel, texts, Id, Committed.Response);
+        return Committed.Response.VerdictShownTo(by, party) is { } verdict
+            ? await changes.FindSinceVerdict(verdict, cancellation)
+            : await changes.FindSinceReply(Journal.Stream, party, cancellation);
+    }
 
     public async Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
         Caller by,

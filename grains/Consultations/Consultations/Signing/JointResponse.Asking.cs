@@ -45,7 +45,9 @@ internal sealed partial record JointResponse
     /// <summary>True while the parties are asked to read a draft.</summary>
     [JsonIgnore]
     public bool AsksForFeedback =>
-        State is ResponseState.Drafting or ResponseState.Frozen && HasText && !WaitsForReview;
+        State is ResponseState.Drafting or ResponseState.Frozen && HasText && !AsksNobodyToRead;
+
+    private bool AsksNobodyToRead => WaitsForReview && Round.Feedback != FeedbackRequest.Made;
 
     /// <summary>
     /// Follows the start of the text. A refusal refuses that too, so no party sees an unreviewed draft, unless the

@@ -39,6 +39,11 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Discussion, plan.CommentStop);
         }
 
+        if (Threads.MessageUnreadBy(organisation) is { } message)
+        {
+            yield return new(WaitingTypes.Message, deadline, By: Threads.Subjects[message].Author) { Change = message };
+        }
+
         if (State == ResponseState.Frozen && organisation == Lead)
         {
             yield return new(WaitingTypes.Signing, plan.SignOffStop);
@@ -76,19 +81,17 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>
-    /// True for those who answer comments on a section first: the lead, and the section's contributors unless all
-    /// participants are.
+    /// Those who answer comments on a section first: the lead, and the section's contributors unless all participants
+    /// are.
     /// </summary>
-    public bool IsResponsibleForSection(OrganisationId organisation, int section)
+    public IEnumerable<OrganisationId> PartiesResponsibleFor(int section)
     {
-        if (organisation == Lead)
-        {
-            return true;
-        }
-
         var writers = Sections[section - 1].Contributors;
-        return writers.Length < Centres.Length && writers.Contains(organisation);
+        return writers.Length < Centres.Length ? writers.Prepend(Lead).Distinct() : [Lead];
     }
+
+    public bool IsResponsibleForSection(OrganisationId organisation, int section) =>
+        PartiesResponsibleFor(section).Contains(organisation);
 
     /// <param name="asker">The lead; null if the notices are for the lead itself.</param>
     private static ResponseStep StepForNotices(
@@ -102,8 +105,12 @@ internal sealed partial record JointResponse
         ResponseStep step = new(type, deadline) { Change = latest.Number };
         return type switch
         {
-            // The task keeps its first number, so that further decisions send no e-mail until it is dismissed.
-            WaitingTypes.Decided => step with { By = latest.Change.Party, Change = notices[0].Number },
+            // Further decisions send no e-mail until the task is dismissed, unless they bring comments.
+            WaitingTypes.Decided => step with
+            {
+                By = latest.Change.Party,
+                Change = notices.LastOrDefault(it => it.HasUnreadComments, notices[0]).Number,
+            },
             WaitingTypes.ResponseAnswered => step with { By = latest.Change.Party, Events = EventsForLead(notices) },
             WaitingTypes.Parties when asker is null => step with { Events = EventsForLead(notices) },
             WaitingTypes.Parties => step,

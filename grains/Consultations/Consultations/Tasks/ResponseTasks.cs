@@ -34,16 +34,21 @@ internal static class ResponseTasks
             return [.. notices];
         }
 
-        var work = WorkTasks(jointText, party, steps.RemoveAll(StaysUntilRead), now)
+        var work = WorkTasksBesideComments(jointText, party, steps.RemoveAll(StaysUntilRead), discussion, now)
             .Where(it => it.Type != WaitingTypes.Reading || !discussion.HasReplied)
             .Select(it => party == jointText.Response.Lead ? it : WithReplyDate(it, jointText))
             .Select(it => it with { IsPaused = jointText.Response.FixedFile is not null && NeedsOpenText(it) });
         return [.. work, .. notices];
     }
 
-    /// <summary>True for the notice of an answer, or that a text, an amendment or a thread is over.</summary>
+    /// <summary>True for the notice of an answer or a message, or that a text, an amendment or a thread is over.</summary>
     public static bool OutlastsDeadline(ResponseStep step) =>
-        step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided or WaitingTypes.ResponseAnswered;
+        step.Type
+            is WaitingTypes.Sent
+                or WaitingTypes.GivenUp
+                or WaitingTypes.Decided
+                or WaitingTypes.ResponseAnswered
+                or WaitingTypes.Message;
 
     private static bool NeedsOpenText(ResponseStep step) =>
         step.Type is WaitingTypes.Signature or WaitingTypes.Discussion;
@@ -88,6 +93,26 @@ internal static class ResponseTasks
     /// <summary>The lead hears that a party has left, as it hears of any other no.</summary>
     private static bool StaysUntilRead(ResponseStep step) =>
         OutlastsDeadline(step) || step.Events.Any(it => it.Kind == TaskEventKind.Declined);
+
+    private static IEnumerable<ResponseStep> WorkTasksBesideComments(
+        Consultation jointText,
+        OrganisationId party,
+        ImmutableArray<ResponseStep> steps,
+        PartyDiscussion discussion,
+        DateTimeOffset now
+    )
+    {
+        var isSending = jointText.Response.FixedFile is not null && party == jointText.Response.Lead;
+        var isOver = jointText.State == ConsultationState.Closed && !jointText.Response.Rules.ContinuesAfterDeadline;
+        if (isSending || isOver || !discussion.Unanswered.Any(it => it.IsIndependent))
+        {
+            return WorkTasks(jointText, party, steps, now);
+        }
+
+        var others = steps.RemoveAll(it => it.Type == WaitingTypes.Discussion);
+        var comments = steps.Except(others).Select(it => AdjustToCurrentRound(it, jointText, party, now));
+        return comments.Concat(WorkTasks(jointText, party, others, now));
+    }
 
     private static ImmutableArray<ResponseStep> WorkTasks(
         Consultation jointText,

@@ -32,9 +32,10 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", DayIn(30)));
         string[] parties = [_brua.Id, _naustet.Id, _varden.Id];
         await lead.Press(
-            "Skriv sammen først",
+            "Be om innspill",
             ("tekst-del", "Gi oss to år.\n\nDet haster."),
             ("med", parties),
+            ("melding", "Spør Gunnvor."),
             ("svar-innen", DayIn(6))
         );
         _id = lead.CurrentId;
@@ -88,6 +89,45 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
     }
 
     [Fact]
+    public async Task a_message_is_mailed_once_to_staff_and_a_closing_comment_despite_an_open_notice()
+    {
+        var comments = $"{Response}/sections/1/comments";
+        await _fyret.SendAndWaitForMail(it => it.Post(comments, new { text = "Gunnvor", toAll = true }));
+        await ReplyInThread(_brua);
+        await _brua.Comment(Response);
+        await _fyret.SendAndWaitForMail(it => it.Post($"{Response}/comments/3/resolve", null));
+        Assert.Equal([2, 3, 2, 1], MailCounts);
+        using var lead = await Visitor.SignInAt(gateway, _fyret.Id);
+        await lead.Open($"/desk/{_fyret.Id}/svar/{_id}");
+
+        await lead.Press("Ferdig snakket", ("kommentar", "Gunnvor vet det."));
+
+        await _fyret.WaitForMail();
+        Assert.Equal([2, 4, 2, 1], MailCounts);
+        Assert.DoesNotContain("Gunnvor", _brua.MailText, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_centre_is_listed_to_call_for_its_signature_until_a_leader_gets_mail()
+    {
+        using var lead = await Visitor.SignInAt(gateway, _fyret.Id);
+        using var editor = await Visitor.SignInAt(gateway, _brua.Id);
+        using var leader = await Visitor.SignInAt(gateway, _brua.Id, "leader");
+        await lead.Open($"/desk/{_fyret.Id}/svar/{_id}");
+        lead.Shows("Sentre å ringe (1)");
+        await lead.Press("Be om signaturer");
+        lead.Shows("Sentre å ringe (3)");
+
+        await leader.Open($"/desk/{_brua.Id}/meg");
+        await leader.Press("Lagre", ("epost", $"leder@{_brua.Id}.example"), ("epostvalg", "Daily"));
+
+        await Task.WhenAll(lead.Open(lead.Path), editor.Open($"/desk/{_brua.Id}/svar/{_id}"));
+        lead.Shows("Sentre å ringe (2)");
+        Assert.Matches(@"Kari\S+ Får varsler på e-post", editor.Text);
+        editor.Shows("Ikke varslet på e-post");
+    }
+
+    [Fact]
     public async Task a_request_without_a_body_does_not_clear_the_reply_date()
     {
         await _fyret.Key.Put($"{Response}/reply-by", null).IsStatus(400);
@@ -112,7 +152,7 @@ public sealed class MailingARoundOfFeedback(AgeingSessions gateway) : IClassFixt
     }
 
     private Task<Reply> ReplyInThread(MailedCentre centre) =>
-        centre.SendAndWaitForMail(it => it.Post($"{Response}/sections/1/comments", new { text = "Ja.", thread = 1 }));
+        centre.SendAndWaitForMail(it => it.Post($"{Response}/sections/1/comments", new { text = "Ja.", thread = 2 }));
 
     private Task<Reply> MoveReplyDate(int days) =>
         _fyret.SendAndWaitForMail(it => it.Put($"{Response}/reply-by", new { replyBy = DayIn(days) }));

@@ -35,7 +35,7 @@ internal sealed class Reachable
 
     // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of
     // a refusal is no refusal. Only the desk sends an alternative text with another command, cancels with the state
-    // that it showed, and resolves a thread with a comment.
+    // that it showed, names the recipients of a comment, and adds a message to a request.
     private static readonly string[] left =
     [
         "DeadlineTimer",
@@ -46,7 +46,8 @@ internal sealed class Reachable
         "OutagePages.GetLivePageUnlessOutage",
         "AltTextChange",
         "Registrar.CancelIfUnchanged",
-        "ConsultationGrain.CommentAndResolveThread",
+        "CommentDecisions.CheckShownRecipients",
+        "CommentDecisions.WriteToAllAfter",
         "IMailerGrain.LookNow",
         "AuditVisibility",
     ];

@@ -205,6 +205,10 @@ internal sealed partial class Story
         await walker.Step(_owner, "DELETE", $"{responsePath}/centres/{_invited}");
         await leader.Put($"{responsePath}/centres/{_invited}", new { }).IsStatus(200);
         await walker.Step(_invited, "POST", $"{responsePath}/centres/{_invited}/nothing-to-add");
+        await leader
+            .Post($"{responsePath}/sections/1/comments", new { text = "Se på tallene.", toAll = true })
+            .IsStatus(201);
+        await walker.Step(_invited, "POST", $"{responsePath}/centres/{_invited}/comments/1/dismiss");
         await Put($"{responsePath}/speakers", new { speakers = new[] { _invited } });
         await Put($"{responsePath}/lead", new { lead = _invited });
         await leader.Delete($"{responsePath}/centres/{_owner}").IsStatus(204);

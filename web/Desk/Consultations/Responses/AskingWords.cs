@@ -40,8 +40,8 @@ internal static class AskingWords
             "Språk, og kor mange som må signere",
             "Language and required signatures"];
         public string WriteBeforeAsking => words[
-            "Når teksten er skrevet, kan dere be om svar her.",
-            "Når teksten er skriven, kan de be om svar her.",
+            "Når teksten er skrevet, kan dere be om signaturer her.",
+            "Når teksten er skriven, kan de be om signaturar her.",
             "You can ask for signatures once you have added some text."];
 
         public string AskingMeans => words[
@@ -51,8 +51,8 @@ internal static class AskingWords
         public string ReviewSuggestionsLabel(int count) => count == 1
             ? words["Se på forslaget", "Sjå på forslaget", "Review suggestion"]
             : words[$"Se på {count} forslag", $"Sjå på {count} forslag", $"Review {count} suggestions"];
-        public string AskForAnswers => words["Be om svar", "Be om svar", "Ask for signatures"];
-        public string WriteTogetherFirst => words["Skriv sammen først", "Skriv saman først", "Draft together first"];
+        public string AskForAnswers => words["Be om signaturer", "Be om signaturar", "Ask for signatures"];
+        public string AskForFeedback => words["Be om innspill", "Be om innspel", "Ask for feedback"];
         public string TextHasItAlready => words[
             "Dette står allerede i teksten.",
             "Dette står alt i teksten.",

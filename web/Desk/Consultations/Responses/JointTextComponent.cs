@@ -1,6 +1,8 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Responses.Comments;
+using NetworkBackend.Web.Desk.Responses.Outlines;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -8,6 +10,8 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>A part of the page of a joint text that has been begun.</summary>
 public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
 {
+    private const int MaxNames = 3;
+
     protected ResponseView Response => Model.Response!;
 
     private protected ResponseLinks PagePaths => At.Links.Response(Model.Consultation.Id);
@@ -27,29 +31,19 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
 
     protected bool IsOwnAnswerMissing => OwnVerdict is { } ownVerdict && !IsVerdictOnCurrentText(ownVerdict);
 
-    /// <summary>Contributors could decide too, but would be offered their own suggestions.</summary>
-    protected bool HasSuggestionsToDecide =>
-        Response.CallerLeads && Response.Allows(ResponseAction.DecideAmendment) && Model.OpenAmendments.Any();
+    protected bool HasSuggestionsToDecide => Model.HasSuggestionsToDecide;
 
     /// <summary>A party that is asked again reads the changes in its form. Others have the form below the text.</summary>
     protected bool FollowsOwnAnswerForm =>
         Response.CallerLeads && IsOwnAnswerMissing && OwnVerdict is { LapsedSections.IsEmpty: true };
 
-    /// <summary>In the order of the letter.</summary>
-    protected AmendmentView? FirstOpenSuggestion =>
-        Response
-            .Sections.SelectMany(section =>
-                Model.Amendments.Where(it => it.Amendment.Section == section.Number).OrderBy(it => it.Offset)
-            )
-            .Select(it => it.Amendment)
-            .FirstOrDefault(it => it.State == AmendmentState.Open);
+    private protected LetterOutline Outline => Model.Outline;
 
-    /// <summary>Null if the task to answer opens at a comment.</summary>
-    protected AmendmentView? FirstAwaitedSuggestion => FirstAwaitedComment is null ? FirstOpenSuggestion : null;
+    protected bool HasGeneralComments =>
+        MayDiscuss || Outline.Earlier.Any() || Outline.Cards.Exists(it => it.Paragraph is null);
 
-    /// <summary>Null while there are suggestions to decide, because they come first on the page.</summary>
-    protected CommentView? FirstAwaitedComment =>
-        HasSuggestionsToDecide ? null : Model.Sections.SelectMany(AwaitedCommentsIn).FirstOrDefault();
+    protected bool OffersMessage =>
+        Model.Discussion.CanWriteToAll && Response is { Centres.Length: > 1, Sections.IsEmpty: false };
 
     protected bool HasReplyDate => IsUnderWay && Response.ReplyBy is not null;
 
@@ -71,8 +65,29 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
             .Verdicts.OrderByDescending(it => it.Centre == Response.Lead)
             .ThenBy(it => At.Site.NameOf(it.Centre), NorwegianOrder.NameComparer);
 
-    protected bool AwaitsReply(SectionSummary section, CommentView lastOfThread) =>
-        Model.SectionNumbersAwaitingReply.Contains(section.Number) && lastOfThread.Organisation != At.Organisation;
+    protected bool IsInFocus(DiscussionCard card) =>
+        card.Id == (Outline.ConfirmationCard ?? Outline.Waiting.FirstOrDefault())?.Id
+        || card.HasId(Model.Focus.Commenting ?? Model.Focus.Rewording);
+
+    /// <summary>True if a form has come back, or has unsaved text. It then has to be on the page.</summary>
+    protected bool HasTypedText(string action, string autosaveName)
+    {
+        var key = $"{action}#{autosaveName}";
+        var forms = At.UnsavedFormTexts;
+        return forms.SubmittedOrigin?.FormKey == key || forms.TextsNotInBin.Any(it => it.Of.Form == key);
+    }
+
+    /// <summary>The first few names, and then a count.</summary>
+    protected string NameSome(ImmutableArray<OrganisationId> parties)
+    {
+        if (parties.Length <= MaxNames + 1)
+        {
+            return At.Site.JoinNames(parties);
+        }
+
+        var names = string.Join(", ", parties.Take(MaxNames).Select(At.Site.NameOf));
+        return Words.NamesAndOthers(names, parties.Length - MaxNames);
+    }
 
     protected string QuotedSectionTitles(IEnumerable<int> numbers) =>
         string.Join(
@@ -87,12 +102,4 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
             { Verdict: Verdict.None } => Words.HasAnswered,
             _ => At.Site.Words.DisplayName(verdict.Verdict, !verdict.Except.IsEmpty, Response.PrintsAbstentionAsNo),
         };
-
-    /// <summary>The last comments of open threads. Threads in which the organisation has written come first.</summary>
-    private IEnumerable<CommentView> AwaitedCommentsIn(DiscussedSection section) =>
-        section
-            .Comments.GroupBy(it => it.Thread ?? it.Id)
-            .Where(thread => thread.First().Resolved is null && AwaitsReply(section.Section, thread.Last()))
-            .OrderByDescending(thread => thread.Any(it => it.Organisation == At.Organisation))
-            .Select(thread => thread.Last());
 }

@@ -2,6 +2,7 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Consultations;
+using NetworkBackend.Web.Desk.Responses.Outlines;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -72,14 +73,27 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var sections = await Task.WhenAll(
             response.Sections.Select(it => LoadSection(request, grain, it.Number, cancellation))
         );
-        var amendments = await grain.ListAmendmentsForReview(request.By, cancellation);
-        var changes = await grain.DifferenceSinceVerdict(request.By, request.Organisation, cancellation);
+        var discussion = await grain.GetDiscussion(request.By, cancellation);
+        if (!discussion.Succeeded)
+        {
+            return await LoadModelWithoutResponse(request, consultation, cancellation); // it has just left
+        }
+
+        var changes = response.TakesVerdicts
+            ? await grain.GetChangesSinceReading(request.By, request.Organisation, cancellation)
+            : null;
+        var focus = PageFocus.Read(request, consultation.Id);
         var submission = (await grain.Submission(request.By, cancellation)).Value;
         return new(consultation, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
-            Amendments = amendments.OrEmpty(),
-            ChangesSinceVerdict = changes.OrEmpty(),
+            Reader = request.Organisation,
+            Discussion = discussion.Value,
+            Focus = focus,
+            NewComment = response.Allows(ResponseAction.Discuss)
+                ? await PreviewComment(request, grain, focus.Paragraph, cancellation)
+                : null,
+            Changes = changes?.Value ?? new(Sections: []),
             UnconfirmedFindings = (
                 await grain.ListPersonalDataFindings(request.By, confirmed: false, after: 0, AtOnce, cancellation)
             ).OrEmpty(),
@@ -102,11 +116,24 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     )
     {
         var section = (await grain.Section(request.By, number, cancellation)).Value;
-        var comments = await PaginatedLists.ReadAll<CommentView>(
-            async (last, limit) =>
-                (await grain.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty()
-        );
-        return section is null ? null : new(section.Section, section.Text, comments);
+        return section is null ? null : new(section.Section, section.Text);
+    }
+
+    private static async Task<CommentPreview?> PreviewComment(
+        DeskRequest request,
+        IConsultationGrain grain,
+        ParagraphKey? paragraph,
+        CancellationToken cancellation
+    )
+    {
+        if (paragraph is null)
+        {
+            return null;
+        }
+
+        NewComment comment = new(paragraph.Section, Thread: null, Text: "") { Paragraph = paragraph.Position };
+        var preview = await grain.PreviewComment(request.By, comment, cancellation);
+        return preview.Value;
     }
 
     private async Task<ResponseContact> SuggestContact(DeskRequest request, CancellationToken cancellation)

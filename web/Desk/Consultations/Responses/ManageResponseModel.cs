@@ -1,7 +1,9 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Html.Editing;
 using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Comparisons;
 using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Responses.Outlines;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
@@ -12,11 +14,18 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
 {
     public ImmutableArray<DiscussedSection> Sections { get; init; } = [];
 
-    /// <summary>Open amendments, and the organisation's own decided ones.</summary>
-    public ImmutableArray<ReviewedAmendment> Amendments { get; init; } = [];
+    /// <summary>The organisation whose desk shows the page.</summary>
+    public OrganisationId Reader { get; init; }
 
-    /// <summary>The sections that have changed since the organisation answered.</summary>
-    public ImmutableArray<SectionDifference> ChangesSinceVerdict { get; init; } = [];
+    public DiscussionView Discussion { get; init; } =
+        new(Amendments: [], Threads: [], Sections: [], CanWriteToAll: false);
+
+    public PageFocus Focus { get; init; } = new();
+
+    /// <summary>For the form of <see cref="PageFocus.Paragraph"/>; null if the page has none.</summary>
+    public CommentPreview? NewComment { get; init; }
+
+    public ChangesSinceReading Changes { get; init; } = new(Sections: []);
 
     /// <summary>Unconfirmed findings of possible personal data.</summary>
     public ImmutableArray<FindingView> UnconfirmedFindings { get; init; } = [];
@@ -52,14 +61,25 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
     public IEnumerable<string> QuestionsWithoutSection =>
         Consultation.Profile.Questions.Except(Sections.Select(it => it.Section.Title));
 
+    /// <summary>Open amendments, and the organisation's own decided ones.</summary>
+    public ImmutableArray<ReviewedAmendment> Amendments => Discussion.Amendments;
+
     public IEnumerable<AmendmentView> OpenAmendments =>
         Amendments.Select(it => it.Amendment).Where(it => it.State == AmendmentState.Open);
+
+    /// <summary>Contributors could decide too, but would be offered their own suggestions.</summary>
+    public bool HasSuggestionsToDecide =>
+        Response is { CallerLeads: true } && Response.Allows(ResponseAction.DecideAmendment) && OpenAmendments.Any();
+
+    internal LetterOutline Outline => field ??= new(this);
 }
 
-/// <summary>A section with its text, and its comments from the oldest.</summary>
-public sealed record DiscussedSection(SectionSummary Section, string Text, ImmutableArray<CommentView> Comments)
+/// <summary>A section with its text.</summary>
+public sealed record DiscussedSection(SectionSummary Section, string Text)
 {
     public bool IsErased => Section.Bytes > 0 && Text.Length == 0;
+
+    internal EditableText Paragraphs => field ??= EditableText.Of(Text);
 
     /// <summary>The end and the first words of each block, after which a paragraph can be placed.</summary>
     internal List<(int End, string Opening)> Places =>

@@ -20,15 +20,15 @@ internal static class ResponseHelp
             new(words["Svare på en høring sammen", "Svare på ei høyring saman", "Respond to a consultation together"],
                 words[
                     $"Åpne en høring, eller velg **{words.NewConsultation}**. Lim inn utkastet, velg hvem dere spør, og"
-                    + $" trykk på **{words.AskForAnswers}**.",
+                    + $" trykk på **{words.AskForFeedback}**.",
                     $"Opne ei høyring, eller vel **{words.NewConsultation}**. Lim inn utkastet, vel kven de spør, og "
-                    + $"trykk på **{words.AskForAnswers}**.",
+                    + $"trykk på **{words.AskForFeedback}**.",
                     $"Open a consultation, or choose **{words.NewConsultation}**. Paste your draft, choose who to "
-                    + $"invite, and press **{words.AskForAnswers}**."],
+                    + $"invite, and press **{words.AskForFeedback}**."],
                 words[
-                    $"Vil dere ha innspill først, eller mangler dere et utkast? Velg **{words.WriteTogetherFirst}**. **{words.ReplyBy}** sier når dere trenger svarene.",
-                    $"Vil de ha innspel først, eller manglar de eit utkast? Vel **{words.WriteTogetherFirst}**. **{words.ReplyBy}** seier når de treng svara.",
-                    $"Want feedback first, or have no draft yet? Choose **{words.WriteTogetherFirst}**. Use **{words.ReplyBy}** to say when you need replies."],
+                    $"Er teksten klar? Velg **{words.AskForAnswers}**. **{words.ReplyBy}** sier når dere trenger svarene.",
+                    $"Er teksten klar? Vel **{words.AskForAnswers}**. **{words.ReplyBy}** seier når de treng svara.",
+                    $"When the text is ready, choose **{words.AskForAnswers}**. Use **{words.ReplyBy}** to say when you need replies."],
                 words[
                     $"Vil dere ikke svare? **{words.WeDoNotAnswer}** gjelder bare senteret deres.",
                     $"Vil de ikkje svare? **{words.WeDoNotAnswer}** gjeld berre senteret dykkar.",
@@ -41,9 +41,9 @@ internal static class ResponseHelp
                     + $"**{words.AnswerNo}**, og trykkjer på **{words.GiveAnswer}**.",
                     $"A leader chooses **{words.AnswerYes}**, **{words.AnswerWithReservation}** or **{words.AnswerNo}**, then presses **{words.GiveAnswer}**."],
                 words[
-                    $"Dere kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
-                    $"De kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
-                    $"Until the text is finalised, you can comment, choose **{words.SuggestChange}**, or change your answer."],
+                    $"Dere kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig. Under feltet står det hvem som får beskjed.",
+                    $"De kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig. Under feltet står det kven som får beskjed.",
+                    $"Until the text is finalised, you can comment, choose **{words.SuggestChange}**, or change your answer. Each comment box says who will be notified."],
                 words[
                     $"Under deres eget forslag står **{words.AddExplanation}** og **{words.WithdrawSuggestion}**. **{words.NothingToAdd}** svarer på et utkast, men er ingen signatur.",
                     $"Under dykkar eige forslag står **{words.AddExplanation}** og **{words.WithdrawSuggestion}**. **{words.NothingToAdd}** svarer på eit utkast, men er ingen signatur.",

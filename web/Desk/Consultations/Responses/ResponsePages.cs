@@ -4,6 +4,7 @@ using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Responses.Comments;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Responses.Feedback;
 using NetworkBackend.Web.Desk.Responses.Parties;
@@ -184,6 +185,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         )
         {
             ReplyBy = ReplyDateField.Read(request),
+            Message = CommentFields.ReadRequestMessage(request),
         };
         var refusal = (
             await grains.Consultation(id).ConfirmFindingsAndAdvance(request.CreateCommand(), step, cancellation)
@@ -250,7 +252,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     {
         var command = request.CreateCommand();
         ReplyDate date = new(ReplyDateField.Read(request));
-        NothingToAdd reply = new(request.Organisation);
+        NothingToAdd reply = new(request.Organisation) { ReadVersion = request.ReadNumber(CommentFields.ReadVersion) };
         var outcome = request.PressedButton switch
         {
             ResponseButtons.SetReplyDate => await grain.SetReplyDate(command, date, cancellation),

@@ -1,5 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Responses.Outlines;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
@@ -32,6 +33,11 @@ internal static class ResponsePaths
 internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 {
     public const string OwnSuggestionsId = "egne-forslag";
+    public const string CommentsId = "kommentarer";
+    public const string NewCommentId = "ny-kommentar";
+    public const string EarlierCommentsId = "tidligere";
+    public const string ContentsId = "kapitler";
+    public const string ConfirmationId = "videre";
 
     public static ResponseLinks Route { get; } = DeskLinks.Routes.Response(new ConsultationId("{id}"));
 
@@ -59,12 +65,27 @@ internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 
     public string ErasePart => $"{Path}/slett";
 
-    public string Discussion => $"{Path}#kommentarer";
-
     /// <summary>The id of a paragraph in the letter, both counted from 1.</summary>
     public static string ParagraphId(int section, int paragraph) => $"avsnitt-{section}-{paragraph}";
 
     public static string SuggestionId(int number) => $"forslag-{number}";
+
+    public static string ThreadId(int number) => $"samtale-{number}";
+
+    /// <summary>The page with its confirmation above a card, or else above the first thing that waits.</summary>
+    public string ContinueAt(string card) =>
+        $"{Path}?{PageFocus.ContinueParameter}={Uri.EscapeDataString(card)}#{ConfirmationId}";
+
+    public string CommentOn(string card) => $"{Path}?{PageFocus.CommentParameter}={card}#{card}";
+
+    public string CommentOn(ParagraphKey paragraph) =>
+        $"{Path}?{PageFocus.CommentParameter}={paragraph}#{NewCommentId}";
+
+    public string Reword(string card) => $"{Path}?{PageFocus.RewordParameter}={card}#{card}";
+
+    /// <summary>The script of the editor reads the anchor.</summary>
+    public string EditAt(ParagraphKey paragraph, int index) =>
+        $"{Section(paragraph.Section)}#ved-{index}-{paragraph.Offset}";
 
     public string Section(object number) => $"{Path}/del/{number}";
 

@@ -22,7 +22,7 @@ public class TakingBackAVersion(RunningGateway gateway)
             ("frist", "2099-03-01"),
             ("sporsmal", "Hva mener dere?")
         );
-        await lead.Press("Skriv sammen først", ("med", new[] { other }), ("minst", "alle"));
+        await lead.Press("Be om innspill", ("med", new[] { other }), ("minst", "alle"));
         var section = $"{lead.Path[$"/desk/{centre}".Length..]}/del/1";
         await lead.Open($"/desk/{centre}{section}");
         await colleague.Open($"/desk/{other}{section}");

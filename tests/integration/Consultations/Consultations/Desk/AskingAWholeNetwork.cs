@@ -89,7 +89,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
             )
             .IsStatus(201);
 
-        await _lead.Press("Be om svar", ("tekst-del", Draft));
+        await _lead.Press("Be om signaturer", ("tekst-del", Draft));
 
         Assert.Matches($"(?s)allerede begynt.*{_partyId} leder arbeidet.*{Draft}", _lead.Text);
         await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" }).IsStatus(200);
@@ -147,7 +147,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     public async Task the_leads_editor_removes_only_a_party_without_a_contribution(string contribution, int status)
     {
         // Parties write only the sections that began empty.
-        await (contribution == "section" ? Ask(button: "Skriv sammen først", draft: "") : Ask());
+        await (contribution == "section" ? Ask(button: "Be om innspill", draft: "") : Ask());
         var key = await gateway.IssueKeyFor(_partyId, "leader");
         var sectionPath = $"{Response}/sections/1";
         var reply = contribution switch
@@ -189,7 +189,12 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         _id = _lead.CurrentId;
     }
 
-    private async Task Ask(string kind = "ny", string quorum = "en", string button = "Be om svar", string draft = Draft)
+    private async Task Ask(
+        string kind = "ny",
+        string quorum = "en",
+        string button = "Be om signaturer",
+        string draft = Draft
+    )
     {
         await Register(kind);
         _lead.Shows($"Spør alle de andre sentrene i {_network} (1)");

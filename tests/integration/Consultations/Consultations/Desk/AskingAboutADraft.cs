@@ -111,7 +111,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await Ask(draft: "Ring 912 34 567.");
         await gateway.Operator.Get($"/v1/consultations/{_id}/response").IsStatus(404);
         await _lead.Press("Rett teksten");
-        await _lead.Press("Be om svar", ("med", _partyId));
+        await _lead.Press("Be om signaturer", ("med", _partyId));
         await _lead.Press(Confirm);
 
         await _lead.Follow("Rett teksten");
@@ -417,7 +417,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await _lead.Open($"/desk/{_leadId}/svar/{kind}");
         await _lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
         _id = _lead.CurrentId;
-        await _lead.Press("Be om svar", ("tekst-del", draft), ("med", _partyId));
+        await _lead.Press("Be om signaturer", ("tekst-del", draft), ("med", _partyId));
     }
 
     private async Task Correct()

@@ -74,7 +74,7 @@ public sealed class CollectingFeedback(RunningGateway gateway)
         await draft.OpenAs(draft.Lead);
         draft.Lead.Shows("2 av 2 har svart på utkastet");
         draft.Lead.Shows($"{draft.West.CurrentOrganisation}: Ingenting å legge til");
-        await draft.Lead.Press("Be om svar");
+        await draft.Lead.Press("Be om signaturer");
         draft.Lead.Shows("0 av 3 har signert");
         Assert.Equal(["response.signature"], await draft.ReadTaskTypesOf(draft.West));
     }
@@ -86,7 +86,7 @@ public sealed class CollectingFeedback(RunningGateway gateway)
         await draft.OpenAs(draft.West);
         Assert.Matches(@"Svar innen (\w+ )?10. februar", draft.West.Text);
 
-        await draft.Lead.Press("Be om svar", ("svar-innen", typed));
+        await draft.Lead.Press("Be om signaturer", ("svar-innen", typed));
 
         await draft.OpenAs(draft.West);
         draft.West.ShowsNo("10. februar");
@@ -108,7 +108,7 @@ public sealed class CollectingFeedback(RunningGateway gateway)
     [Fact]
     public async Task a_lapsed_reservation_is_shown_as_such_and_a_finished_text_asks_for_no_answer()
     {
-        using var draft = await SharedDraft.Begin(gateway, Draft, button: "Be om svar");
+        using var draft = await SharedDraft.Begin(gateway, Draft, button: "Be om signaturer");
         await draft.OpenAs(draft.West);
         await draft.West.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Helst tre år."));
         await draft.OpenAs(draft.Lead);
@@ -141,7 +141,7 @@ public sealed class CollectingFeedback(RunningGateway gateway)
     [Fact]
     public async Task finishing_becomes_the_main_button_with_the_last_answer()
     {
-        using var draft = await SharedDraft.Begin(gateway, Draft, "Be om svar");
+        using var draft = await SharedDraft.Begin(gateway, Draft, "Be om signaturer");
         List<bool> isQuiet = [];
         foreach (var party in new[] { draft.Lead, draft.West, draft.South })
         {

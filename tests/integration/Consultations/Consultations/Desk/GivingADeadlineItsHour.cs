@@ -20,7 +20,7 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
             ("frist-kl", "08:30")
         );
         var form = lead.Page.QuerySelector("a[href$='/rett']")!.GetAttribute("href")!;
-        await lead.Press("Be om svar", ("tekst-del", "Øk tilskuddet."));
+        await lead.Press("Be om signaturer", ("tekst-del", "Øk tilskuddet."));
         await lead.Open(form);
         await lead.Press("Lagre", ("frist", "2099-03-03"));
 

@@ -45,7 +45,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     [InlineData("", false, 200), InlineData("", true, 200)]
     public async Task a_party_can_write_only_a_section_that_began_empty(string draft, bool isAskedLater, int status)
     {
-        await _lead.Press("Skriv sammen først", ("tekst-del", draft), ("med", isAskedLater ? null : _partyId));
+        await _lead.Press("Be om innspill", ("tekst-del", draft), ("med", isAskedLater ? null : _partyId));
         if (isAskedLater)
         {
             await _lead.Press("Ta med", ("ny-part", _partyId));
@@ -61,7 +61,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_former_lead_can_only_suggest_changes_to_the_draft()
     {
-        await _lead.Press("Skriv sammen først", ("tekst-del", Draft), ("med", _partyId));
+        await _lead.Press("Be om innspill", ("tekst-del", Draft), ("med", _partyId));
 
         await _lead.Press("Gi fra oss ledelsen", ("ny-leder", _partyId));
 
@@ -70,7 +70,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task each_changed_paragraph_is_decided_at_its_place_and_the_page_returns_there()
+    public async Task each_changed_paragraph_is_decided_at_its_place_and_the_page_goes_on_to_the_next()
     {
         await Ask();
         await Suggest(Edited);
@@ -78,14 +78,14 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(["avsnitt-1-1", "avsnitt-1-3"], ParagraphsWithSuggestions(_lead));
         using var reader = await Visitor.SignInAt(gateway, _partyId, "reader");
         await reader.Open(_party.Path);
-        Assert.Equal(2, reader.Page.QuerySelectorAll(".letter > details.change:not([open])").Length);
+        Assert.Equal(2, reader.Page.QuerySelectorAll(".letter > details.others:not([open])").Length);
         Assert.DoesNotMatch("Svaret vårt|Flytt eller slett", _lead.Text);
 
         await _lead.Press(_lead.Page.QuerySelectorAll<IHtmlButtonElement>("[value=avvis]").Last(), []);
-        Assert.Equal("#avsnitt-1-3", _lead.Fragment);
+        Assert.NotNull(_lead.Page.QuerySelector($"{_lead.Fragment} + #forslag-1"));
         await _lead.Press("Godta");
 
-        Assert.Equal("#avsnitt-1-1", _lead.Fragment);
+        Assert.NotNull(_lead.Page.QuerySelector($"aside > {_lead.Fragment}"));
         Assert.Equal(
             $"{Draft.Replace("forslagget", "forslaget", StringComparison.Ordinal)}\n",
             (await gateway.Operator.Get($"{Response}/sections/1")).Text("text")
@@ -256,7 +256,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task a_lead_that_agreed_on_two_signatures_is_not_told_that_one_is_enough()
     {
-        await _lead.Press("Be om svar", ("tekst-del", Draft), ("med", _partyId), ("minst", "alle"));
+        await _lead.Press("Be om signaturer", ("tekst-del", Draft), ("med", _partyId), ("minst", "alle"));
 
         _lead.Shows("avtalt at minst 2 skal signere");
         _lead.ShowsNo("minst 1");
@@ -298,7 +298,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     {
         string[] names = ["Bakken", "dalen", "Vestre hus", "Ærlig talt", "Ørsta", "Åsen"];
         var centres = await Task.WhenAll(names.Reverse().Select(CreateCentre));
-        await _lead.Press("Be om svar", ("tekst-del", Draft), ("med", centres[..3]));
+        await _lead.Press("Be om signaturer", ("tekst-del", Draft), ("med", centres[..3]));
         await _lead.Press("Ta med", ("ny-part", centres[3..]));
         var hash = (await gateway.Operator.Get($"{Response}/sections/1")).Text("hash");
         foreach (var centre in centres)
@@ -329,7 +329,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
     {
         var others = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => gateway.CreateCentre()));
 
-        await _lead.Press("Be om svar", ("tekst-del", Draft), ("med", others));
+        await _lead.Press("Be om signaturer", ("tekst-del", Draft), ("med", others));
 
         Assert.Equal(8, _lead.Page.QuerySelectorAll(".folds > details:not([open]) > .who li").Length);
     }
@@ -365,7 +365,7 @@ public sealed class LeadingAPastedDraft(RunningGateway gateway) : IAsyncLifetime
             .Where(it => it!.StartsWith("response.", StringComparison.Ordinal));
     }
 
-    private Task Ask() => _lead.Press("Be om svar", ("tekst-del", Draft), ("med", _partyId));
+    private Task Ask() => _lead.Press("Be om signaturer", ("tekst-del", Draft), ("med", _partyId));
 
     private async Task Suggest(string text)
     {

@@ -17,7 +17,11 @@ public sealed class MailingDecisionsOnSuggestions(RunningGateway gateway) : ICla
         using var author = await Visitor.SignInAt(gateway, party.Id);
         await lead.Open($"/desk/{leadId}/svar/ny");
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
-        await lead.Press("Be om svar", ("tekst-del", "En uke.\n\nTo hus.\n\nTre år.\n\nFire rom."), ("med", party.Id));
+        await lead.Press(
+            "Be om signaturer",
+            ("tekst-del", "En uke.\n\nTo hus.\n\nTre år.\n\nFire rom."),
+            ("med", party.Id)
+        );
         var pagePath = $"/desk/{party.Id}/svar/{lead.CurrentId}";
         await author.Open($"{pagePath}/del/1");
         await author.Press("Foreslå endring", ("tekst-del", "En dag.\n\nTo bygg.\n\nTre somre.\n\nFire saler."));

@@ -106,7 +106,9 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     private static async Task<List<(string Page, int Index)>> Offered(Visitor staff, string address)
     {
         await staff.Open(address);
-        var links = staff.Page.QuerySelectorAll($"a[href^='{address}/del/'], a[href='{address}/rett']");
+        var links = staff.Page.QuerySelectorAll(
+            $"a[href^='{address}/del/']:not([href*='#']), a[href='{address}/rett']"
+        );
         List<(string, int)> offered = [];
         foreach (var page in links.Select(it => it.GetAttribute("href")![address.Length..]).Prepend("").Distinct())
         {

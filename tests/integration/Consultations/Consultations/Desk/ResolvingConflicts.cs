@@ -116,7 +116,7 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
     [Fact]
     public async Task the_lead_and_a_signer_see_a_links_new_address_beside_a_changed_word()
     {
-        using var draft = await SharedDraft.Begin(gateway, "Se [de 300](https://a.example/) nå.", "Be om svar");
+        using var draft = await SharedDraft.Begin(gateway, "Se [de 300](https://a.example/) nå.", "Be om signaturer");
         await draft.OpenAs(draft.South);
         await draft.South.Press("Gi svar", ("svar", "Sign"));
         await draft.Suggest(draft.West, "Se [de 350](https://b.example/) nå.");
@@ -159,7 +159,7 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
 
     private async Task<SharedDraft> BeginWithConflict()
     {
-        var draft = await SharedDraft.Begin(gateway, Draft, "Be om svar");
+        var draft = await SharedDraft.Begin(gateway, Draft, "Be om signaturer");
         await draft.Suggest(draft.West, $"{Start}Gi oss tre år. Det haster.");
         await draft.Suggest(draft.South, $"{Start}Gi oss fem år. Det brenner.");
         await draft.OpenAs(draft.Lead);

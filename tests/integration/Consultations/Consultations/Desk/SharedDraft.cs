@@ -12,7 +12,7 @@ internal sealed record SharedDraft(RunningGateway Gateway, string Id, Visitor Le
     public static async Task<SharedDraft> Begin(
         RunningGateway gateway,
         string text,
-        string button = "Skriv sammen først",
+        string button = "Be om innspill",
         string replyBy = ""
     )
     {

@@ -21,7 +21,7 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
             ("fra", "Departementet"),
             ("frist", "2099-03-01")
         );
-        await lead.Press("Skriv sammen først", ("med", null));
+        await lead.Press("Be om innspill", ("med", null));
         var page = lead.Path;
         var api = $"/v1/consultations/{page.Split('/')[^1]}";
 
@@ -38,7 +38,7 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         await program.Post($"{api}/response/freeze", null).IsStatus(200);
         await program.Post($"{api}/response/signing?requireReview=true", null).IsProblem(409, "response.findings_open");
         await lead.Open(page);
-        await lead.Press("Be om svar");
+        await lead.Press("Be om signaturer");
         await lead.Press("Dette kan stå, gå videre");
         Assert.Equal("frozen", (await program.Get($"{api}/response")).Text("state"));
         await lead.Press("Dette kan stå, gå videre");

@@ -113,7 +113,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         person.ShowsNo("tvang i barnevernet");
         await person.Follow("Statsbudsjettet 2099");
         Assert.Matches("be om å delta: .*17. februar 2099.*skriftlig notat: .*28. februar 2099", person.Text);
-        await person.Press("Skriv sammen først");
+        await person.Press("Be om innspill");
         Assert.Matches(
             $"(?s)Muntlig høring.* 3. mars 2099 kl. 10.*Har ordet: .*{centre}.*Dette vil vi si",
             person.Text
@@ -150,7 +150,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         colleague.Shows("Vil dere svare på denne høringen?");
         await colleague.Follow("Høring – ettervern etter rusbehandling");
         colleague.Shows($"{centre} svarer ikke på denne");
-        await colleague.Press("Skriv sammen først");
+        await colleague.Press("Be om innspill");
         colleague.Shows("Teksten skrives");
 
         // Programs look for it before they register one.

@@ -70,6 +70,10 @@ public class FollowingJointTextTasks(RunningGateway gateway)
             )
             .Succeeds();
         await _follower.Follow(_party, WaitingTypes.Decided, "godtatt");
+        await _grain
+            .AddComment(By(_lead), new NewComment(1, null, "Se på slutten.") { IsToAll = true }, default)
+            .Succeeds();
+        await _follower.Follow(_party, WaitingTypes.Message, "Se på slutten.");
 
         var added = await gateway.CreateCentre();
         await _grain.AddParty(By(_lead), new(added), default).Succeeds();
@@ -81,7 +85,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
     private async Task FollowSigning()
     {
         await _grain.RequestSignatures(By(_lead), new ReplyDate(Day: null), default).Succeeds();
-        await _follower.Follow(_party, WaitingTypes.Signature, "Avsnitt 1 ");
+        await _follower.Follow(_party, WaitingTypes.Signature, "Hilsen oss");
         await _follower.Follow(_lead, WaitingTypes.Signature, "Avsnitt 1 ");
         await Answer(_lead, Verdict.Sign);
         await _follower.Follow(_lead, WaitingTypes.Finishing, "1 av 2 har signert");

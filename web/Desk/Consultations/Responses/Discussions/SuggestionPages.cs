@@ -4,6 +4,7 @@ using NetworkBackend.Web.Desk.Comparisons;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
+using NetworkBackend.Web.Desk.Responses.Outlines;
 using NetworkBackend.Web.Desk.Responses.Sections;
 using NetworkBackend.Web.Desk.Words;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
@@ -29,6 +30,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
                 AllowedButtonValues =
                 [
                     DiscussionButtons.Accept,
+                    DiscussionButtons.Reword,
                     DiscussionButtons.Reject,
                     DiscussionButtons.Explain,
                     DiscussionButtons.Withdraw,
@@ -40,7 +42,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         request.PressedButton switch
         {
             _ when request.HasField(PersonalDataQuestion.Correct) => page.Show(request, cancellation),
-            DiscussionButtons.Accept => AcceptSuggestion(request, id, cancellation),
+            DiscussionButtons.Accept or DiscussionButtons.Reword => AcceptSuggestion(request, id, cancellation),
             DiscussionButtons.Reject => RejectSuggestion(request, id, cancellation),
             DiscussionButtons.Explain => ExplainSuggestion(request, id, cancellation),
             DiscussionButtons.Withdraw => WithdrawSuggestion(request, id, cancellation),
@@ -73,7 +75,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         var message = accepted.Value is { Amendment.IsReworded: true }
             ? SuggestionMessages.Reworded
             : ResponseMessages.SuggestionAccepted;
-        return followUp ?? await ReturnToParagraph(request, id, accepted.Refusal, message, cancellation);
+        return followUp ?? await ContinueInLetter(request, id, accepted.Refusal, message, cancellation);
     }
 
     private async Task<DeskResponse> RejectSuggestion(
@@ -87,13 +89,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         var rejected = await grains
             .Consultation(id)
             .RejectAmendment(request.CreateCommand(), NumberIn(request), reason, cancellation);
-        return await ReturnToParagraph(
-            request,
-            id,
-            rejected.Refusal,
-            ResponseMessages.SuggestionRejected,
-            cancellation
-        );
+        return await ContinueInLetter(request, id, rejected.Refusal, ResponseMessages.SuggestionRejected, cancellation);
     }
 
     private async Task<DeskResponse> ExplainSuggestion(
@@ -106,7 +102,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         var explained = await grains
             .Consultation(id)
             .ExplainAmendment(request.CreateCommand(), explanation, cancellation);
-        return await ReturnToParagraph(request, id, explained.Refusal, SuggestionMessages.Explained, cancellation);
+        return await ContinueInLetter(request, id, explained.Refusal, SuggestionMessages.Explained, cancellation);
     }
 
     private async Task<DeskResponse> WithdrawSuggestion(
@@ -119,7 +115,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         var withdrawn = await grains
             .Consultation(id)
             .WithdrawAmendment(request.CreateCommand(), withdrawal, cancellation);
-        return await ReturnToParagraph(request, id, withdrawn.Refusal, SuggestionMessages.Withdrawn, cancellation);
+        return await ContinueInLetter(request, id, withdrawn.Refusal, SuggestionMessages.Withdrawn, cancellation);
     }
 
     /// <summary>Wordings are put into the version that the lead saw. The grain refuses it if it is outdated.</summary>
@@ -183,7 +179,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         return await questions.AskAboutUnconfirmedFindings(request, found);
     }
 
-    private async Task<DeskResponse> ReturnToParagraph(
+    private async Task<DeskResponse> ContinueInLetter(
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
@@ -191,20 +187,16 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
         CancellationToken cancellation
     )
     {
-        var response = await page.RedirectOrShowRefusal(request, id, refusal, message, cancellation);
-        if (
-            refusal is not null
-            || request.ReadNumber("del") is not { } section
-            || request.ReadNumber("avsnitt") is not { } paragraph
-        )
+        if (refusal is not null)
         {
-            return response;
+            return await page.Show(request.WithError(refusal), cancellation);
         }
 
-        return response with
-        {
-            RedirectTo = $"{response.RedirectTo}#{ResponseLinks.ParagraphId(section, paragraph)}",
-        };
+        var card =
+            request.PressedButton == DiscussionButtons.Explain
+                ? ResponseLinks.SuggestionId(NumberIn(request))
+                : request.ReadLine(PageFocus.NextField);
+        return DeskResponse.Redirect(request.Context.Links.Response(id).ContinueAt(card), message);
     }
 
     private static int NumberIn(DeskRequest request) => request.RouteNumber("endring") ?? 0;

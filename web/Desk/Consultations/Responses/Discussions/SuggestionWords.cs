@@ -76,10 +76,11 @@ internal static class SuggestionWords
             "Se på disse forslagene fra dere før dere svarer:",
             "Sjå på desse forslaga frå dykk før de svarer:",
             "Check these suggestions of yours before you answer:"];
-        public string SelectTextToQuote => words[
-            "Merk ord i teksten først hvis du vil sitere dem.",
-            "Merk ord i teksten først om du vil sitere dei.",
-            "Select text first to quote it."];
+        public string Reword => words["Skriv om", "Skriv om", "Reword"];
+        public string WordingHasSuggestion => words[
+            "Dette er teksten med forslaget. Behold det du godtar.",
+            "Dette er teksten med forslaget. Behald det du godtek.",
+            "This is the text with the suggested change. Keep what you accept."];
 
         public string DescribeSuggestionOutcome(AmendmentView amendment) => amendment switch
         {

@@ -11,7 +11,7 @@ using NetworkBackend.Web.Desk.Pasting;
 
 namespace NetworkBackend.Web.Desk.Responses.Discussions;
 
-/// <summary>The field for the lead's wording of one passage in a conflict.</summary>
+/// <summary>The field for the lead's wording of one passage.</summary>
 /// <param name="Index">Its position in the form.</param>
 /// <param name="Text">What it starts with.</param>
 /// <param name="Passage">The passage that it replaces; null if the lead chooses its place.</param>
@@ -28,13 +28,21 @@ internal sealed partial record WordingField(int Index, string Text, PassageChang
     /// <summary>Plain sentences need no toolbar.</summary>
     public bool UsesEditor => Index < EditedTexts.MaxEditors && MarkupPattern().IsMatch(Text);
 
-    public static IEnumerable<WordingField> AllFor(ConflictView conflict) =>
+    public static IEnumerable<WordingField> AllFor(ReviewedAmendment suggestion)
+    {
+        if (suggestion.Conflict is not { } conflict)
+        {
+            return suggestion.Result is { } result ? [new WordingField(Index: 0, result.After, result)] : [];
+        }
+
+        return
         [
             .. conflict.Passages.Select((it, index) => new WordingField(index, it.After, it)),
             .. conflict.UnplacedTexts.Select(
                 (it, index) => new WordingField(conflict.Passages.Length + index, it, Passage: null)
             ),
         ];
+    }
 
     public static IEnumerable<string> NamesIn(IFormCollection form) =>
         form.Keys.Where(it => it.StartsWith(Prefix, StringComparison.Ordinal));

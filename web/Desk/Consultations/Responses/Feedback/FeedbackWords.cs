@@ -51,10 +51,10 @@ internal static class FeedbackWords
             "Noen forslag er ikke avgjort. Godtar dere ett senere, må alle signere på nytt.",
             "Nokre forslag er ikkje avgjorde. Godtek de eitt seinare, må alle signere på nytt.",
             "Some suggestions are still open. If you accept one later, everyone must sign again."];
-        public string FeedbackFirstMeans(string button) => words[
-            $"Vil dere ha innspill før noen signerer, velger dere «{button}».",
-            $"Vil de ha innspel før nokon signerer, vel de «{button}».",
-            $"To collect feedback before anyone signs, choose ‘{button}’."];
+        public string FeedbackFirstMeans => words[
+            "De andre kan kommentere og foreslå endringer før noen signerer. Uten utkast skriver dere teksten sammen.",
+            "Dei andre kan kommentere og føreslå endringar før nokon signerer. Utan utkast skriv de teksten saman.",
+            "The others can comment and suggest changes before anyone signs. Without a draft, you write the text together."];
 
         public string DescribeReply(FeedbackReply reply) => reply switch
         {

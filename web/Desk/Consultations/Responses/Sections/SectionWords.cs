@@ -19,10 +19,6 @@ internal static class SectionWords
             "Edit the text as you would like it to read. Each paragraph you change becomes a suggestion that everyone can see."];
         public string SendSuggestion => words["Foreslå endring", "Føreslå endring", "Send suggestions"];
         public string Suggests => words["foreslår", "føreslår", "suggests"];
-        public string HasSuggestedChange(string name) => words[
-            $"{name} har foreslått en endring",
-            $"{name} har føreslått ei endring",
-            $"{name} has suggested a change"];
         public string NotInTextUntilAccepted(string lead) => words[
             $"Dette er ikke en del av teksten før {lead} godtar det.",
             $"Dette er ikkje ein del av teksten før {lead} godtek det.",
@@ -37,7 +33,6 @@ internal static class SectionWords
             "Reason (optional)"];
         public string NoReasonGiven => words["Ingen begrunnelse.", "Inga grunngiving.", "No reason given."];
         public string RejectSuggestion => words["Avvis forslaget", "Avvis forslaget", "Reject suggestion"];
-        public string CommentsHeading => words["Kommentarer", "Kommentarar", "Comments"];
         public string ReplyOrResolve => words["Svar eller avslutt", "Svar eller avslutt", "Reply or resolve"];
         public string YourReply => words["Svaret ditt", "Svaret ditt", "Your reply"];
         public string Settled => words["Ferdig snakket", "Ferdig snakka", "Resolved"];

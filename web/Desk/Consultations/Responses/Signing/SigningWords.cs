@@ -7,6 +7,39 @@ internal static class SigningWords
 {
     extension(DeskWords words)
     {
+        public string ReadVersionIsUnknown => words[
+            "Vi vet ikke hvilken versjon dere har lest, og kan ikke vise hva som er endret. Les hele teksten før dere svarer.",
+            "Vi veit ikkje kva versjon de har lese, og kan ikkje vise kva som er endra. Les heile teksten før de svarer.",
+            "We do not know which version you have read, so we cannot show what has changed. Read the whole text before you answer."];
+        public string ReadVersionIsErased => words[
+            "Teksten er endret, men versjonen dere leste, er slettet. Les teksten på nytt før dere svarer.",
+            "Teksten er endra, men versjonen de las, er sletta. Les teksten på nytt før de svarer.",
+            "The text has changed, but the version you read has been erased. Read it again before you answer."];
+        public string SectionsAreReordered => words[
+            "Delene står i en annen rekkefølge.",
+            "Delane står i ei anna rekkjefølgje.",
+            "The sections are in a different order."];
+        public string AskOneOfTheseLeaders => words[
+            "Spør en av disse:",
+            "Spør ein av desse:",
+            "Ask one of these colleagues:"];
+        public string CentreHasNoLeader => words[
+            "Ingen hos dere har rollen leder. Be den som drifter nettstedet, om hjelp.",
+            "Ingen hos dykk har rolla leiar. Be den som driftar nettstaden, om hjelp.",
+            "Nobody at your centre has that role. Ask the site’s operator for help."];
+        public string LeaderWithoutName => words["Leder uten navn", "Leiar utan namn", "Unnamed leader"];
+        public string LeaderGetsMail => words[
+            "Får varsler på e-post",
+            "Får varsel på e-post",
+            "Gets e-mail notifications"];
+        public string LeaderGetsNoMail => words[
+            "Ikke varslet på e-post",
+            "Ikkje varsla på e-post",
+            "Not notified by e-mail"];
+        public string CallTheirLeaders => words[
+            "Hos disse får ingen leder e-post, eller ingen har logget inn. Ring dem, eller send en SMS.",
+            "Hos desse får ingen leiar e-post, eller ingen har logga inn. Ring dei, eller send ein SMS.",
+            "At these centres, no leader gets e-mail notifications, or nobody has signed in. Call or text them."];
         public string GoToAnswer => words["Gå til svaret deres", "Gå til svaret dykkar", "Go to your answer"];
         public string ChangedSinceYouTyped => words[
             "Teksten er endret siden du fylte ut svaret. Les den igjen før du svarer.",

@@ -2,6 +2,7 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Html;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Responses.Comments;
 using NetworkBackend.Web.Desk.Responses.Consultations;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Responses.Feedback;
@@ -95,6 +96,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
             Change = NetworkAndTopicFields.ReadNetworkAndTopicChange(request, networks, others),
             LeadFinishes = true,
             ReplyBy = ReplyDateField.Read(request),
+            Message = CommentFields.ReadRequestMessage(request),
             IsLeadsDraft = sections is [{ Text.Length: > 0 }],
             Asks = request.PressedButton == ResponseButtons.AskAtOnce,
         };

@@ -1,0 +1,95 @@
+namespace NetworkBackend.Consultations;
+
+/// <summary>Compares the text that a party has read with the current one. It serves one request.</summary>
+internal sealed class UnreadChanges(
+    IReadModel readModel,
+    ResponseTexts texts,
+    ConsultationId id,
+    JointResponse response
+)
+{
+    private static readonly string editsAndReplies = $"""
+        SELECT j.version AS version, j.organisation AS organisation, j.type AS type, j.payload AS payload, {EventTexts.StoredTextsSql(
+            "j"
+        )} AS texts
+        FROM journal j
+        WHERE j.stream = @p0 AND (
+          j.type IN ('consultation.section_written', 'consultation.sections_arranged', 'consultation.nothing_to_add')
+          OR (j.type IN ('consultation.commented', 'consultation.amendment_proposed') AND j.organisation = @p1))
+        ORDER BY j.version
+        """;
+
+    public async Task<ChangesSinceReading> FindSinceVerdict(CentreVerdict verdict, CancellationToken cancellation)
+    {
+        var lapsed = response.LapsedSectionsOf(verdict with { IsForEarlierHeadline = false });
+        return new(await Compare(lapsed, [.. verdict.Read.Select(it => (it.Number, it.Version))], cancellation));
+    }
+
+    public async Task<ChangesSinceReading> FindSinceReply(
+        string stream,
+        OrganisationId party,
+        CancellationToken cancellation
+    )
+    {
+        if (party == response.Lead)
+        {
+            return new(Sections: []);
+        }
+
+        var history = await readModel.Query(
+            new Statement(editsAndReplies, [stream, party.Value]),
+            ReadEvent,
+            cancellation
+        );
+        if (DraftReading.FindSectionsReadBy(party, history) is not { } read)
+        {
+            var hadDraft =
+                response.SigningSince > response.DraftingSince || response.Sections.Any(it => it.Version > 1);
+            return new(Sections: [], IsUnknown: hadDraft);
+        }
+
+        var before = read.ConvertAll(it => it.Number);
+        var current = response.CurrentSections.Select(it => it.Number).ToList();
+        var keepsOrder = before.Intersect(current).SequenceEqual(current.Intersect(before));
+        return new(await Compare(current.Union(before), read, cancellation), IsReordered: !keepsOrder);
+    }
+
+    private async Task<ImmutableArray<ChangedSection>> Compare(
+        IEnumerable<int> numbers,
+        List<(int Number, int Version)> read,
+        CancellationToken cancellation
+    )
+    {
+        List<ChangedSection> changed = [];
+        foreach (var number in numbers)
+        {
+            var version = read.Find(it => it.Number == number).Version;
+            var before = await SectionHistory.ReadVersion(readModel, id, number, version, cancellation);
+            var current = response.IsCurrentSection(number) ? response.Sections[number - 1] : null;
+            if (before?.Hash == current?.Hash)
+            {
+                continue;
+            }
+
+            var isErased = before is { Bytes: > 0 } && response.Redacted.Contains(before.Stored);
+            PassageChange change = new(
+                From: 0,
+                await ReadText(before, cancellation),
+                await ReadText(current, cancellation)
+            );
+            changed.Add(new(number, isErased ? null : change));
+        }
+
+        return [.. changed];
+    }
+
+    private async Task<string> ReadText(Section? section, CancellationToken cancellation) =>
+        section is null ? "" : $"{section.Title}\n\n{await texts.ReadText(section.Stored, cancellation)}";
+
+    private static AuthoredEvent ReadEvent(IRow row)
+    {
+        var payload = EventTexts.PayloadWithTextsInserted(row.Text("payload"), row.TextOrNull("texts"));
+        var change = EventJson<ConsultationEvent>.Read(row.Text("type"), payload);
+        return new(row.Long("version"), row.IdOrNull<OrganisationId>("organisation"), change);
+    }
+}
