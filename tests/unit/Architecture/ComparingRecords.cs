@@ -12,7 +12,7 @@ public class ComparingRecords
     private const BindingFlags Fields = BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public;
 
     /// <summary>They follow from the text, whose hash is compared.</summary>
-    private static readonly string[] known = ["Section.Stored", "Section.Findings"];
+    private static readonly string[] known = ["Section.Stored", "Section.Findings", "Section.Shifts"];
 
     [Fact]
     public void hand_written_equals_methods_compare_every_field_except_the_known_ones()

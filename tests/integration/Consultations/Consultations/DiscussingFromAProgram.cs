@@ -104,6 +104,20 @@ public sealed class DiscussingFromAProgram(RunningGateway gateway) : IAsyncLifet
         await _lead
             .Post(Comments, new { text, paragraph = new { version = 1, offset = 99 } })
             .IsProblem(422, "comment.no_paragraph");
+        await _lead.Put($"{_path}/sections/2", new { title = "Mer", text }, ("If-None-Match", "*")).IsStatus(201);
+        await _party
+            .Post(
+                $"{_path}/sections/2/amendments",
+                new
+                {
+                    basedOn = 1,
+                    from = 0,
+                    to = 7,
+                    replacement = "Når",
+                }
+            )
+            .IsStatus(201);
+        await _lead.Post(Comments, new { text, amendment = 1 }).IsProblem(422, "comment.other_section");
     }
 
     [Fact]

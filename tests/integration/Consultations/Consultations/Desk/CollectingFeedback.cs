@@ -176,6 +176,9 @@ public sealed class CollectingFeedback(RunningGateway gateway)
             await feedback.an_author_explains_and_withdraws_a_suggestion_and_can_make_it_again();
             await feedback.any_reply_ends_the_task_to_read_and_is_no_signature(isComment: true);
             await feedback.signing_has_its_own_reply_date_which_never_passes_the_deadline("2099-02-20", "20. februar");
+            DiscussingInPlace discussion = new(other);
+            await discussion.a_question_under_a_paragraph_reaches_its_suggesters_until_they_reply_or_dismiss_it();
+            await discussion.a_signer_sees_the_changes_since_the_page_that_she_replied_to("Send kommentar");
             ResolvingConflicts conflicts = new(other);
             await conflicts.the_lead_rewords_a_conflict_and_both_authors_read_what_became_of_their_words();
             await conflicts.after_an_erasure_an_accepted_suggestion_cannot_be_checked_and_an_open_one_conflicts();

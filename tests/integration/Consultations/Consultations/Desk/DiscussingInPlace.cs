@@ -81,6 +81,11 @@ public sealed class DiscussingInPlace(RunningGateway gateway)
         await draft.Suggest(draft.West, WithFigure(15));
         await Send(draft.West, "#forslag-1", "Vi har råd.");
         await draft.OpenAs(draft.South);
+        Assert.StartsWith(
+            "1 forslag og 1 kommentar fra",
+            TextOf(draft.South, ".others:not([open])"),
+            StringComparison.Ordinal
+        );
         await Send(draft.South, "#forslag-1", Question);
         await draft.OpenAs(draft.Lead);
         draft.Lead.Shows("Se på 1 forslag og 2 kommentarer");

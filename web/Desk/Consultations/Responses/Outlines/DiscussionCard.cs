@@ -5,16 +5,18 @@ namespace NetworkBackend.Web.Desk.Responses.Outlines;
 /// <summary>An open suggestion with its threads, or a thread on its own.</summary>
 /// <param name="Id">Its id on the page.</param>
 /// <param name="Paragraph">The index of the paragraph under which it stands; null among the general comments.</param>
-/// <param name="IsWaiting">True if it waits for the organisation whose desk shows it.</param>
+/// <param name="WaitingCount">How many of its suggestion and comments wait for the organisation whose desk shows it.</param>
 public sealed record DiscussionCard(
     string Id,
     int Section,
     int? Paragraph,
     ReviewedAmendment? Suggestion,
     ImmutableArray<ThreadView> Threads,
-    bool IsWaiting
+    int WaitingCount
 )
 {
+    public bool IsWaiting => WaitingCount > 0;
+
     public IEnumerable<CommentView> Comments => Threads.SelectMany(it => it.Comments);
 
     public IEnumerable<OrganisationId> Authors =>

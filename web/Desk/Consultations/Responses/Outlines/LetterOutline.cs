@@ -56,7 +56,7 @@ internal sealed class LetterOutline
     public IEnumerable<ThreadView> Earlier =>
         _model.Discussion.Threads.Where(it => !IsOpen(it) && !it.Comments[0].IsCurrentMessage).Reverse();
 
-    public List<Chapter> Chapters => field ??= Chapter.FindAll(_model.Sections);
+    public List<LetterChapter> Chapters => field ??= LetterChapter.FindAll(_model.Sections);
 
     public IEnumerable<DiscussionCard> CardsAt(int section, int paragraph) => _byParagraph[(section, paragraph)];
 
@@ -71,7 +71,7 @@ internal sealed class LetterOutline
     }
 
     /// <summary>Null for a general comment. What precedes the first heading belongs to the first chapter.</summary>
-    public Chapter? ChapterOf(DiscussionCard card)
+    public LetterChapter? ChapterOf(DiscussionCard card)
     {
         var position = PositionOf(card);
         return card.Paragraph is null
@@ -103,7 +103,7 @@ internal sealed class LetterOutline
             paragraph,
             Suggestion: null,
             [thread],
-            thread.Comments.Any(IsWaiting)
+            thread.Comments.Count(IsWaiting)
         );
     }
 
@@ -111,8 +111,8 @@ internal sealed class LetterOutline
     {
         var amendment = suggestion.Amendment;
         var isAsked = _model.Response!.FixedFile is null && suggestion.WaitsFor.Contains(_model.Reader);
-        var isWaiting =
-            _model.HasSuggestionsToDecide || isAsked || threads.SelectMany(it => it.Comments).Any(IsWaiting);
+        var waitingSuggestions = _model.HasSuggestionsToDecide || isAsked ? 1 : 0;
+        var waitingComments = threads.SelectMany(it => it.Comments).Count(IsWaiting);
         var paragraph = FindParagraph(amendment.Section, suggestion.Offset);
         return new(
             ResponseLinks.SuggestionId(amendment.Id),
@@ -120,7 +120,7 @@ internal sealed class LetterOutline
             paragraph,
             suggestion,
             threads,
-            isWaiting
+            waitingSuggestions + waitingComments
         );
     }
 }

@@ -6,12 +6,17 @@ namespace NetworkBackend.Web.Desk.Responses.Outlines;
 /// <summary>A line in the contents of a joint text.</summary>
 /// <param name="Id">The id of its first paragraph.</param>
 /// <param name="Level">That of its heading; 0 for the title of a section.</param>
-internal sealed partial record Chapter(string Title, string Id, int Level, (int SectionIndex, int Paragraph) Start)
+internal sealed partial record LetterChapter(
+    string Title,
+    string Id,
+    int Level,
+    (int SectionIndex, int Paragraph) Start
+)
 {
     private const int MinChapters = 3;
 
     /// <summary>The top headings, down to the first level that gives enough of them; none if no level does.</summary>
-    public static List<Chapter> FindAll(ImmutableArray<DiscussedSection> sections)
+    public static List<LetterChapter> FindAll(ImmutableArray<DiscussedSection> sections)
     {
         var all = sections.SelectMany(FindIn).Where(it => it.Level > 0 || sections.Length > 1).ToList();
         if (all.Count < MinChapters)
@@ -23,7 +28,7 @@ internal sealed partial record Chapter(string Title, string Id, int Level, (int 
         return all.FindAll(it => it.Level <= lowestLevel);
     }
 
-    private static IEnumerable<Chapter> FindIn(DiscussedSection section, int sectionIndex)
+    private static IEnumerable<LetterChapter> FindIn(DiscussedSection section, int sectionIndex)
     {
         if (section.IsErased)
         {
