@@ -76,7 +76,7 @@ internal sealed record CommentRequest
     /// <summary>True for a message from the lead to all parties.</summary>
     public bool ToAll { get; init; }
 
-    /// <summary>With <c>toAll</c>: true to give no further task or e-mail to those who are asked to read or sign.</summary>
+    /// <summary>With <c>toAll</c>: true to give no further task or e-mail to those asked to read or sign.</summary>
     public bool PartOfRequest { get; init; }
 
     public NewComment ToComment(int section) =>

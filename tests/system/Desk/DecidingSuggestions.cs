@@ -132,7 +132,7 @@ public abstract partial class DecidingSuggestions(RunningGateway server, int wid
         await lead.Examine();
         foreach (var suggestion in accepted.Concat(rejected))
         {
-            var card = lead.Page.Locator(".change", new() { HasText = $"ny{suggestion}" });
+            var card = lead.Page.Locator($".change:has(ins:has-text('ny{suggestion}'))");
             var isRejected = rejected.Contains(suggestion);
             if (isRejected)
             {

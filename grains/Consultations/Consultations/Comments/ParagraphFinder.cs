@@ -13,7 +13,7 @@ internal sealed class ParagraphFinder(
     private readonly Dictionary<string, BlockText> _textsByHash = [];
     private Dictionary<(int Number, int Version), Section>? _versions;
 
-    /// <summary>The start of the paragraph or item that has an offset. In an erased version, it stays as given.</summary>
+    /// <summary>The start of the paragraph or item that has an offset. In an erased version, it is kept.</summary>
     public async Task<Outcome<ParagraphPosition>> FindStart(
         int section,
         ParagraphPosition position,

@@ -41,7 +41,7 @@ internal static class ResponseTasks
         return [.. work, .. notices];
     }
 
-    /// <summary>True for the notice of an answer or a message, or that a text, an amendment or a thread is over.</summary>
+    /// <summary>True for the notice of an answer, a message, or the end of a text, amendment or thread.</summary>
     public static bool OutlastsDeadline(ResponseStep step) =>
         step.Type
             is WaitingTypes.Sent

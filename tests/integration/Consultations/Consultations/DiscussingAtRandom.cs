@@ -8,7 +8,7 @@ using static NetworkBackend.Tests.Consultations.InASilo;
 
 namespace NetworkBackend.Tests.Consultations;
 
-/// <summary>Seven centres discuss a letter. Each paragraph begins with a word of its own, by which the test finds it.</summary>
+/// <summary>Seven centres discuss a letter. The test knows each paragraph by its first word.</summary>
 [Collection("desk")]
 [Trait("Size", "rest")]
 public sealed class DiscussingAtRandom(RunningGateway gateway)

@@ -5,7 +5,7 @@ namespace NetworkBackend.Web.Desk.Responses.Outlines;
 /// <summary>An open suggestion with its threads, or a thread on its own.</summary>
 /// <param name="Id">Its id on the page.</param>
 /// <param name="Paragraph">The index of the paragraph under which it stands; null among the general comments.</param>
-/// <param name="WaitingCount">How many of its suggestion and comments wait for the organisation whose desk shows it.</param>
+/// <param name="WaitingCount">How many of its suggestion and comments wait for the reader.</param>
 public sealed record DiscussionCard(
     string Id,
     int Section,

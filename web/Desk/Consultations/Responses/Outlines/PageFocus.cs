@@ -5,7 +5,7 @@ using NetworkBackend.Web.Desk.Responses.Comments;
 namespace NetworkBackend.Web.Desk.Responses.Outlines;
 
 /// <summary>Where somebody is at work on the page of a joint text. Cards and threads are named by their ids.</summary>
-/// <param name="ContinueAt">The card that follows the last action; null if the page confirms none in the letter.</param>
+/// <param name="ContinueAt">The card that follows the last action; null if there is none to confirm.</param>
 /// <param name="Commenting">The card or thread whose comment form was asked for.</param>
 /// <param name="Rewording">The card whose wording was asked for.</param>
 /// <param name="Paragraph">The one paragraph that has a form for a new comment.</param>

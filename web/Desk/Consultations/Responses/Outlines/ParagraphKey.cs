@@ -4,7 +4,7 @@ using NetworkBackend.Consultations;
 
 namespace NetworkBackend.Web.Desk.Responses.Outlines;
 
-/// <summary>Names a paragraph in links and forms. It has the version, because others edit while a page is open.</summary>
+/// <summary>Names a paragraph in links and forms. It has the version, because others edit meanwhile.</summary>
 public sealed partial record ParagraphKey(int Section, int Version, int Offset)
 {
     public ParagraphPosition Position => new(Version, Offset);
