@@ -172,7 +172,7 @@ public sealed partial record ActivityView(
     [Id(70)]
     public DateTimeOffset? LastPublicChange { get; init; }
 
-    /// <summary>In the first answer to <see cref="IActivityEditing.EditAndReshape"/>: the participants who are told.</summary>
+    /// <summary>
     /// The participants who are told: in the first answer to <see cref="IActivityEditing.EditAndReshape"/>, and in the
     /// answer to a message.
     /// </summary>

@@ -66,6 +66,7 @@ public static class TaskKinds
         new(WaitingTypes.Withdrawal, TaskGroup.Notice, TaskPage.Item, ClearedBy.Anyone, MailedTo.Centre),
         new(WaitingTypes.Erasure, TaskGroup.Notice, TaskPage.Item, ClearedBy.Anyone, MailedTo.Centre),
         new(WaitingTypes.OrganiserRemoved, TaskGroup.Notice, TaskPage.Item, ClearedBy.Person, MailedTo.Centre),
+        new(WaitingTypes.Message, TaskGroup.Notice, TaskPage.Item, ClearedBy.Anyone, MailedTo.Staff),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);

@@ -31,6 +31,10 @@ internal sealed record Section(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AllowsFootnotes { get; init; }
 
+    /// <summary>Where the previous version's paragraphs stand in this one; null if that is unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ParagraphShift>? Shifts { get; init; }
+
     [JsonIgnore]
     public SectionSummary Summary =>
         new(Number, Title, Contributors, Version, Hash, Bytes, Source) { AllowsFootnotes = AllowsFootnotes };

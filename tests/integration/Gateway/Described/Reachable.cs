@@ -35,7 +35,8 @@ internal sealed class Reachable
 
     // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of
     // a refusal is no refusal. Only forms send an alternative text with another command, ask for a companion's
-    // certificate, cancel with the state that they showed, and resolve a thread with a comment.
+    // certificate, cancel with the state that they showed, name the recipients of a comment, and add a message to a
+    // request.
     private static readonly string[] left =
     [
         "DeadlineTimer",
@@ -47,7 +48,8 @@ internal sealed class Reachable
         "AltTextChange",
         "CertificateIssuer.IssueToCompanion",
         "Registrar.CancelIfUnchanged",
-        "ConsultationGrain.CommentAndResolveThread",
+        "CommentDecisions.CheckShownRecipients",
+        "CommentDecisions.WriteToAllAfter",
         "IMailerGrain.LookNow",
         "AuditVisibility",
     ];
