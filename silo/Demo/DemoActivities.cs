@@ -103,7 +103,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 why
             );
             DemoSteps.ThrowIfRefused(
-                await grain.Reshape(
+                await grain.ChangeFormatScheduleOrCancel(
                     DemoSteps.CommandFor("reshape", activity.Id),
                     basedOn: null,
                     change,

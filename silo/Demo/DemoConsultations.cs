@@ -71,7 +71,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             [.. consultation.Questions ?? []]
         );
         DemoSteps.ThrowIfRefused(
-            await grain.Register(
+            await grain.Create(
                 DemoSteps.CommandFor("discover", consultation.Id),
                 new NewConsultation(lead, profile, DeadlineOf(consultation), PlanRule.Usual),
                 cancellation

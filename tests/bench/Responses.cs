@@ -119,7 +119,7 @@ internal static class Responses
         );
         var grain = grains.Consultation(book.Id);
         Done(
-            await grain.Register(
+            await grain.Create(
                 Does(),
                 new(
                     lead,

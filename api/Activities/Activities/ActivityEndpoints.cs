@@ -238,7 +238,13 @@ internal sealed class ActivityEndpoints : IEndpoints
         var command = write.Command with { Expected = null };
         var outcome = await grains
             .Activity(id)
-            .Reshape(command, write.Command.Expected, write.Body.ToChange(), dryRun.IsDry, cancellation);
+            .ChangeFormatScheduleOrCancel(
+                command,
+                write.Command.Expected,
+                write.Body.ToChange(),
+                dryRun.IsDry,
+                cancellation
+            );
         var shown = await outcome.Then(async it =>
             ShapeResponse.From(it, await ActivityResponse.LoadWithDayWarnings(it.Activity, grains, cancellation))
         );

@@ -53,7 +53,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var id = write.DeriveId<ConsultationId>("con");
-        var outcome = await grains.Consultation(id).Register(write.Command, write.Body.ToConsultation(), cancellation);
+        var outcome = await grains.Consultation(id).Create(write.Command, write.Body.ToConsultation(), cancellation);
         return outcome.ToResult(ConsultationResponse.From) with
         {
             Status = StatusCodes.Status201Created,
@@ -288,7 +288,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var consultation = grains.Consultation(id);
         var outcome = review.IsOn
-            ? await consultation.ConfirmFindingsAndAdvance(
+            ? await consultation.ApproveFindingsAndAdvancePhase(
                 write.Command,
                 new ReviewedStep(LockingStep.Freeze, Confirmed: []),
                 cancellation
@@ -310,7 +310,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         var day = replyBy.Day;
         ReviewedStep step = new(LockingStep.BeginSigning, Confirmed: []) { ReplyBy = day };
         var outcome = review.IsOn
-            ? await consultation.ConfirmFindingsAndAdvance(write.Command, step, cancellation)
+            ? await consultation.ApproveFindingsAndAdvancePhase(write.Command, step, cancellation)
             : await consultation.RequestSignatures(write.Command, new ReplyDate(day), cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }

@@ -69,7 +69,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Consultation(id).ConfirmFinding(write.Command, finding, cancellation);
+        var outcome = await grains.Consultation(id).ApproveFindingForPublication(write.Command, finding, cancellation);
         return outcome.ToResult(FindingResponse.From);
     }
 

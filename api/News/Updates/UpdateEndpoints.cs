@@ -265,7 +265,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<RedactRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => ToUpdateResult(await grains.Update(id).Redact(write.Command, write.Body.ToRedaction(), cancellation));
+    ) => ToUpdateResult(await grains.Update(id).RedactRevision(write.Command, write.Body.ToRedaction(), cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> AnswerInvitation(
         UpdateId id,

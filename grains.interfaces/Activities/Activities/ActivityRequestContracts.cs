@@ -88,11 +88,11 @@ public sealed partial record ActivityAgain(Moment Starts, Moment? Ends = null, O
 /// <summary>Changes to an activity. Null fields stay unchanged.</summary>
 /// <param name="Profile">Its description.</param>
 /// <param name="Time">
-/// When it takes place. Once that is public, it changes with <see cref="IActivityEditing.Reshape"/> instead.
+/// When it takes place. Once that is public, it changes with <see cref="IActivityEditing.ChangeFormatScheduleOrCancel"/> instead.
 /// </param>
 /// <param name="Programme">All sessions; replaces the programme.</param>
 /// <param name="Organisers">Additional centres to invite as co-organisers.</param>
-/// <param name="Pools">Its seats. Capacity can only grow here; <see cref="IActivityEditing.Reshape"/> reduces it.</param>
+/// <param name="Pools">Its seats. Capacity can only grow here; <see cref="IActivityEditing.ChangeFormatScheduleOrCancel"/> reduces it.</param>
 /// <param name="Rules">How seats are assigned from now on.</param>
 /// <param name="Meeting">The URL of the online meeting; an empty string removes it.</param>
 [GenerateSerializer, Immutable, Alias("activity-change")]

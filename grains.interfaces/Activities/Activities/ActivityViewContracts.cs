@@ -173,7 +173,7 @@ public sealed partial record ActivityView(
     public DateTimeOffset? LastPublicChange { get; init; }
 
     /// <summary>
-    /// The participants who are told: in the first answer to <see cref="IActivityEditing.EditAndReshape"/>, and in the
+    /// The participants who are told: in the first answer to <see cref="IActivityEditing.EditWithFormatAndSchedule"/>, and in the
     /// answer to a message.
     /// </summary>
     [Id(21)]

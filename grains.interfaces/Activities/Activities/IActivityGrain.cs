@@ -33,8 +33,8 @@ public interface IActivityGrain
     Task<Outcome<ActivityView>> GetWithActions(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns the activity with its history of format and schedule changes.</summary>
-    [Alias("get-with-shape-history")]
-    Task<Outcome<ActivityAccount>> GetWithShapeHistory(Caller by, CancellationToken cancellation);
+    [Alias("get-with-format-and-schedule-history")]
+    Task<Outcome<ActivityAccount>> GetWithFormatAndScheduleHistory(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Returns its state and the caller's relation to it, for its minutes and evaluation; <c>activity.not_found</c> if

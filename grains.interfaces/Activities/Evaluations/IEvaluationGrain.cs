@@ -72,7 +72,8 @@ public interface IEvaluationGrain : IActsWhenDue
     Task<Outcome<ImmutableArray<string>>> HandOutCodes(Command command, int count, CancellationToken cancellation);
 
     /// <summary>
-    /// Called by the activity after <see cref="IActivityReporting.MarkAsHeld"/>, with what its owner sees. Safe to repeat.
+    /// Called by the activity for <see cref="ActivityCompletion.AsksParticipants"/>, with what its owner sees.
+    /// Safe to repeat.
     /// </summary>
     [Alias("open-usual")]
     Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation);

@@ -22,7 +22,7 @@ public static class EarlierActivityMethods
         this IActivityGrain grain,
         Caller by,
         CancellationToken cancellation
-    ) => grain.GetWithShapeHistory(by, cancellation);
+    ) => grain.GetWithFormatAndScheduleHistory(by, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ActivityStanding>> Standing(
@@ -48,7 +48,7 @@ public static class EarlierActivityMethods
         ActivityChange change,
         ShapeChange shape,
         CancellationToken cancellation
-    ) => grain.EditAndReshape(command, basedOn, change, shape, cancellation);
+    ) => grain.EditWithFormatAndSchedule(command, basedOn, change, shape, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ShapeOutcome>> PreviewSave(
@@ -57,7 +57,7 @@ public static class EarlierActivityMethods
         ActivityChange change,
         ShapeChange? shape,
         CancellationToken cancellation
-    ) => grain.PreviewEditAndReshape(by, change, shape, cancellation);
+    ) => grain.PreviewEffectOnParticipants(by, change, shape, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static async Task<ImmutableArray<AffectedParticipant>> AffectedBy(
@@ -67,7 +67,7 @@ public static class EarlierActivityMethods
         CancellationToken cancellation
     )
     {
-        var preview = await grain.PreviewEditAndReshape(by, change, shape: null, cancellation);
+        var preview = await grain.PreviewEffectOnParticipants(by, change, shape: null, cancellation);
         return preview.Value?.Affected ?? [];
     }
 
@@ -93,7 +93,7 @@ public static class EarlierActivityMethods
         Caller by,
         bool hasMail,
         CancellationToken cancellation
-    ) => grain.ListFollowUps(by, hasMail, cancellation);
+    ) => grain.ListParticipantsToContact(by, hasMail, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task ResendLink(this IActivityGrain grain, string email, CancellationToken cancellation) =>
@@ -131,7 +131,7 @@ public static class EarlierActivityMethods
         OrganisationId centre,
         long revision,
         CancellationToken cancellation
-    ) => grain.AcknowledgeReshape(command, centre, revision, cancellation);
+    ) => grain.AcknowledgeFormatOrScheduleChange(command, centre, revision, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ActivityView>> AddDate(
@@ -196,7 +196,7 @@ public static class EarlierActivityMethods
         DateOnly day,
         bool goesOn,
         CancellationToken cancellation
-    ) => grain.OverruleClosing(command, day, goesOn, cancellation);
+    ) => grain.OverruleVenueClosing(command, day, goesOn, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ActivityView>> Hold(
@@ -443,4 +443,42 @@ public static class EarlierActivityMethods
         NetworkId network,
         CancellationToken cancellation
     ) => grain.AcknowledgeNetworkRemoval(command, network, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<ShapeOutcome>> Reshape(
+        this IActivityGrain grain,
+        Command command,
+        long? basedOn,
+        ShapeChange change,
+        bool isDryRun,
+        CancellationToken cancellation
+    ) => grain.ChangeFormatScheduleOrCancel(command, basedOn, change, isDryRun, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Refusal?> CompleteFollowUp(
+        this IActivityGrain grain,
+        Command command,
+        ParticipantFollowUp followUp,
+        int changesSeen,
+        CancellationToken cancellation
+    ) => grain.MarkParticipantAsContacted(command, followUp, changesSeen, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task ExtendOffer(this IActivityGrain grain, MailedOffer offer, CancellationToken cancellation) =>
+        grain.ExtendSeatOfferDeadline(offer, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<DateTimeOffset?> RestartedOfferDeadline(
+        this IActivityGrain grain,
+        RegistrationId id,
+        CancellationToken cancellation
+    ) => grain.PreviewRestartedOfferDeadline(id, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<ParticipantActions> ParticipantActions(
+        this IActivityGrain grain,
+        Caller by,
+        ParticipantActionsQuery query,
+        CancellationToken cancellation
+    ) => grain.ListAllowedRegistrationActions(by, query, cancellation);
 }

@@ -13,7 +13,7 @@ public static class EarlierConsultationMethods
         Command command,
         NewConsultation consultation,
         CancellationToken cancellation
-    ) => grain.Register(command, consultation, cancellation);
+    ) => grain.Create(command, consultation, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ConsultationView>> Decline(
@@ -108,7 +108,7 @@ public static class EarlierConsultationMethods
         Command command,
         ReviewedStep review,
         CancellationToken cancellation
-    ) => grain.ConfirmFindingsAndAdvance(command, review, cancellation);
+    ) => grain.ApproveFindingsAndAdvancePhase(command, review, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ResponseView>> Reopen(
@@ -262,4 +262,30 @@ public static class EarlierConsultationMethods
         Command command,
         CancellationToken cancellation
     ) => grain.DiscardUnsentFile(command, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
+        this IConsultationGrain grain,
+        Caller by,
+        int number,
+        SectionText text,
+        CancellationToken cancellation
+    ) => grain.PreviewPersonalDataInSection(by, number, text, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
+        this IConsultationGrain grain,
+        Caller by,
+        OrganisationId party,
+        string statement,
+        CancellationToken cancellation
+    ) => grain.PreviewPersonalDataInStatement(by, party, statement, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<FindingView>> ConfirmFinding(
+        this IConsultationGrain grain,
+        Command command,
+        FindingId finding,
+        CancellationToken cancellation
+    ) => grain.ApproveFindingForPublication(command, finding, cancellation);
 }

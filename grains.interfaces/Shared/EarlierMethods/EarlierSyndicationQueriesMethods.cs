@@ -18,7 +18,7 @@ public static class EarlierSyndicationQueriesMethods
         CancellationToken cancellation
     )
     {
-        if (limit == 0)
+        if (limit <= 0)
         {
             return [];
         }

@@ -38,7 +38,7 @@ public static class EarlierUpdateMethods
         Command command,
         Announcement announcement,
         CancellationToken cancellation
-    ) => grain.FollowAnnouncedItem(command, announcement, cancellation);
+    ) => grain.SyncWithAnnouncedItem(command, announcement, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task Suppress(
@@ -118,4 +118,34 @@ public static class EarlierUpdateMethods
         NetworkId network,
         CancellationToken cancellation
     ) => grain.AcknowledgeNetworkRemoval(command, network, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<UpdateView>> Redact(
+        this IUpdateGrain grain,
+        Command command,
+        RedactionRequest redaction,
+        CancellationToken cancellation
+    ) => grain.RedactRevision(command, redaction, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<ExternalUpdate>> Mirror(
+        this IUpdateGrain grain,
+        Command command,
+        ExternalPost post,
+        CancellationToken cancellation
+    ) => grain.MirrorExternalPost(command, post, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<UpdateView>> WithdrawAtSource(
+        this IUpdateGrain grain,
+        Command command,
+        CancellationToken cancellation
+    ) => grain.WithdrawMirroredPost(command, cancellation);
+
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static Task<Outcome<ExternalUpdate>> GetExternal(
+        this IUpdateGrain grain,
+        Caller by,
+        CancellationToken cancellation
+    ) => grain.GetMirroredPost(by, cancellation);
 }

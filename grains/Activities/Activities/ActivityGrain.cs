@@ -55,7 +55,10 @@ internal sealed partial class ActivityGrain(
         return outcome.Value with { Actions = allowed.List(), CancellableDays = allowed.ListCancellableDays() };
     }
 
-    public async Task<Outcome<ActivityAccount>> GetWithShapeHistory(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<ActivityAccount>> GetWithFormatAndScheduleHistory(
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         DeactivateSoonIfUnknown();
         var activity = Committed;

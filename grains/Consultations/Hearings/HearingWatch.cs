@@ -188,7 +188,7 @@ internal sealed partial class HearingWatch(
         };
         var id = DeriveConsultationId(hearing.PageUrl);
         Command command = new(Caller.System, $"hearing:{id}", "");
-        var discovered = await GrainFactory.Consultation(id).Register(command, consultation, cancellation);
+        var discovered = await GrainFactory.Consultation(id).Create(command, consultation, cancellation);
         return discovered.Refusal?.Kind switch
         {
             null or RefusalKind.Conflict => id,

@@ -211,7 +211,9 @@ internal sealed class SignUpMailer(
         return new(new MailMessage($"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}", email, subject, text), [])
         {
             StatementsWhenArrived = [confirmed, .. told],
-            OnDelivered = restarted is null ? null : token => grains.Activity(activityId).ExtendOffer(restarted, token),
+            OnDelivered = restarted is null
+                ? null
+                : token => grains.Activity(activityId).ExtendSeatOfferDeadline(restarted, token),
         };
     }
 
@@ -237,7 +239,7 @@ internal sealed class SignUpMailer(
             return null;
         }
 
-        var deadline = await grains.Activity(activity).RestartedOfferDeadline(registration.Id, cancellation);
+        var deadline = await grains.Activity(activity).PreviewRestartedOfferDeadline(registration.Id, cancellation);
         return deadline is { } until ? new(registration.Id, until) : null;
     }
 

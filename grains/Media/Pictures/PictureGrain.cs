@@ -98,7 +98,7 @@ internal sealed class PictureGrain(
         }
         else if (Exists)
         {
-            return false; // it has just been erased, and the messages stay for Tell
+            return false; // it has just been erased, and the messages stay for DispatchOutbox
         }
 
         await Task.WhenAll(messages.Select(it => store.MarkDelivered(Journal.Stream, it.Version, cancellation)));

@@ -50,7 +50,7 @@ internal sealed partial class IntakeGrain
             target = copy.Id;
         }
 
-        var outcome = await GrainFactory.Update(target).Mirror(command, post, cancellation);
+        var outcome = await GrainFactory.Update(target).MirrorExternalPost(command, post, cancellation);
         if (outcome.Value is { Result: not MirrorResult.Unchanged })
         {
             // Not the caller's token: a program that leaves must not leave an update without its address.
@@ -100,7 +100,7 @@ internal sealed partial class IntakeGrain
             return copy.View;
         }
 
-        var outcome = await GrainFactory.Update(copy.Id).WithdrawAtSource(command, cancellation);
+        var outcome = await GrainFactory.Update(copy.Id).WithdrawMirroredPost(command, cancellation);
         if (outcome.Succeeded)
         {
             var original = OriginalPostOf(update, outcome.Value.Content);

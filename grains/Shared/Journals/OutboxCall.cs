@@ -1,6 +1,6 @@
 namespace NetworkBackend.Shared.Journals;
 
-/// <summary>An outbox message without content, which has the sweeper call <c>Tell</c> on a grain.</summary>
+/// <summary>An outbox message without content, which has the sweeper call <c>DispatchOutbox</c> on a grain.</summary>
 internal static class OutboxCall
 {
     /// <summary>The message belongs to no event of that grain, so the time takes the place of a version.</summary>

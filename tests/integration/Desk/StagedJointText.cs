@@ -41,7 +41,7 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
         var now = gateway.Services.GetRequiredService<TimeProvider>().GetUtcNow();
         var deadline = IsLate ? now.AddSeconds(2) : now.AddDays(60);
         var profile = Example.Profile with { Kind = Kind, Reference = null };
-        await Done(_grain.Register(By(lead), new(lead, profile, new(deadline, null), PlanRule.Usual), none));
+        await Done(_grain.Create(By(lead), new(lead, profile, new(deadline, null), PlanRule.Usual), none));
         await Reach(stage);
         if (IsLate)
         {

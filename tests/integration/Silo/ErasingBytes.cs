@@ -104,7 +104,7 @@ public sealed class ErasingBytes
             .Succeeds();
         Assert.True(InFiles(database, Name));
 
-        await update.Redact(new(editor, "redact", ""), new(1, [], "navn"), CancellationToken.None).Succeeds();
+        await update.RedactRevision(new(editor, "redact", ""), new(1, [], "navn"), CancellationToken.None).Succeeds();
 
         await Gone(() => !InFiles(database, Name));
         Assert.False(InFiles(database, Name));
@@ -127,7 +127,7 @@ public sealed class ErasingBytes
         var restore = await ErasedStory.Copy(database);
         await using (var silo = await SiloHost.Start(database))
         {
-            await silo.Grains.Update(id).Redact(new(editor, "redact", ""), new(1, [], "navn"), default);
+            await silo.Grains.Update(id).RedactRevision(new(editor, "redact", ""), new(1, [], "navn"), default);
             await silo.Get<ErasureLog>().WriteMissingEntries(default);
         }
 

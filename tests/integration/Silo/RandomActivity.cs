@@ -141,7 +141,7 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
                 new(null, null, null, null, null, SeatRules.Usual with { MostPasses = _random.Next(4) }),
                 none
             ),
-            _ => There.Reshape(
+            _ => There.ChangeFormatScheduleOrCancel(
                 By(centres[1]),
                 null,
                 new(

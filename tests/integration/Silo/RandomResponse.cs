@@ -29,7 +29,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
             Topics = ["hope"],
         };
         await There
-            .Register(
+            .Create(
                 By(centres[0]),
                 new(centres[0], profile, new(TestClock.Now.AddDays(100), null), PlanRule.Usual),
                 none
@@ -72,7 +72,9 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
         foreach (var finding in (await There.ListPersonalDataFindings(By(centres[0]).By, false, 0, 100, none)).Value)
         {
             var person = TestCaller.Leader(centres[0], new("per-k3v9x2m7q4w8"));
-            await There.ConfirmFinding(new(person, $"response-{seed}-{finding.Id}", ""), finding.Id, none).Succeeds();
+            await There
+                .ApproveFindingForPublication(new(person, $"response-{seed}-{finding.Id}", ""), finding.Id, none)
+                .Succeeds();
         }
 
         foreach (var centre in centres)

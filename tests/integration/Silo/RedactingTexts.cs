@@ -29,11 +29,13 @@ public sealed class RedactingTexts
         Done(await update.Revise(Asks("revise"), Says(unnamed, nynorsk), CancellationToken.None));
         Assert.Equal(
             "update.text_still_stands",
-            (await update.Redact(Asks("all"), new(1, [], "navn"), CancellationToken.None)).Refusal?.Code
+            (await update.RedactRevision(Asks("all"), new(1, [], "navn"), CancellationToken.None)).Refusal?.Code
         );
         Assert.Equal(["content"], await EveryTable.FindContaining(silo.Get<IDatabase>(), Name));
 
-        var redacted = Done(await update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None));
+        var redacted = Done(
+            await update.RedactRevision(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None)
+        );
 
         Assert.Equal(
             (1, "nb", "Et navn"),
@@ -61,10 +63,14 @@ public sealed class RedactingTexts
             "update.text_redacted",
             (await update.Revise(Asks("again"), Says(named), CancellationToken.None)).Refusal?.Code
         );
-        Assert.True((await update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None)).Replayed);
+        Assert.True(
+            (await update.RedactRevision(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None)).Replayed
+        );
         Assert.Equal(
             redacted.Version,
-            Done(await update.Redact(Asks("redact-2"), new(1, ["nb"], "Et navn"), CancellationToken.None)).Version
+            Done(
+                await update.RedactRevision(Asks("redact-2"), new(1, ["nb"], "Et navn"), CancellationToken.None)
+            ).Version
         );
     }
 
@@ -120,7 +126,7 @@ public sealed class RedactingTexts
             .Grains.Feed(FeedId.All)
             .RenewLeaseAndWaitForChange("a gateway that does not answer", 0, CancellationToken.None);
 
-        var redacting = update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None);
+        var redacting = update.RedactRevision(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None);
         await Waiting.Until(async () =>
             !(await silo.Grains.ChangeQueries.After(0, ["update.redacted"], 9, CancellationToken.None)).IsEmpty
         );
@@ -140,7 +146,7 @@ public sealed class RedactingTexts
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
         Assert.Contains(Name, (await Shown(silo, FeedId.All)).Single().Texts[0].Summary, StringComparison.Ordinal);
 
-        Done(await update.Redact(Asks("nb"), new(1, ["nb"], "Et navn"), CancellationToken.None));
+        Done(await update.RedactRevision(Asks("nb"), new(1, ["nb"], "Et navn"), CancellationToken.None));
         Assert.Equal(["nn"], (await Shown(silo, FeedId.OfCentre(kbt))).Single().Texts.Select(it => it.Language));
         Assert.Equal(
             ["nn"],
@@ -157,7 +163,7 @@ public sealed class RedactingTexts
                 .Texts.Select(it => it.Language)
         );
 
-        Done(await update.Redact(Asks("rest"), new(1, [], "Alt"), CancellationToken.None));
+        Done(await update.RedactRevision(Asks("rest"), new(1, [], "Alt"), CancellationToken.None));
         Assert.Empty(await Shown(silo, FeedId.All));
         Assert.Empty(await Shown(silo, FeedId.OfCentre(kbt)));
         Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), Name, "fortalde"));

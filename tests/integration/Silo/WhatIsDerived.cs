@@ -160,7 +160,10 @@ public sealed class WhatIsDerived
             Publish: true
         );
         ExternalPost post = new("17", draft, UpdateChangeKind.Correction, ErasesEarlier: false);
-        await grains.Update(new("upd-mirrored")).Mirror(new(Caller.System, "mirror", ""), post, default).Succeeds();
+        await grains
+            .Update(new("upd-mirrored"))
+            .MirrorExternalPost(new(Caller.System, "mirror", ""), post, default)
+            .Succeeds();
 
         var profile = (await grains.CentreQueries.Shown(draft.Owner, default))!.Profile;
         foreach (var region in new[] { "Sør-Trøndelag", "Trøndelag" })

@@ -63,7 +63,7 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
                 CancellationToken.None
             ),
             9 when _random.Next(2) == 0 => await update.Unschedule(By(view.Owner), CancellationToken.None),
-            9 => await update.Redact(
+            9 => await update.RedactRevision(
                 By(view.Owner),
                 new(1 + _random.Next(view.Revision), [], "Et navn"),
                 CancellationToken.None

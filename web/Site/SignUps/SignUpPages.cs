@@ -139,7 +139,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             Language = request.Context.Words.Language,
             NamedOrganisers = ReadNamedOrganisers(request),
         };
-        var command = request.CreateCommand() with { IsFromDesk = false, IsFromSignUpForm = true };
+        var command = request.CreateVisitorCommand();
         var signedUp = await grains.Activity(activity.Id).SignUp(command, registration, cancellation);
         if (signedUp.Refusal?.Code == "registration.new_organiser")
         {
@@ -213,7 +213,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
         var actions = await grains
             .Activity(activity.Id)
-            .ParticipantActions(PrivateLink.Of(code), new([ownRegistration.Id]), cancellation);
+            .ListAllowedRegistrationActions(PrivateLink.Of(code), new([ownRegistration.Id]), cancellation);
         OwnRegistrationModel model = new(
             activity,
             ownRegistration,
@@ -254,7 +254,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var activity = grains.Activity(id);
-        var command = request.CreateCommand(SignUpButtons.Leave) with
+        var command = request.CreateVisitorCommand(SignUpButtons.Leave) with
         {
             By = PrivateLink.Of(request.RouteValues["kode"]),
         };
@@ -282,7 +282,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// </summary>
     private async Task<DeskResponse> RespondToInvalidLink(DeskRequest request, CancellationToken cancellation)
     {
-        var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
+        var command = request.CreateVisitorCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
         return
             request.HasFormNonce
             && request.RouteId<ActivityId>() is { } id
@@ -350,7 +350,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var activity = grains.Activity(id);
-        var command = request.CreateCommand() with { By = PrivateLink.Of(code) };
+        var command = request.CreateVisitorCommand() with { By = PrivateLink.Of(code) };
         var button = request.PressedButton;
         if (button == SignUpButtons.Certificate)
         {
@@ -418,7 +418,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             return await ShowOwnRegistration(warned, cancellation);
         }
 
-        var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
+        var command = request.CreateVisitorCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
         var corrected = await grains
             .Activity(id)
             .CorrectRegistration(
@@ -472,7 +472,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             ? await grains
                 .Proceedings(id)
                 .Agree(
-                    request.CreateCommand() with
+                    request.CreateVisitorCommand() with
                     {
                         By = PrivateLink.Of(code),
                     },

@@ -43,8 +43,8 @@ public interface IActivityCoOrganising : IGrainWithStringKey
     /// <summary>
     /// Records that an organiser has seen a change of format or schedule. Does nothing for an older revision.
     /// </summary>
-    [Alias("acknowledge-reshape")]
-    Task<Outcome<ActivityView>> AcknowledgeReshape(
+    [Alias("acknowledge-format-or-schedule-change")]
+    Task<Outcome<ActivityView>> AcknowledgeFormatOrScheduleChange(
         Command command,
         OrganisationId centre,
         long revision,

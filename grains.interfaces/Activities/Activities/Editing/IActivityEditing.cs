@@ -18,11 +18,11 @@ public interface IActivityEditing : IGrainWithStringKey
     );
 
     /// <summary>
-    /// <see cref="Edit"/> and <see cref="Reshape"/> as one decision. The reason may be empty if no participant is
+    /// <see cref="Edit"/> and <see cref="ChangeFormatScheduleOrCancel"/> as one decision. The reason may be empty if no participant is
     /// affected. Seats, place and link come from the change: a place in the shape only says that staff confirm it.
     /// </summary>
-    [Alias("edit-and-reshape")]
-    Task<Outcome<ActivityView>> EditAndReshape(
+    [Alias("edit-with-format-and-schedule")]
+    Task<Outcome<ActivityView>> EditWithFormatAndSchedule(
         Command command,
         long? basedOn,
         ActivityChange change,
@@ -35,8 +35,8 @@ public interface IActivityEditing : IGrainWithStringKey
     /// run returns the consequences and changes nothing. The current format or state with another reason only corrects
     /// the reason.
     /// </summary>
-    [Alias("reshape")]
-    Task<Outcome<ShapeOutcome>> Reshape(
+    [Alias("change-format-schedule-or-cancel")]
+    Task<Outcome<ShapeOutcome>> ChangeFormatScheduleOrCancel(
         Command command,
         long? basedOn,
         ShapeChange change,
@@ -45,8 +45,8 @@ public interface IActivityEditing : IGrainWithStringKey
     );
 
     /// <summary>Says whether a day takes place although its house is closed. For organisers. Idempotent.</summary>
-    [Alias("overrule-closing")]
-    Task<Outcome<ActivityView>> OverruleClosing(
+    [Alias("overrule-venue-closing")]
+    Task<Outcome<ActivityView>> OverruleVenueClosing(
         Command command,
         DateOnly day,
         bool goesOn,
@@ -57,9 +57,9 @@ public interface IActivityEditing : IGrainWithStringKey
     [Alias("on-venue-or-offering-changed")]
     Task OnVenueOrOfferingChanged(Command command, WatchedChange change, CancellationToken cancellation);
 
-    /// <summary>Returns what <see cref="EditAndReshape"/> would do to the participants, and changes nothing.</summary>
-    [Alias("preview-edit-and-reshape")]
-    Task<Outcome<ShapeOutcome>> PreviewEditAndReshape(
+    /// <summary>Returns what <see cref="EditWithFormatAndSchedule"/> would do to the participants, and changes nothing.</summary>
+    [Alias("preview-effect-on-participants")]
+    Task<Outcome<ShapeOutcome>> PreviewEffectOnParticipants(
         Caller by,
         ActivityChange change,
         ShapeChange? shape,

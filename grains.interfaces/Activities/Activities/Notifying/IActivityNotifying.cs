@@ -20,8 +20,8 @@ public interface IActivityNotifying : IGrainWithStringKey
     /// <see cref="ParticipantChanges.Count"/> that the organiser knew of: a later change stays to be told.
     /// For <see cref="FollowUpKind.Message"/>, it is the <see cref="SentMessageView.Number"/> of the last one told.
     /// </summary>
-    [Alias("complete-follow-up")]
-    Task<Refusal?> CompleteFollowUp(
+    [Alias("mark-participant-as-contacted")]
+    Task<Refusal?> MarkParticipantAsContacted(
         Command command,
         ParticipantFollowUp followUp,
         int changesSeen,
@@ -32,15 +32,19 @@ public interface IActivityNotifying : IGrainWithStringKey
     /// Called by the mailer when an offer's delayed e-mail has left. Gives the offer the deadline that it states. Safe
     /// to repeat.
     /// </summary>
-    [Alias("extend-offer")]
-    Task ExtendOffer(MailedOffer offer, CancellationToken cancellation);
+    [Alias("extend-seat-offer-deadline")]
+    Task ExtendSeatOfferDeadline(MailedOffer offer, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the participants whom the caller should contact. Empty for callers who may not see them.
     /// </summary>
     /// <param name="hasMail">False if the installation sends no e-mail.</param>
-    [Alias("list-follow-ups")]
-    Task<ImmutableArray<ParticipantFollowUp>> ListFollowUps(Caller by, bool hasMail, CancellationToken cancellation);
+    [Alias("list-participants-to-contact")]
+    Task<ImmutableArray<ParticipantFollowUp>> ListParticipantsToContact(
+        Caller by,
+        bool hasMail,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns the messages that were sent while the caller's centre was an organiser, oldest first. Empty for callers
@@ -66,6 +70,6 @@ public interface IActivityNotifying : IGrainWithStringKey
     /// When an offer would expire if its time to answer began now; null without an offer. For the mailer. It changes
     /// nothing.
     /// </summary>
-    [Alias("restarted-offer-deadline")]
-    Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation);
+    [Alias("preview-restarted-offer-deadline")]
+    Task<DateTimeOffset?> PreviewRestartedOfferDeadline(RegistrationId id, CancellationToken cancellation);
 }

@@ -150,8 +150,8 @@ public interface IActivityRegistrations : IGrainWithStringKey
     Task<Outcome<ImmutableArray<RegistrationView>>> OwnRegistrations(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns what the caller can do with some registrations now.</summary>
-    [Alias("participant-actions")]
-    Task<ParticipantActions> ParticipantActions(
+    [Alias("list-allowed-registration-actions")]
+    Task<ParticipantActions> ListAllowedRegistrationActions(
         Caller by,
         ParticipantActionsQuery query,
         CancellationToken cancellation

@@ -5,8 +5,8 @@ namespace NetworkBackend.Consultations;
 public interface IConsultationDetails : IGrainWithStringKey
 {
     /// <summary>Adds a consultation, in state <c>discovered</c>.</summary>
-    [Alias("register")]
-    Task<Outcome<ConsultationView>> Register(
+    [Alias("create")]
+    Task<Outcome<ConsultationView>> Create(
         Command command,
         NewConsultation consultation,
         CancellationToken cancellation

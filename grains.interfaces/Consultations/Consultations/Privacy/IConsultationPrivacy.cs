@@ -5,8 +5,12 @@ namespace NetworkBackend.Consultations;
 public interface IConsultationPrivacy : IGrainWithStringKey
 {
     /// <summary>Confirms that a finding may be published. For people, not machine clients. Idempotent.</summary>
-    [Alias("confirm-finding")]
-    Task<Outcome<FindingView>> ConfirmFinding(Command command, FindingId finding, CancellationToken cancellation);
+    [Alias("approve-finding-for-publication")]
+    Task<Outcome<FindingView>> ApproveFindingForPublication(
+        Command command,
+        FindingId finding,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Erases texts of the response permanently, everywhere. While it is being written or signed, current texts have to
@@ -31,8 +35,8 @@ public interface IConsultationPrivacy : IGrainWithStringKey
     );
 
     /// <summary>Returns the unconfirmed findings that a section would have with this text. Stores nothing.</summary>
-    [Alias("findings-in-section")]
-    Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
+    [Alias("preview-personal-data-in-section")]
+    Task<Outcome<ImmutableArray<FindingView>>> PreviewPersonalDataInSection(
         Caller by,
         int number,
         SectionText text,
@@ -40,8 +44,8 @@ public interface IConsultationPrivacy : IGrainWithStringKey
     );
 
     /// <summary>The same for the statement in a party's verdict. For its leaders.</summary>
-    [Alias("findings-in-statement")]
-    Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
+    [Alias("preview-personal-data-in-statement")]
+    Task<Outcome<ImmutableArray<FindingView>>> PreviewPersonalDataInStatement(
         Caller by,
         OrganisationId party,
         string statement,
@@ -53,7 +57,7 @@ public interface IConsultationPrivacy : IGrainWithStringKey
     Task<ImmutableArray<SearchablePart>> SearchableParts(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// True if each of these words is in one of the <see cref="FindPartsWithWords"/>.
+    /// True if each of these words is in one of the <see cref="SearchableParts"/>.
     /// </summary>
     [Alias("contains-words")]
     Task<bool> ContainsWords(Caller by, string words, CancellationToken cancellation);

@@ -19,8 +19,8 @@ public interface IConsultationSigning : IGrainWithStringKey
     /// Confirms findings and freezes the text or starts sign-off, in one transaction. While a section has other
     /// findings, only the confirmations are recorded, and it returns <c>response.findings_open</c>. Idempotent.
     /// </summary>
-    [Alias("confirm-findings-and-advance")]
-    Task<Outcome<ResponseView>> ConfirmFindingsAndAdvance(
+    [Alias("approve-findings-and-advance-phase")]
+    Task<Outcome<ResponseView>> ApproveFindingsAndAdvancePhase(
         Command command,
         ReviewedStep review,
         CancellationToken cancellation

@@ -8,6 +8,6 @@ public interface IUpdateAnnouncing : IGrainWithStringKey
     /// Makes an announcement agree with its source in one transaction. Only the source's grain calls it. It is never
     /// refused, and throws if it has to be repeated. Idempotent.
     /// </summary>
-    [Alias("follow-announced-item")]
-    Task FollowAnnouncedItem(Command command, Announcement announcement, CancellationToken cancellation);
+    [Alias("sync-with-announced-item")]
+    Task SyncWithAnnouncedItem(Command command, Announcement announcement, CancellationToken cancellation);
 }

@@ -11,8 +11,12 @@ public interface IUpdateErasure : IGrainWithStringKey
     /// current revision still contains must be redacted there as well (<c>update.text_still_stands</c>). An update
     /// without any remaining current text leaves its feeds until it is revised. Idempotent.
     /// </summary>
-    [Alias("redact")]
-    Task<Outcome<UpdateView>> Redact(Command command, RedactionRequest redaction, CancellationToken cancellation);
+    [Alias("redact-revision")]
+    Task<Outcome<UpdateView>> RedactRevision(
+        Command command,
+        RedactionRequest redaction,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Erases what an earlier revision says or shows and the update no longer does; with null, of all revisions and

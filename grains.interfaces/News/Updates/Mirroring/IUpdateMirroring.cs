@@ -14,8 +14,12 @@ public interface IUpdateMirroring : IGrainWithStringKey
     /// <summary>
     /// Creates or corrects the update from a post of another website, unless staff have taken it over. Idempotent.
     /// </summary>
-    [Alias("mirror")]
-    Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation);
+    [Alias("mirror-external-post")]
+    Task<Outcome<ExternalUpdate>> MirrorExternalPost(
+        Command command,
+        ExternalPost post,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Brings in a WordPress post's tags, files and pictures, and its text unless a mirror writes that. Refused if
@@ -36,8 +40,8 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation);
 
     /// <summary>Withdraws a mirrored update until it is mirrored again. Idempotent.</summary>
-    [Alias("withdraw-at-source")]
-    Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation);
+    [Alias("withdraw-mirrored-post")]
+    Task<Outcome<UpdateView>> WithdrawMirroredPost(Command command, CancellationToken cancellation);
 
     /// <summary>
     /// Records a mirrored post without its words: as merged into an update that staff wrote, or as withdrawn if
@@ -58,6 +62,6 @@ public interface IUpdateMirroring : IGrainWithStringKey
     Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation);
 
     /// <summary>Returns a mirrored update to its owner, in any state.</summary>
-    [Alias("get-external")]
-    Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation);
+    [Alias("get-mirrored-post")]
+    Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, CancellationToken cancellation);
 }

@@ -115,7 +115,7 @@ internal sealed class ActivityAnnouncer(
     private Task SendAnnouncementToUpdate(Command command, UpdateId update, Announcement wantedAnnouncement) =>
         grains
             .Update(update)
-            .FollowAnnouncedItem(command.Step(update.Value), wantedAnnouncement, CancellationToken.None);
+            .SyncWithAnnouncedItem(command.Step(update.Value), wantedAnnouncement, CancellationToken.None);
 
     /// <summary>A withdrawal from an earlier announcement also holds for the next one.</summary>
     private async Task<Announcement> InheritWithdrawals(Announcement wantedAnnouncement, UpdateId earlier)

@@ -60,7 +60,7 @@ internal sealed partial class ActivityGrain : IActivityCoOrganising
         return outcome.Refusal;
     }
 
-    public Task<Outcome<ActivityView>> AcknowledgeReshape(
+    public Task<Outcome<ActivityView>> AcknowledgeFormatOrScheduleChange(
         Command command,
         OrganisationId centre,
         long revision,

@@ -23,7 +23,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
             cancellation
         );
 
-    public async Task<Outcome<ActivityView>> EditAndReshape(
+    public async Task<Outcome<ActivityView>> EditWithFormatAndSchedule(
         Command command,
         long? basedOn,
         ActivityChange change,
@@ -67,7 +67,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         }
     }
 
-    public async Task<Outcome<ShapeOutcome>> Reshape(
+    public async Task<Outcome<ShapeOutcome>> ChangeFormatScheduleOrCancel(
         Command command,
         long? basedOn,
         ShapeChange change,
@@ -126,7 +126,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         }
     }
 
-    public async Task<Outcome<ActivityView>> OverruleClosing(
+    public async Task<Outcome<ActivityView>> OverruleVenueClosing(
         Command command,
         DateOnly day,
         bool goesOn,
@@ -154,7 +154,7 @@ internal sealed partial class ActivityGrain : IActivityEditing
         await DispatchOutboxWithBriefWait(outcome, cancellation);
     }
 
-    public async Task<Outcome<ShapeOutcome>> PreviewEditAndReshape(
+    public async Task<Outcome<ShapeOutcome>> PreviewEffectOnParticipants(
         Caller by,
         ActivityChange change,
         ShapeChange? shape,

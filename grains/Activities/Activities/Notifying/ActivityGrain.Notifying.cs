@@ -41,14 +41,14 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         return view.Select(it => it with { Told = recipients });
     }
 
-    public Task<Refusal?> CompleteFollowUp(
+    public Task<Refusal?> MarkParticipantAsContacted(
         Command command,
         ParticipantFollowUp followUp,
         int changesSeen,
         CancellationToken cancellation
     ) => GetOrCreateParticipants().FollowUps.MarkAsDone(command, followUp, changesSeen, cancellation);
 
-    public async Task ExtendOffer(MailedOffer offer, CancellationToken cancellation)
+    public async Task ExtendSeatOfferDeadline(MailedOffer offer, CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
         var outcome = await Record(
@@ -63,7 +63,7 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         }
     }
 
-    public Task<ImmutableArray<ParticipantFollowUp>> ListFollowUps(
+    public Task<ImmutableArray<ParticipantFollowUp>> ListParticipantsToContact(
         Caller by,
         bool hasMail,
         CancellationToken cancellation
@@ -100,8 +100,10 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         CancellationToken cancellation
     ) => GetOrCreateParticipants().Views.ListRegistrationNotices(by, id, after, limit, cancellation);
 
-    public async Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation) =>
-        (await LoadCurrent(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
+    public async Task<DateTimeOffset?> PreviewRestartedOfferDeadline(
+        RegistrationId id,
+        CancellationToken cancellation
+    ) => (await LoadCurrent(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
 
     private async Task<ImmutableArray<AffectedParticipant>> AffectedParticipants(
         ImmutableArray<ActivityEvent> events,

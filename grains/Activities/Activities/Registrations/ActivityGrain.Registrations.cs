@@ -121,7 +121,7 @@ internal sealed partial class ActivityGrain : IActivityRegistrations
         CancellationToken cancellation
     ) => MarkUnreachedOffers(GetOrCreateParticipants().Views.ListOwn(by, cancellation), cancellation);
 
-    public Task<ParticipantActions> ParticipantActions(
+    public Task<ParticipantActions> ListAllowedRegistrationActions(
         Caller by,
         ParticipantActionsQuery query,
         CancellationToken cancellation

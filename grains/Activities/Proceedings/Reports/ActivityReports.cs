@@ -16,7 +16,7 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         CancellationToken cancellation
     )
     {
-        var account = await grains.Activity(id).GetWithShapeHistory(by, cancellation);
+        var account = await grains.Activity(id).GetWithFormatAndScheduleHistory(by, cancellation);
         if (!account.Succeeded)
         {
             return account.Refusal;

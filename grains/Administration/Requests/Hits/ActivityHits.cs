@@ -116,7 +116,9 @@ internal static class ActivityHits
             return [];
         }
 
-        var account = await search.Grains.Activity(activity.Id).GetWithShapeHistory(Caller.Public, search.Cancellation);
+        var account = await search
+            .Grains.Activity(activity.Id)
+            .GetWithFormatAndScheduleHistory(Caller.Public, search.Cancellation);
         return [.. (account.Value?.Shapes ?? []).Select(it => it.Reason).OfType<string>()];
     }
 

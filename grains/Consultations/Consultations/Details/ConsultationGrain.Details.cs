@@ -6,7 +6,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>Registering a consultation, and deciding whether to respond.</summary>
 internal sealed partial class ConsultationGrain : IConsultationDetails
 {
-    public async Task<Outcome<ConsultationView>> Register(
+    public async Task<Outcome<ConsultationView>> Create(
         Command command,
         NewConsultation consultation,
         CancellationToken cancellation

@@ -6,7 +6,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>Finding, confirming and erasing personal data in a response.</summary>
 internal sealed partial class ConsultationGrain : IConsultationPrivacy
 {
-    public async Task<Outcome<FindingView>> ConfirmFinding(
+    public async Task<Outcome<FindingView>> ApproveFindingForPublication(
         Command command,
         FindingId finding,
         CancellationToken cancellation
@@ -78,7 +78,7 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         return await BuildFindingViews(Committed, by, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
+    public async Task<Outcome<ImmutableArray<FindingView>>> PreviewPersonalDataInSection(
         Caller by,
         int number,
         SectionText text,
@@ -101,7 +101,7 @@ internal sealed partial class ConsultationGrain : IConsultationPrivacy
         return UnconfirmedFindingViews(by, foundFindings, section, party: null);
     }
 
-    public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
+    public async Task<Outcome<ImmutableArray<FindingView>>> PreviewPersonalDataInStatement(
         Caller by,
         OrganisationId party,
         string statement,

@@ -28,7 +28,7 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
             cancellation
         );
 
-    public async Task<Outcome<ResponseView>> ConfirmFindingsAndAdvance(
+    public async Task<Outcome<ResponseView>> ApproveFindingsAndAdvancePhase(
         Command command,
         ReviewedStep review,
         CancellationToken cancellation

@@ -100,7 +100,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         var command = AnnouncementLog.CommandForSource(id.Value, $"{version}");
         await grains
             .Update(SubmissionAnnouncement.IdFor(id))
-            .FollowAnnouncedItem(command, wantedAnnouncement, CancellationToken.None);
+            .SyncWithAnnouncedItem(command, wantedAnnouncement, CancellationToken.None);
     }
 
     /// <summary>A signature includes consent to the announcement: the signers co-publish it in their feeds.</summary>

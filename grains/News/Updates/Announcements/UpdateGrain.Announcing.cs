@@ -6,7 +6,7 @@ namespace NetworkBackend.Updates;
 /// <summary>Updates that announce an activity or a joint text.</summary>
 internal sealed partial class UpdateGrain : IUpdateAnnouncing
 {
-    public async Task FollowAnnouncedItem(Command command, Announcement announcement, CancellationToken cancellation)
+    public async Task SyncWithAnnouncedItem(Command command, Announcement announcement, CancellationToken cancellation)
     {
         active.MarkUsedAndEvictOldest();
         var sourceTexts = announcement.ReplacesEdits

@@ -9,7 +9,7 @@ namespace NetworkBackend.Updates;
 /// <summary>The permanent erasure of an update's texts and pictures.</summary>
 internal sealed partial class UpdateGrain : IUpdateErasure
 {
-    public async Task<Outcome<UpdateView>> Redact(
+    public async Task<Outcome<UpdateView>> RedactRevision(
         Command command,
         RedactionRequest redaction,
         CancellationToken cancellation
@@ -83,7 +83,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
                 Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{revision}"),
                 Expected = null,
             };
-            outcome = await Redact(stepCommand, new RedactionRequest(revision, [], reason), cancellation);
+            outcome = await RedactRevision(stepCommand, new RedactionRequest(revision, [], reason), cancellation);
         }
 
         return outcome;
@@ -187,7 +187,7 @@ internal sealed partial class UpdateGrain : IUpdateErasure
             {
                 Command command = new(update.SystemEditor, $"{Id}:erase-copy:{Guid.CreateVersion7()}", Fingerprint: "");
                 RedactionRequest redaction = new(revision, [], "Noe er slettet fra saken som denne er en kopi av.");
-                await GrainFactory.Update(copy.Id).Redact(command, redaction, CancellationToken.None);
+                await GrainFactory.Update(copy.Id).RedactRevision(command, redaction, CancellationToken.None);
             }
         }
     }

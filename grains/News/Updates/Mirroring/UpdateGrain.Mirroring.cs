@@ -58,7 +58,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         }
     }
 
-    public async Task<Outcome<ExternalUpdate>> Mirror(
+    public async Task<Outcome<ExternalUpdate>> MirrorExternalPost(
         Command command,
         ExternalPost post,
         CancellationToken cancellation
@@ -131,7 +131,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         }
     }
 
-    public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
+    public Task<Outcome<UpdateView>> WithdrawMirroredPost(Command command, CancellationToken cancellation)
     {
         var reason = StoredTextFactory.FromBody(WithdrawalReasons.AtSource);
         var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
@@ -197,7 +197,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             cancellation
         );
 
-    public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();
@@ -267,7 +267,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
         )
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
-            var current = await GetExternal(command.By, cancellation);
+            var current = await GetMirroredPost(command.By, cancellation);
             return current.Select(it => it with { Result = MirrorResult.Ignored });
         }
 

@@ -56,7 +56,9 @@ public class InFeeds
         await using var silo = await SiloHost.Start(database);
         await Proposed(silo, conference with { Time = new(null, null, "2022-09") });
         await There(silo).ConfirmAndPublish(Does(Sagatun), new ActivityConfirmation(BasedOn: null), none).Succeeds();
-        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await There(silo)
+            .ChangeFormatScheduleOrCancel(Does(Sagatun), null, To(ActivityShape.Digital), false, none)
+            .Succeeds();
         await There(silo).MarkAsHeld(Does(Sagatun), new ActivityCompletion(BasedOn: null), none).Succeeds();
         Assert.Equal("update.not_found", (await silo.Grains.Update(told).Get(Caller.System, none)).Refusal?.Code);
         await AssertInFeedsOf(silo);
@@ -75,7 +77,9 @@ public class InFeeds
         }
 
         Assert.Equal(2, (await Update(silo)).Revision);
-        await There(silo).Reshape(Does(Kbt), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await There(silo)
+            .ChangeFormatScheduleOrCancel(Does(Kbt), null, To(ActivityShape.Digital), false, none)
+            .Succeeds();
         var digital = await Update(silo);
         Assert.Equal(3, digital.Revision);
         Assert.Empty(digital.Unconfirmed); // its organisers know, so nobody asks them about the text
@@ -85,7 +89,9 @@ public class InFeeds
             digital.Content.Texts.Single().Body,
             StringComparison.Ordinal
         );
-        await There(silo).Reshape(Does(Kbt), null, To(ActivityShape.Cancelled), false, none).Succeeds();
+        await There(silo)
+            .ChangeFormatScheduleOrCancel(Does(Kbt), null, To(ActivityShape.Cancelled), false, none)
+            .Succeeds();
         Assert.Equal(
             (4, "Avlyst: Ingenting om oss uten oss"),
             ((await Update(silo)).Revision, (await Update(silo)).Content.Texts.Single().Title)
@@ -172,7 +178,9 @@ public class InFeeds
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await silo.Grains.Update(told).Withdraw(Does(Sagatun), "Kommer på nytt", none).Succeeds();
-        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await There(silo)
+            .ChangeFormatScheduleOrCancel(Does(Sagatun), null, To(ActivityShape.Digital), false, none)
+            .Succeeds();
         await There(silo).AcceptInvitation(Does(Varres), Varres, none).Succeeds();
         Assert.True(await silo.Grains.Teller($"activity/a:{id}").DispatchOutbox(none));
         Assert.Equal(UpdateState.Withdrawn, (await Update(silo)).State);
@@ -219,7 +227,9 @@ public class InFeeds
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
         await silo.Grains.Update(told).AnswerInvitation(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none).Succeeds();
-        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await There(silo)
+            .ChangeFormatScheduleOrCancel(Does(Sagatun), null, To(ActivityShape.Digital), false, none)
+            .Succeeds();
         await AssertInFeedsOf(silo, Sagatun);
     }
 
@@ -242,7 +252,9 @@ public class InFeeds
             )
             .Succeeds();
         Assert.Equal("Kom!", (await Update(silo)).Content.Texts.Single().Title);
-        await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Cancelled), false, none).Succeeds();
+        await There(silo)
+            .ChangeFormatScheduleOrCancel(Does(Sagatun), null, To(ActivityShape.Cancelled), false, none)
+            .Succeeds();
         var update = await Update(silo);
         Assert.Equal(
             ("Avlyst: Ingenting om oss uten oss", "2026"),

@@ -80,14 +80,17 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
 
         await Refused("text.too_long", Activity.Edit(ByEditor(), basedOn: null, wordy, default));
         await Refused("activity.no_such_house", Activity.Edit(ByEditor(), basedOn: null, change, default));
-        await Refused("text.too_long", Activity.EditAndReshape(ByEditor(), basedOn: null, wordy, unexplained, default));
+        await Refused(
+            "text.too_long",
+            Activity.EditWithFormatAndSchedule(ByEditor(), basedOn: null, wordy, unexplained, default)
+        );
         await Refused(
             "activity.no_reason",
-            Activity.EditAndReshape(ByEditor(), basedOn: null, change, unexplained, default)
+            Activity.EditWithFormatAndSchedule(ByEditor(), basedOn: null, change, unexplained, default)
         );
         await Refused(
             "activity.no_such_house",
-            Activity.EditAndReshape(ByEditor(), basedOn: null, change, cancellation, default)
+            Activity.EditWithFormatAndSchedule(ByEditor(), basedOn: null, change, cancellation, default)
         );
     }
 
@@ -101,7 +104,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
         await Refused("activity.no_such_house", Reshape(move));
 
         Task<Outcome<ShapeOutcome>> Reshape(ShapeChange change) =>
-            Activity.Reshape(ByEditor(), basedOn: null, change, isDryRun: false, default);
+            Activity.ChangeFormatScheduleOrCancel(ByEditor(), basedOn: null, change, isDryRun: false, default);
     }
 
     [Fact]

@@ -218,7 +218,9 @@ public class ReportingOnAnActivity
             await activity.Register(Of(person, $"come-{person}"), SeatRequest(), none).Succeeds();
         }
 
-        await activity.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none).Succeeds();
+        await activity
+            .ChangeFormatScheduleOrCancel(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none)
+            .Succeeds();
         EvaluationPlan plan = new(
             [new("overall", null, null, []), new("best", null, null, [])],
             new(Ends.AddDays(1), null),

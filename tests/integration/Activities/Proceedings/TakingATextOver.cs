@@ -185,7 +185,7 @@ public class TakingATextOver
     {
         ConsultationProfile profile = new("NOU", "Departementet", null, [], []);
         await consultation
-            .Register(By(Sagatun, "discover"), new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual), none)
+            .Create(By(Sagatun, "discover"), new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual), none)
             .Succeeds();
         await consultation.Open(By(Sagatun, "open-it"), none).Succeeds();
         var begun = await consultation.BeginResponse(

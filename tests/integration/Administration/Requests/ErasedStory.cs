@@ -68,7 +68,7 @@ internal static class ErasedStory
     {
         Done(await grains.Activity(Course).EraseParticipantDetails(By("erase"), registration, default));
         Done(await grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), default));
-        Done(await grains.Update(Update).Redact(By("redact"), new(1, [], "Et navn"), default));
+        Done(await grains.Update(Update).RedactRevision(By("redact"), new(1, [], "Et navn"), default));
     }
 
     /// <summary>Copies a database that nobody uses, and returns what puts the copy in its place.</summary>

@@ -151,7 +151,7 @@ public class RestoringErasedTexts
             new(TestClock.Now.AddDays(200), null),
             PlanRule.Usual
         );
-        Done(await consultation.Register(By("discover"), foundConsultation, none));
+        Done(await consultation.Create(By("discover"), foundConsultation, none));
         Done(await consultation.Open(By("open"), none));
         NewResponse response = new(
             Sagatun,

@@ -285,7 +285,7 @@ public class Amending
         var consultation = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         await consultation
-            .Register(
+            .Create(
                 Does(centres[0]),
                 new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none

@@ -31,12 +31,12 @@ public class AskingForWhatIsNotThere
         var before = AssertSucceeded(await consultation.Response(Leader(Kbt), none)).Version;
         Assert.Equal(
             "consultation.exists",
-            Code(await consultation.Register(CommandBy(Kbt), Found with { Deadline = new(InTime(), null) }, none))
+            Code(await consultation.Create(CommandBy(Kbt), Found with { Deadline = new(InTime(), null) }, none))
         );
         Assert.Equal(
             "consultation.not_a_centre",
             Code(
-                await nowhere.Register(
+                await nowhere.Create(
                     new(Caller.System, "trondheim", ""),
                     Found with
                     {

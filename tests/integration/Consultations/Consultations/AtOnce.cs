@@ -115,7 +115,7 @@ public class AtOnce
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         await grain
-            .Register(
+            .Create(
                 Does(centres[0]),
                 new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none

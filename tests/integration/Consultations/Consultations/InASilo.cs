@@ -28,7 +28,7 @@ internal static class InASilo
 
         var consultation = grains.Consultation(id);
         AssertSucceeded(
-            await consultation.Register(
+            await consultation.Create(
                 CommandBy(response.Lead),
                 new(response.Lead, Example.Profile, new(deadline, null), PlanRule.Usual),
                 none

@@ -246,7 +246,7 @@ public class ManyCentresAtOnce
         var consultation = grains.Consultation(id);
         var kbt = Leader(centres[0]);
         await consultation
-            .Register(
+            .Create(
                 Does(kbt),
                 new(
                     centres[0],

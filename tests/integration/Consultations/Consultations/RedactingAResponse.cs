@@ -232,7 +232,7 @@ public class RedactingAResponse
             new(TestClock.Now.AddDays(200), null),
             PlanRule.Usual
         );
-        Done(await consultation.Register(Does(kbt), hearing, none));
+        Done(await consultation.Create(Does(kbt), hearing, none));
         Done(await consultation.Open(Does(kbt), none));
         Done(
             await consultation.BeginResponse(

@@ -140,7 +140,7 @@ public class SendingIt
         var grain = silo.Grains.Consultation(id);
         Moment deadline = new(due, null);
         await grain
-            .Register(
+            .Create(
                 Does(kbt),
                 new(kbt, new("NOU 2026: 1", "Departementet", null, [], []), deadline, new(0, 0, 0, [])),
                 none
@@ -297,7 +297,7 @@ public class SendingIt
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         await grain
-            .Register(Does(kbt), new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual), none)
+            .Create(Does(kbt), new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual), none)
             .Succeeds();
         await grain.Open(Does(kbt), none).Succeeds();
         NewResponse response = new(

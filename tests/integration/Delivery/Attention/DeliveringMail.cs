@@ -232,8 +232,8 @@ public class DeliveringMail
             "Lokalet er opptatt"
         );
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
-        await activity.Reshape(new(by, "move", ""), null, moved, false, none).Succeeds();
-        await activity.Reshape(new(by, "cancel", ""), null, cancelled, false, none).Succeeds();
+        await activity.ChangeFormatScheduleOrCancel(new(by, "move", ""), null, moved, false, none).Succeeds();
+        await activity.ChangeFormatScheduleOrCancel(new(by, "cancel", ""), null, cancelled, false, none).Succeeds();
 
         await Round(silo);
         _mailRecorder.Refused.Clear();
@@ -260,7 +260,7 @@ public class DeliveringMail
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
         await silo
             .Grains.Activity(id)
-            .Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)
+            .ChangeFormatScheduleOrCancel(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)
             .Succeeds();
         await Round(silo);
 

@@ -102,7 +102,7 @@ public class ReadingNotices
         );
         ActivityTime time = new(new(now.AddDays(100), null), new(now.AddDays(100).AddHours(7), null), null);
         await answer
-            .Register(
+            .Create(
                 Does(sagatun),
                 new(
                     sagatun,
@@ -129,7 +129,9 @@ public class ReadingNotices
         await activityGrain.AcceptInvitation(Does(kbt), kbt, none).Succeeds();
         await activityGrain.ConfirmAndPublish(Does(sagatun), new ActivityConfirmation(BasedOn: null), none).Succeeds();
         await answer.FreezeDraft(Does(sagatun), none).Succeeds();
-        await activityGrain.Reshape(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none).Succeeds();
+        await activityGrain
+            .ChangeFormatScheduleOrCancel(Does(kbt), null, Arranging.To(ActivityShape.Digital), false, none)
+            .Succeeds();
     }
 
     private static Command Does(OrganisationId organisation) =>

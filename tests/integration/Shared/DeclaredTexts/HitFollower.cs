@@ -149,7 +149,7 @@ internal sealed class HitFollower(IGrainFactory grains, OrganisationId organisat
         if (activity.Reason != Corrected(activity.Reason))
         {
             var sameShape = Activities.Example.To(ActivityShape.Physical);
-            await grain.Reshape(By, null, sameShape, isDryRun: false, default).Succeeds();
+            await grain.ChangeFormatScheduleOrCancel(By, null, sameShape, isDryRun: false, default).Succeeds();
         }
 
         var change = ActivityChange.None with

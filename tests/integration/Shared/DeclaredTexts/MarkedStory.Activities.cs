@@ -30,7 +30,7 @@ internal sealed partial class MarkedStory
         await Change(id, ActivityChange.None with { IsUnlisted = true });
         await Change(id, ActivityChange.None with { IsUnlisted = false });
         await AssertSucceeded(
-            activity.Reshape(
+            activity.ChangeFormatScheduleOrCancel(
                 By(),
                 null,
                 markers.Fill(ShapeChangeFields.All, To(ActivityShape.Postponed)),
@@ -39,7 +39,7 @@ internal sealed partial class MarkedStory
             )
         );
         await AssertSucceeded(
-            activity.Reshape(
+            activity.ChangeFormatScheduleOrCancel(
                 By(),
                 null,
                 markers.Fill(ShapeChangeFields.All, To(ActivityShape.Physical)),
@@ -77,7 +77,9 @@ internal sealed partial class MarkedStory
         {
             await AssertSucceeded(Grains.Activity(id).EraseParticipantDetails(By(), participant, default));
             await AssertSucceeded(
-                Grains.Activity(id).Reshape(By(), null, To(ActivityShape.Physical), isDryRun: false, default)
+                Grains
+                    .Activity(id)
+                    .ChangeFormatScheduleOrCancel(By(), null, To(ActivityShape.Physical), isDryRun: false, default)
             );
             await Change(
                 id,

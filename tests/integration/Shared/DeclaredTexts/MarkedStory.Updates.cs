@@ -159,7 +159,7 @@ internal sealed partial class MarkedStory
         var consultation = Grains.Consultation(id);
         SectionText Section() => markers.Fill(SectionTextFields.All, new SectionText("", null, null));
         await AssertSucceeded(
-            consultation.Register(
+            consultation.Create(
                 By(),
                 new(
                     Sagatun,

@@ -154,7 +154,7 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
     }
 
     private Task<Act> Redact(UpdateId id, IUpdateGrain update, RedactionRequest request) =>
-        Send(id, request, null, command => update.Redact(command, request, none));
+        Send(id, request, null, command => update.RedactRevision(command, request, none));
 
     private async Task<Act> Send(
         UpdateId id,

@@ -189,7 +189,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             Message = CommentFields.ReadRequestMessage(request),
         };
         var refusal = (
-            await grains.Consultation(id).ConfirmFindingsAndAdvance(request.CreateCommand(), step, cancellation)
+            await grains.Consultation(id).ApproveFindingsAndAdvancePhase(request.CreateCommand(), step, cancellation)
         ).Refusal;
         var question =
             refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
@@ -328,7 +328,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             ResponseMessages.FindingConfirmed,
             async grain =>
                 request.RouteId<FindingId>("finding") is { } finding
-                    ? (await grain.ConfirmFinding(request.CreateCommand(), finding, cancellation)).Refusal
+                    ? (await grain.ApproveFindingForPublication(request.CreateCommand(), finding, cancellation)).Refusal
                     : null,
             cancellation
         );

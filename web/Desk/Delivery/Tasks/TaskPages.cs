@@ -318,7 +318,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
                 request.Organisation,
                 cancellation
             ),
-            _ => await activity.AcknowledgeReshape(
+            _ => await activity.AcknowledgeFormatOrScheduleChange(
                 request.CreateCommand(),
                 request.Organisation,
                 request.ReadNumber("versjon") ?? 0,

@@ -64,7 +64,9 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             }
         );
         ParticipantActionsQuery query = new([.. people.Select(it => it.Id)]);
-        var actions = await grains.Activity(activity.Id).ParticipantActions(request.By, query, cancellation);
+        var actions = await grains
+            .Activity(activity.Id)
+            .ListAllowedRegistrationActions(request.By, query, cancellation);
         return new(activity, people, actions.ByRegistration());
     }
 

@@ -343,6 +343,14 @@ public sealed record DeskRequest(
     public Command CreateCommand(string step = "", long? expected = null) =>
         new(By, $"{SubmissionDigest()}{step}", "desk", expected) { IsFromDesk = true };
 
+    /// <summary>Creates an idempotent command from a participant's form on the site.</summary>
+    public Command CreateVisitorCommand(string step = "") =>
+        CreateCommand(step) with
+        {
+            IsFromDesk = false,
+            IsFromPublicForm = true,
+        };
+
     /// <summary>Returns an id for a resource that the form creates. The same form always gives the same id.</summary>
     public TId DeriveId<TId>(string prefix, string step = "")
         where TId : struct, IId<TId> =>

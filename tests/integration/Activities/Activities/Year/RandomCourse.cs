@@ -103,14 +103,19 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
     private async Task RingEverybody()
     {
         foreach (
-            var call in (await Grain.ListFollowUps(Caller.System, hasMail: true, default)).Where(it =>
+            var call in (await Grain.ListParticipantsToContact(Caller.System, hasMail: true, default)).Where(it =>
                 it.Kind == FollowUpKind.Change
             )
         )
         {
             var seen = (await Grain.Registration(Caller.System, call.Id, default)).Value!.Changed!.Count;
             Assert.Null(
-                await Grain.CompleteFollowUp(new(Caller.System, gateway.UniqueName("call"), ""), call, seen, default)
+                await Grain.MarkParticipantAsContacted(
+                    new(Caller.System, gateway.UniqueName("call"), ""),
+                    call,
+                    seen,
+                    default
+                )
             );
             Guests.Single(it => it.Id == call.Id.Value).Told = Plan;
         }

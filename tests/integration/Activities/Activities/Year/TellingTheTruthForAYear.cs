@@ -185,8 +185,8 @@ public class TellingTheTruthForAYear
             it => it.Id.Value,
             it => it.State
         );
-        var calls = (await course.Grain.ListFollowUps(Caller.System, hasMail: true, default)).RemoveAll(it =>
-            it.Kind != FollowUpKind.Change
+        var calls = (await course.Grain.ListParticipantsToContact(Caller.System, hasMail: true, default)).RemoveAll(
+            it => it.Kind != FollowUpKind.Change
         );
         var tasks = (await gateway.Operator.Get($"/v1/centres/{course.Centre}/waiting")).Items.Select(it =>
             it.GetProperty("type").GetString()

@@ -142,7 +142,7 @@ public class FollowingJointTextTasks(RunningGateway gateway)
             .Consultation(new($"con-{Guid.NewGuid():N}"[..24]));
         var profile = Example.Profile with { Kind = kind, Reference = null };
         NewConsultation consultation = new(new(_lead), profile, new(TestClock.Now.AddDays(60), null), PlanRule.Usual);
-        await _grain.Register(By(_lead), consultation, default).Succeeds();
+        await _grain.Create(By(_lead), consultation, default).Succeeds();
     }
 
     private async Task Begin(bool leadFinishes)

@@ -159,7 +159,12 @@ internal sealed class AttendanceCommands(
         }
 
         ParticipantFollowUp followUp = new(person.Id, kind) { ListedAt = ReadListedAt() };
-        var refusal = await activity.CompleteFollowUp(request.CreateCommand($":{kind}"), followUp, seen, cancellation);
+        var refusal = await activity.MarkParticipantAsContacted(
+            request.CreateCommand($":{kind}"),
+            followUp,
+            seen,
+            cancellation
+        );
         return kind switch
         {
             _ when refusal is not null => refusal,

@@ -23,7 +23,7 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
         {
             CanSendMail = mail.IsAvailable,
             CheckInLink = await grain.DoorLink(request.By, cancellation),
-            FollowUps = await grain.ListFollowUps(request.By, mail.IsAvailable, cancellation),
+            FollowUps = await grain.ListParticipantsToContact(request.By, mail.IsAvailable, cancellation),
             Messages = await grain.ListSentMessages(request.By, cancellation),
         };
     }
@@ -58,7 +58,9 @@ internal sealed class AttendanceListReader(IGrainFactory grains) : ISingleton
         ImmutableArray<RegistrationId> ids = [.. registrations.Select(it => it.Id)];
         var undelivered = await grains.Attention.Undelivered(ids, cancellation);
         ParticipantActionsQuery query = new(ids, day);
-        var actions = await grains.Activity(activity.Id).ParticipantActions(request.By, query, cancellation);
+        var actions = await grains
+            .Activity(activity.Id)
+            .ListAllowedRegistrationActions(request.By, query, cancellation);
         return new(activity, registrations, actions.ByRegistration(), address with { Day = day })
         {
             ChecksInAddedPeople = actions.ChecksInAddedPeople,

@@ -198,7 +198,7 @@ internal sealed class ActivityEditPages(
         {
             ActivityButtons.GoAhead
             or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day =>
-                await grain.OverruleClosing(
+                await grain.OverruleVenueClosing(
                     request.CreateCommand(),
                     day,
                     goesOn: request.PressedButton == ActivityButtons.GoAhead,

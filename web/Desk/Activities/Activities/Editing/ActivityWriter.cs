@@ -98,7 +98,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             && request.FieldsBeforeMerge?["versjon"].ToString() != $"{activity.Revision}";
         if (ChangeQuestion.NeedsAnswer(request) || (resumes && isOutdated))
         {
-            var preview = await grain.PreviewEditAndReshape(request.By, change, shape, cancellation);
+            var preview = await grain.PreviewEffectOnParticipants(request.By, change, shape, cancellation);
             var halts = request.PressedButton is ActivityButtons.Cancel or ActivityButtons.Postpone;
             if (halts || resumes || preview.Value is { Affected.IsEmpty: false })
             {
@@ -106,7 +106,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             }
         }
 
-        var saved = await grain.EditAndReshape(
+        var saved = await grain.EditWithFormatAndSchedule(
             request.CreateCommand(),
             edit.ExpectedVersion,
             change,
@@ -117,7 +117,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         {
             // Somebody can have signed up since the preview.
             request = request.WithError(saved.Refusal);
-            return await (await grain.PreviewEditAndReshape(request.By, change, shape, cancellation)).Then(Ask);
+            return await (await grain.PreviewEffectOnParticipants(request.By, change, shape, cancellation)).Then(Ask);
         }
 
         return await saved.Then(it => RedirectAfterSaving(request, it, cancellation));
@@ -154,7 +154,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         var affected = await AffectedPeople.Load(request, activity: null, savedActivity.Told, cancellation);
         var followUps = await grains
             .Activity(savedActivity.Id)
-            .ListFollowUps(request.By, affected.CanSendMail, cancellation);
+            .ListParticipantsToContact(request.By, affected.CanSendMail, cancellation);
 
         // The list asks an old session to sign in again, which would hide the result.
         var showsList = followUps.Any(it => it.Kind == FollowUpKind.Change) && !request.By.IsOldSession;

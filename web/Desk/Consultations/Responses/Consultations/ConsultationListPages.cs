@@ -287,7 +287,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         };
         var saved = model.Consultation is not null
             ? await grain.Change(request.CreateCommand(), edit.ExpectedVersion, change, cancellation)
-            : await grain.Register(request.CreateCommand(), added, cancellation);
+            : await grain.Create(request.CreateCommand(), added, cancellation);
         return saved.Select(it =>
             DeskResponse.Redirect(request.Context.Links.Response(it.Id), ResponseMessages.DetailsSaved)
         );

@@ -175,7 +175,7 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             acceptance.Text ?? shown.IfAccepted.ToChange().After,
             Contributors: null
         );
-        var found = await grain.FindingsInSection(request.By, section.Number, result, cancellation);
+        var found = await grain.PreviewPersonalDataInSection(request.By, section.Number, result, cancellation);
         return await questions.AskAboutUnconfirmedFindings(request, found);
     }
 

@@ -157,7 +157,7 @@ internal sealed class SectionPages(
         );
         if (saved.Refusal?.Code == "response.findings_open")
         {
-            var found = await grain.FindingsInSection(request.By, model.SectionNumber, text, cancellation);
+            var found = await grain.PreviewPersonalDataInSection(request.By, model.SectionNumber, text, cancellation);
             if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;

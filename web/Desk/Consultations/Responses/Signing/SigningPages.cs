@@ -42,7 +42,12 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
 
         if (verdict.Text is { } statement)
         {
-            var found = await grain.FindingsInStatement(request.By, request.Organisation, statement, cancellation);
+            var found = await grain.PreviewPersonalDataInStatement(
+                request.By,
+                request.Organisation,
+                statement,
+                cancellation
+            );
             if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;

@@ -66,7 +66,12 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
 
         if (response.Asks)
         {
-            var found = await grain.FindingsInSection(request.By, number: 1, response.Sections[0], cancellation);
+            var found = await grain.PreviewPersonalDataInSection(
+                request.By,
+                number: 1,
+                response.Sections[0],
+                cancellation
+            );
             if (await questions.AskAboutUnconfirmedFindings(request, found) is { } question)
             {
                 return question;
