@@ -100,6 +100,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "activity.no_door_link",
                 "activity.no_message",
                 "auth.link_ended",
+                "comment.recipients_changed",
                 "desk.other_site",
                 "mail.address_public",
                 "mail.address_shared",
