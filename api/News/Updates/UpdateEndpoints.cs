@@ -36,6 +36,8 @@ internal sealed class UpdateEndpoints : IEndpoints
         group.MapPost("/{id}/redactions", Redact).WithOperation(UpdateOperations.RedactUpdate);
         group.MapPost("/{id}/consents/{centre}", AnswerInvitation).WithOperation(UpdateOperations.AnswerInvitation);
         group.MapDelete("/{id}/consents/{centre}", TakeBackInvitation).WithOperation(UpdateOperations.TakeBackInvitation);
+        group.MapPost("/{id}/consents/{centre}/reinvite", ReinviteCoPublisher).WithOperation(UpdateOperations.ReinviteCoPublisher);
+        group.MapPost("/{id}/consents/{centre}/remove", RemoveCoPublisher).WithOperation(UpdateOperations.RemoveCoPublisher);
         group.MapDelete("/{id}/consents/{centre}/comment", RedactInvitationComments).WithOperation(UpdateOperations.RedactAnswer);
         group.MapPost("/{id}/consents/{centre}/read", MarkAnswersAsRead).WithOperation(UpdateOperations.ReadAnswers);
     }
@@ -287,6 +289,22 @@ internal sealed class UpdateEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) => ToUpdateResult(await grains.Update(id).TakeBackInvitation(write.Command, centre, cancellation));
+
+    private static async Task<ApiResult<UpdateResponse>> ReinviteCoPublisher(
+        UpdateId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => ToUpdateResult(await grains.Update(id).ReinviteCoPublisher(write.Command, centre, cancellation));
+
+    private static async Task<ApiResult<UpdateResponse>> RemoveCoPublisher(
+        UpdateId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => ToUpdateResult(await grains.Update(id).RemoveCoPublisher(write.Command, centre, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> RedactInvitationComments(
         UpdateId id,

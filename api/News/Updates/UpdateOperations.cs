@@ -45,6 +45,12 @@ internal static class UpdateOperations
     public static Operation TakeBackInvitation { get; } = Operation.CreateWrite(
         "takeBackInvitation", "Takes back an invitation to co-publish an update, while the centre has not answered.", "updates.write").WithAccess(editors)
         with { MayBePending = true, MayBeGone = true };
+    public static Operation ReinviteCoPublisher { get; } = Operation.CreateWrite(
+        "reinviteCoPublisher", "Invites a centre again that declined, withdrew or was removed from an update.", "updates.write").WithAccess(editors)
+        with { MayBePending = true, MayBeGone = true };
+    public static Operation RemoveCoPublisher { get; } = Operation.CreateWrite(
+        "removeCoPublisher", "Removes a co-publisher from an update, or takes back its invitation.", "updates.write").WithAccess(editors)
+        with { MayBePending = true, MayBeGone = true };
     public static Operation RedactAnswer { get; } = Operation.CreateWrite(
         "redactAnswer", "Permanently removes everything that a centre wrote with its answers about an update.", "consents.write")
         .WithAccess(Access.RoleInOrganisationOrOperator(Role.Editor, "the update's owner, or the centre that wrote it")) with { MayBePending = true, MayBeGone = true };

@@ -333,6 +333,10 @@ public sealed class TaskPhrases(string language)
             "En sak dere sto bak, er trukket tilbake",
             "Ei sak de stod bak, er trekt tilbake",
             "An update you co-published has been withdrawn"],
+        WaitingTypes.CoPublisherRemoved => this[
+            "Navnet deres er fjernet fra en sak",
+            "Namnet dykkar er fjerna frå ei sak",
+            "You have been removed as a co-publisher of an update"],
         WaitingTypes.Erasure => this[
             "Bilde eller tekst er slettet fra en sak med navnet deres",
             "Bilde eller tekst er sletta frå ei sak med namnet dykkar",

@@ -274,6 +274,9 @@ public static class WaitingTypes
     /// <summary>Note that a photo or text was erased from a co-published update, and remove shared copies.</summary>
     public const string Erasure = "update.erasure";
 
+    /// <summary>Note that the owner of an update has removed the organisation as a co-publisher.</summary>
+    public const string CoPublisherRemoved = "update.publisher_removed";
+
     /// <summary>Accept or decline to co-organise an activity.</summary>
     public const string Invitation = "activity.invited";
 

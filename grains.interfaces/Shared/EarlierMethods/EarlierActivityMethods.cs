@@ -233,12 +233,16 @@ public static class EarlierActivityMethods
     ) => grain.MarkAsReported(command, basedOn, cancellation);
 
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public static Task<Outcome<ActivityView>> SendMessage(
+    public static async Task<Outcome<ActivityView>> SendMessage(
         this IActivityGrain grain,
         Command command,
         string text,
         CancellationToken cancellation
-    ) => grain.SendMessageToParticipants(command, new ParticipantMessage(text), cancellation);
+    )
+    {
+        var sent = await grain.SendMessageToParticipants(command, new ParticipantMessage(text), cancellation);
+        return sent.Select(it => it with { Told = [] });
+    }
 
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static Task<Outcome<ActivityView>> Redact(

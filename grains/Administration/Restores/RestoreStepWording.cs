@@ -96,7 +96,7 @@ internal static class RestoreStepWording
                 "Updates no longer synced with their website"
             ],
             "members-only" => say["Ikke lenger for alle", "Ikkje lenger for alle", "Updates that are no longer public"],
-            "consent-ended" or "invitation-ended" => say[
+            "consent-ended" or "invitation-ended" or "co-publisher-removed" => say[
                 "Saker som noen ikke er med på",
                 "Saker som nokon ikkje er med på",
                 "Withdrawn consents and invitations"

@@ -84,6 +84,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             or "door-links-ended"
             or "consent-ended"
             or "invitation-ended"
+            or "co-publisher-removed"
             or "organiser-left"
             or "organiser-removed"
             or "organiser-uninvited"

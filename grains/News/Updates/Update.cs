@@ -89,6 +89,9 @@ internal sealed partial record Update
     /// <summary>The co-publishers that have not yet read that the update was withdrawn.</summary>
     public ImmutableArray<OrganisationId> WithdrawalUnreadBy { get; init; } = [];
 
+    /// <summary>The former co-publishers that have not yet read that the owner removed them.</summary>
+    public ImmutableArray<OrganisationId> UnawareOfRemoval { get; init; } = [];
+
     public ErasureNotices ErasureNotices { get; init; } = ErasureNotices.None;
 
     /// <summary>The hashes of erased texts that no reader ever saw.</summary>
@@ -279,7 +282,9 @@ internal sealed partial record Update
                 Others = Others.WithInvited(invited.Centres, invited.AreMembers is true),
                 DeclinedEarlierText = DeclinedEarlierText.RemoveRange(invited.Centres),
                 Answered = Answered.RemoveRange(invited.Centres),
+                UnawareOfRemoval = UnawareOfRemoval.RemoveRange(invited.Centres),
             },
+            ConsentGiven { IsRemoval: true } removed => With(removed).WithRemovalOf(removed.Centre),
             ConsentGiven given => With(given),
             InvitationTakenBack takenBack => With(takenBack),
             AnswersRead read => With(read),

@@ -37,7 +37,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> EditEventTypes { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotFormatVersion => 11;
+    public int SnapshotFormatVersion => 12;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 
@@ -58,6 +58,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 $"accepted for {centre} to co-publish the update {id}",
             ConsentGiven { Consent: ConsentState.Declined, Centre: var centre } =>
                 $"declined for {centre} to co-publish the update {id}",
+            ConsentGiven { IsRemoval: true } removed => $"removed {removed.Centre} as co-publisher of the update {id}",
             ConsentGiven given => $"withdrew the consent of {given.Centre} to co-publish the update {id}",
             InvitationTakenBack takenBack =>
                 $"took back the invitation of {takenBack.Centre} to co-publish the update {id}",

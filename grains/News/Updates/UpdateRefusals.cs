@@ -51,6 +51,10 @@ internal static class UpdateRefusals
         RefusalKind.Conflict, "consent.new_content", "The update has got new content since the version that you answer to. Read it, and answer again.");
     public static Refusal HasAnswered { get; } = new(
         RefusalKind.Conflict, "consent.answered", "The centre has answered the invitation, so it cannot be taken back. Only the centre changes its answer.");
+    public static Refusal WasRemoved { get; } = new(
+        RefusalKind.Conflict, "consent.removed", "The owner has removed the centre from the update. It needs a new invitation before it can answer.");
+    public static Refusal NotAsked { get; } = new(
+        RefusalKind.Conflict, "consent.not_asked", "The organisation has no invitation to repeat. Invite it with `inviteCentres` or `inviteMembers`.");
     public static Refusal CannotAskAgain { get; } = new(
         RefusalKind.Conflict, "consent.cannot_ask_again",
         "`askAgain` takes only organisations that said no to an earlier text. Change the text first.");

@@ -35,6 +35,10 @@ internal static class CentreConsents
         public ImmutableArray<CentreConsent> WithAnswer(OrganisationId centre, ConsentState consent) =>
             [.. others.Select(it => it.Id == centre ? new(centre, consent) { IsMember = it.IsMember } : it)];
 
+        /// <summary>Adds to a withdrawal that the owner caused it.</summary>
+        public ImmutableArray<CentreConsent> WithRemoved(OrganisationId centre) =>
+            [.. others.Select(it => it.Id == centre ? it with { IsRemoved = true } : it)];
+
         /// <summary>The owner and the others, for readers. Outsiders see only who accepted.</summary>
         public ImmutableArray<CentreConsent> VisibleConsentsIncludingOwner(OrganisationId owner, bool isFull) =>
             [

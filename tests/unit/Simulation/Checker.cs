@@ -203,6 +203,7 @@ internal sealed class Checker(World world)
         && a.AnswerNumbers.SequenceEqual(b.AnswerNumbers)
         && a.Comments.SequenceEqual(b.Comments)
         && a.WithdrawalUnreadBy.SequenceEqual(b.WithdrawalUnreadBy)
+        && a.UnawareOfRemoval.SequenceEqual(b.UnawareOfRemoval)
         && WithoutLists(a) == WithoutLists(b);
 
     private static Update WithoutLists(Update update) =>
@@ -215,5 +216,6 @@ internal sealed class Checker(World world)
             AnswerNumbers = ImmutableSortedDictionary<string, int>.Empty,
             Comments = [],
             WithdrawalUnreadBy = [],
+            UnawareOfRemoval = [],
         };
 }

@@ -56,7 +56,10 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
         new($"take back from {centre}", by, (it, _) => it.TakeBack(by, centre));
 
     public static Op AskAgain(Caller by, OrganisationId centre) =>
-        new($"ask {centre} again", by, (it, _) => it.ReinviteDeclined(by, [centre]));
+        new($"ask {centre} again", by, (it, _) => it.Reinvite(by, centre, closed: []));
+
+    public static Op Remove(Caller by, OrganisationId centre) =>
+        new($"remove {centre}", by, (it, _) => it.RemoveCoPublisher(by, centre));
 
     public static Op Publish(Caller by) => new("publish", by, (it, now) => it.Publish(by, nothingMissing, now));
 

@@ -128,6 +128,7 @@ internal sealed class Story(int commands, int updates, double pace)
                 [.. centres[1..].Where(_ => random.Next(3) > 0)],
                 Said(random)
             ),
+            (_, >= 97) when ChangesInvitations => Op.Remove(owner, current.AcceptedCentres.FirstOrDefault(other)),
             (_, >= 94) when ChangesInvitations => Op.TakeBack(owner, other),
             (_, >= 88) when ChangesInvitations => Op.AskAgain(owner, current.DeclinedEarlierText.FirstOrDefault(other)),
             (_, >= 82) when ChangesInvitations => Op.Rewrite(owner, $"hash{dice}"),

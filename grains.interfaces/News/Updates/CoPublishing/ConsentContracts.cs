@@ -53,7 +53,7 @@ public sealed partial record CentreConsent(
     [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsMember { get; init; }
 
-    /// <summary>True for a former organiser that the activity's owner has removed. It needs a new invitation.</summary>
+    /// <summary>True if the owner has removed it as organiser or co-publisher. It needs a new invitation.</summary>
     [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRemoved { get; init; }
 }

@@ -23,6 +23,20 @@ public interface IUpdateCoPublishing : IGrainWithStringKey
         CancellationToken cancellation
     );
 
+    /// <summary>Invites a centre that declined, withdrew or was removed, also to the same text. Idempotent.</summary>
+    [Alias("reinvite-co-publisher")]
+    Task<Outcome<UpdateView>> ReinviteCoPublisher(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    );
+
+    /// <summary>
+    /// Removes a co-publisher, or takes back its invitation. It cannot accept until it is invited again. Idempotent.
+    /// </summary>
+    [Alias("remove-co-publisher")]
+    Task<Outcome<UpdateView>> RemoveCoPublisher(Command command, OrganisationId centre, CancellationToken cancellation);
+
     /// <summary>
     /// Records that a centre has read the answers or corrections in <see cref="UpdateView.Unread"/>. Idempotent.
     /// </summary>

@@ -71,13 +71,10 @@ internal static class OrganiserRemovals
         var wasOrganiser = before.PubliclyShownOrganisers.Contains(organisation);
         return withdrawn with
         {
-            Others = [.. withdrawn.Others.Select(Mark)],
-            InvitedMembers = [.. withdrawn.InvitedMembers.Select(Mark)],
+            Others = withdrawn.Others.WithRemoved(organisation),
+            InvitedMembers = withdrawn.InvitedMembers.WithRemoved(organisation),
             UnawareOfRemoval = wasOrganiser ? before.UnawareOfRemoval.Add(organisation) : before.UnawareOfRemoval,
         };
-
-        CentreConsent Mark(CentreConsent consent) =>
-            consent.Id == organisation ? consent with { IsRemoved = true } : consent;
     }
 
     private static Decision<ActivityEvent> Withdraw(Activity activity, OrganisationId organisation, DateTimeOffset now)

@@ -42,6 +42,34 @@ internal sealed partial class UpdateGrain : IUpdateCoPublishing
             cancellation
         );
 
+    public async Task<Outcome<UpdateView>> ReinviteCoPublisher(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
+    {
+        var closed = await GrainFactory.ClosedAmong([centre], command.By, cancellation);
+        return await RecordAndView(
+            command,
+            (it, viewer) => it.Reinvite(viewer, centre, closed),
+            AppendExtras.None,
+            cancellation
+        );
+    }
+
+    public Task<Outcome<UpdateView>> RemoveCoPublisher(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) =>
+        RecordAndEraseReplacedComment(
+            command,
+            (it, viewer) => it.RemoveCoPublisher(viewer, centre),
+            centre,
+            newComment: null,
+            cancellation
+        );
+
     public Task<Outcome<UpdateView>> MarkNoticesAsRead(
         Command command,
         OrganisationId centre,

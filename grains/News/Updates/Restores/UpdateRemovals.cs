@@ -15,6 +15,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string Deleted = "deleted";
     private const string Unscheduled = "unscheduled";
     private const string ConsentEnded = "consent-ended";
+    private const string CoPublisherRemoved = "co-publisher-removed";
     private const string InvitationEnded = "invitation-ended";
     private const string NetworkRemoved = "network-removed";
     private const string MirroringEnded = "mirroring-ended";
@@ -36,6 +37,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 
         var before = transition.Before;
         var after = transition.After;
+
+        // An invitation that was taken back, and then repeated, must not return as a no.
+        var stillAsked = before.Others.AcceptedOrInvitedIds.Intersect(after.Others.Select(it => it.Id));
         return
         [
             .. Removal.ForLostSubjects(RemovedNetworks.Step, after.RemovedFrom, before.RemovedFrom),
@@ -49,9 +53,10 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             ),
             .. Removal.ForLostSubjects(
                 ConsentEnded,
-                before.Others.AcceptedOrInvitedIds,
+                stillAsked.Union(before.ConsentingCentres),
                 after.Others.AcceptedOrInvitedIds
             ),
+            .. Removal.RemovalsAndReversalsBetween(RemovalsOfCoPublishers(before), RemovalsOfCoPublishers(after)),
             .. Removal.ForRegainedSubjects(ConsentEnded, before.AcceptedCentres, after.AcceptedCentres),
             .. Removal.ForListChange(NetworkRemoved, before.Hashes.Networks, after.Hashes.Networks),
             .. after.State == UpdateState.Published
@@ -97,6 +102,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             InvitationEnded when state.Others.ConsentOf(new OrganisationId(removal.AffectedIdsOrDates)) is not null =>
                 new InvitationTakenBack(new OrganisationId(removal.AffectedIdsOrDates)),
             ConsentEnded => EndConsent(state, new OrganisationId(removal.AffectedIdsOrDates)),
+            CoPublisherRemoved => state.DecideRemovalOf(new OrganisationId(removal.AffectedIdsOrDates)),
             RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.AffectedIdsOrDates), CommentHash: null),
             NetworkRemoved => LeaveNetwork(state, new NetworkId(removal.AffectedIdsOrDates), context.Now),
             _ => Decision.AlreadySo,
@@ -112,6 +118,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         ];
         return shown.Intersect(hashes).Any() ? state.Owner : null;
     }
+
+    private static IEnumerable<Removal> RemovalsOfCoPublishers(Update update) =>
+        update.Others.Where(it => it.IsRemoved).Select(it => new Removal(CoPublisherRemoved, it.Id.Value));
 
     private static IEnumerable<Removal> RemovalsForHiddenPictures(Update update) =>
         update.HiddenImportedPictures().Select(it => new Removal(PictureHidden, it.Value));

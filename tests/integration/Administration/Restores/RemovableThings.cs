@@ -141,6 +141,10 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         var schedule = Sends("PUT", $"{scheduled}/schedule", new { publishAt = "2099-12-01T09:00" });
         await accept();
         await schedule();
+        var inviting = await server.Make("/v1/updates", ExampleItems.Update(owner, inviteCentres: [other]));
+        var shared = await server.Make("/v1/updates", ExampleItems.Update(owner, inviteCentres: [other]));
+        var consentPath = $"{shared}/consents/{other}";
+        await server.Do("POST", consentPath, new { answer = "accept" });
         await server.Do("PUT", pagePath, new { texts });
         return
         [
@@ -155,9 +159,27 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
                 Sends("POST", $"{joint}/consents/{other}", new { answer = "withdraw" }),
                 accept
             ),
+            new(
+                "invitation to co-publish",
+                Has(inviting, "\"invited\""),
+                Sends("DELETE", $"{inviting}/consents/{other}"),
+                Sends("PATCH", inviting, new { inviteCentres = new[] { other } })
+            ),
+            new(
+                "co-publisher",
+                CanAccept,
+                Sends("POST", $"{consentPath}/remove"),
+                Sends("POST", $"{consentPath}/reinvite")
+            ),
             new("schedule", Has(scheduled, "2099-12-01"), Sends("DELETE", $"{scheduled}/schedule"), schedule),
             new("page", Works(key: null, pagePath), Sends("DELETE", pagePath)),
         ];
+
+        async Task<bool> CanAccept()
+        {
+            var reply = await server.Gateway.Operator.Post(consentPath, new { answer = "accept" });
+            return reply.Status == 200;
+        }
 
         Func<Task<bool>> InFeed(string centre, string update) =>
             Shows($"/v1/feeds/centres/{centre}", update.Split('/')[^1]);

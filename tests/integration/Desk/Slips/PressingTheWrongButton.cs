@@ -68,10 +68,11 @@ public partial class PressingTheWrongButton(AgeingSessions gateway)
         await gateway
             .Operator.Post(
                 $"/v1/updates/{staff.CurrentId}/consents/{partner}",
-                new { answer = "decline", comment = "Nei takk" }
+                new { answer = "accept", comment = "Ja takk" }
             )
             .IsStatus(200);
-        await staff.Press("Lagre endringen", ("tekst-nb", "Vi syklet."));
+        await staff.Open(page);
+        await staff.Press("Lagre endringen", ("tekst-nb", "Vi syklet."), ("endring", "retting"));
         CheckButtons(staff);
         await staff.Follow("Slett bildet overalt");
         CheckButtons(staff, isQuestionPage: true);

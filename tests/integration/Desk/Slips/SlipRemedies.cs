@@ -67,6 +67,7 @@ internal static class SlipRemedies
             ["erasePicture"] = "Ingen kan hente dette fram igjen",
             ["eraseEarlierVersions"] = "Ingen kan hente dette fram igjen",
             ["eraseEarlierVersion"] = "kan ingen lese denne teksten",
+            ["answerItem fjern"] = "står ikke lenger bak saken",
             ["answerItem slett"] = "Ingen kan hente dette fram igjen",
             ["moveActivity holdt"] = "Dette kan ikke angres",
             ["moveActivity rapport"] = "Dette kan ikke angres",

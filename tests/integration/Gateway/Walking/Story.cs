@@ -430,7 +430,11 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Post($"{itemPath}/consents/{_owner}/read");
         await Delete($"{itemPath}/consents/{_invited}/comment");
         var uninvited = await Post("/v1/updates", RunningGateway.DraftBody(_owner, "Sommerfest", [_invited]));
-        await Delete($"/v1/updates/{uninvited.Text("id")}/consents/{_invited}");
+        var consentPath = $"/v1/updates/{uninvited.Text("id")}/consents/{_invited}";
+        await Post(consentPath, new { answer = "accept" }, _invited);
+        await Post($"{consentPath}/remove");
+        await Post($"{consentPath}/reinvite");
+        await Delete(consentPath);
         await Patch(
             itemPath,
             new

@@ -8,9 +8,10 @@ internal static class ConsentButtons
     public const string Withdraw = "trekk";
     public const string TakeBackQuestion = "ta-tilbake";
     public const string AskAgain = "igjen";
+    public const string Remove = "fjern";
     public const string EraseWords = "slett";
     public const string Acknowledge = "lest";
 
     public static ImmutableArray<string> All { get; } =
-    [Accept, Decline, Withdraw, TakeBackQuestion, AskAgain, EraseWords, Acknowledge];
+    [Accept, Decline, Withdraw, TakeBackQuestion, AskAgain, Remove, EraseWords, Acknowledge];
 }

@@ -75,10 +75,15 @@ internal static class ConsentWords
             "Co-publishing puts your name to the text as it stands. If you would like anything changed first, decline and explain what."];
         public string ReadInvitation => words["Les og svar", "Les og svar", "Read"];
         public string InviteAgain => words["Spør igjen", "Spør igjen", "Invite again"];
-        public string InviteAgainAfterChange => words[
-            "Endrer dere teksten, kan dere spørre dem igjen.",
-            "Endrar de teksten, kan de spørje dei igjen.",
-            "You can invite them again once you have changed the text."];
+        public string RemoveCoPublisher => words["Fjern fra saken", "Fjern frå saka", "Remove co-publisher"];
+        public string RemovingCoPublisherMeans => words[
+            "De får beskjed, og står ikke lenger bak saken. Har de kommentert, blir det slettet. De kan fortsatt lese saken, og dere kan spørre dem igjen.",
+            "Dei får beskjed, og står ikkje lenger bak saka. Har dei kommentert, blir det sletta. Dei kan framleis lese saka, og de kan spørje dei igjen.",
+            "They will be notified, and their name and any comment will be removed. They can still read the update, and you can invite them again."];
+        public string HasRemovedYourName => words[
+            "har fjernet navnet deres fra saken.",
+            "har fjerna namnet dykkar frå saka.",
+            "has removed you as a co-publisher of this update."];
         public string YouWrote => words["Dere skrev:", "De skreiv:", "You wrote:"];
         public string Noted => words["Greit", "Greitt", "Dismiss"];
         public string WeStandBehindIt => words["Ja, vi står bak", "Ja, vi står bak", "Co-publish"];

@@ -59,17 +59,14 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                 var taken = await update.TakeBackInvitation(request.CreateCommand(), about, cancellation);
                 return taken.Succeeded ? DeskResponse.Redirect($"{links}?{TakenBack}=ja") : TooLateResponse(links);
             case ConsentButtons.AskAgain:
-                UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
-                var asked = await update.Revise(
-                    request.CreateCommand(),
-                    change with
-                    {
-                        AskAgain = [about],
-                    },
-                    cancellation
-                );
+                var asked = await update.ReinviteCoPublisher(request.CreateCommand(), about, cancellation);
                 return asked.Succeeded
                     ? DeskResponse.Redirect(links, UpdateMessages.AskedAgain)
+                    : TooLateResponse(links);
+            case ConsentButtons.Remove:
+                var removed = await update.RemoveCoPublisher(request.CreateCommand(), about, cancellation);
+                return removed.Succeeded
+                    ? DeskResponse.Redirect(links, UpdateMessages.CoPublisherRemoved)
                     : TooLateResponse(links);
             case ConsentButtons.EraseWords:
                 var erased = await update.RedactComments(request.CreateCommand(), about, cancellation);
@@ -91,7 +88,8 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     }
 
     /// <summary>
-    /// The task stays if an answer, an erasure or the withdrawal has come meanwhile, so nobody dismisses it unseen.
+    /// The task stays if an answer, an erasure, a removal or the withdrawal has come meanwhile, so nobody
+    /// dismisses it unseen.
     /// </summary>
     private static async Task MarkShownAnswersAsRead(
         DeskRequest request,
@@ -103,7 +101,13 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         var found = await update.Get(request.By, cancellation);
         var unread = found.Value?.UnreadAnswers ?? [];
         var isWithdrawn = found.Value?.State == UpdateState.Withdrawn;
-        if (!isWithdrawn && found.Value?.UnreadErasure is null && !unread.Any(it => it.Number > latestShown))
+        var isRemoved = found.Value?.Centres.Any(it => it.Id == request.Organisation && it.IsRemoved) == true;
+        if (
+            !isWithdrawn
+            && !isRemoved
+            && found.Value?.UnreadErasure is null
+            && !unread.Any(it => it.Number > latestShown)
+        )
         {
             await update.MarkNoticesAsRead(request.CreateCommand(), request.Organisation, cancellation);
         }

@@ -112,7 +112,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
             // Co-publishers must learn of a withdrawal even if the texts were erased with it.
             var hasWithdrawalNotice = found.Value is { State: UpdateState.Withdrawn, Published: not null };
-            return found.Value.Content.Texts.IsEmpty && !hasWithdrawalNotice && found.Value.UnreadErasure is null
+            var isRemoved = found.Value.Centres.Any(it => it.Id == request.Organisation && it.IsRemoved);
+            var hasNotice = hasWithdrawalNotice || isRemoved || found.Value.UnreadErasure is not null;
+            return found.Value.Content.Texts.IsEmpty && !hasNotice
                 ? DeskResponse.Redirect(request.Context.Links.Updates, explanation)
                 : await ShowOthersUpdate(request, found.Value, cancellation);
         }

@@ -50,6 +50,12 @@ internal sealed class UpdateMessages : IDeskMessages
         "Namnet dykkar står ikkje lenger på saka. Sjølve teksten er som før.",
         "You are no longer a co-publisher. The text itself has not changed.");
 
+    public static DeskMessage CoPublisherRemoved { get; } = new(
+        "fjernet-fra-saken",
+        "De er fjernet fra saken. Selve teksten er som før.",
+        "Dei er fjerna frå saka. Sjølve teksten er som før.",
+        "Co-publisher removed. The text itself has not changed.");
+
     public static DeskMessage AskedAgain { get; } = new(
         "spurt-igjen",
         "Dere har spurt dem igjen.",

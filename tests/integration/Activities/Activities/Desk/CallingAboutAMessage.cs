@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
 
@@ -32,6 +33,21 @@ public class CallingAboutAMessage(AgeingSessions gateway)
         Assert.Equal([Message], WordsToPassOn(trip.Owner));
         await trip.Owner.Press("Har fått beskjed");
         trip.Owner.Shows("Bodil har fått beskjed.");
+        await JointTrip.OpenTasks(trip.Owner);
+        trip.Owner.ShowsNo(CallTask);
+    }
+
+    [Fact]
+    public async Task the_earlier_grain_method_lists_no_calls_and_no_recipients()
+    {
+        using var trip = await JointTrip.Create(gateway);
+        await trip.Add("Bodil");
+        var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new ActivityId(trip.Id));
+        var leader = TestCaller.Leader(new OrganisationId(trip.Owner.CurrentOrganisation));
+
+        var sent = await activity.SendMessage(new(leader, "message", ""), Message, default);
+
+        Assert.Empty(sent.Value!.Told);
         await JointTrip.OpenTasks(trip.Owner);
         trip.Owner.ShowsNo(CallTask);
     }

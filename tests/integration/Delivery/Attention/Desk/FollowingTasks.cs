@@ -37,6 +37,9 @@ public class FollowingTasks(AgeingSessions gateway)
         await Post($"{update}/consents/{partner}", new { answer = "accept" });
         await Post($"{update}/redactions", new { revision = 1, reason = "Et navn" });
         await _follower.Follow(partner, WaitingTypes.Erasure, "er slettet");
+        await Post($"{update}/consents/{critic}", new { answer = "accept" });
+        await Post($"{update}/consents/{critic}/remove", null);
+        await _follower.Follow(critic, WaitingTypes.CoPublisherRemoved, "har fjernet navnet deres");
         await Post($"{update}/withdraw", new { reason = "Feil bilde" });
         await _follower.Follow(partner, WaitingTypes.Withdrawal, "Feil bilde");
 

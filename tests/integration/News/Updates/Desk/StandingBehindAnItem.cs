@@ -146,25 +146,47 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_declining_centre_can_be_invited_again_only_after_the_text_changes()
+    public async Task a_declining_centre_can_be_invited_to_the_same_text_at_the_desk_but_not_by_a_patch()
     {
         using var joint = await Written("Publiser");
         await joint.Asked.Open($"/desk/{joint.Other}");
         await joint.Asked.Follow("Les og svar");
         await joint.Asked.Press("Nei", ("ord", "Nevn de pårørende."));
         await joint.Writer.Open(joint.Item);
-        joint.Writer.ShowsNo("Spør igjen");
         var path = $"/v1/updates/{joint.Item.Split('/')[^1]}";
         var early = await gateway.Operator.Patch(path, new { askAgain = new[] { joint.Other } }, IfMatch.Any);
         early.IsProblem(409, "consent.cannot_ask_again");
 
-        await joint.Writer.Press("Lagre endringen", ("tekst-nb", $"{Same} Husk de pårørende."));
         await joint.Writer.Press("Spør igjen");
 
         Assert.Equal([joint.Owner], await joint.Names());
         await joint.Asked.Open($"/desk/{joint.Other}");
         await joint.Asked.Follow("Les og svar");
         await joint.Asked.Press("Ja, vi står bak");
+        Assert.Equal([joint.Owner, joint.Other], await joint.Names());
+    }
+
+    [Fact]
+    public async Task a_removed_co_publisher_is_told_and_cannot_return_until_it_is_invited_again()
+    {
+        using var joint = await Accepted();
+        var consentPath = $"/v1/updates/{joint.Writer.CurrentId}/consents/{joint.Other}";
+
+        await joint.Writer.Press($"Ja, fjern {joint.Other}");
+
+        Assert.Equal([joint.Owner], await joint.Names());
+        await gateway.Operator.Post(consentPath, new { answer = "accept" }).IsProblem(409, "consent.removed");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.Shows("Navnet deres er fjernet fra en sak");
+        await joint.Asked.Follow("Et godt tilbud");
+        joint.Asked.Shows($"{joint.Owner} har fjernet navnet deres");
+        joint.Asked.ShowsNo("Ja, vi står bak");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        joint.Asked.ShowsNo("Navnet deres er fjernet");
+
+        await joint.Writer.Press("Spør igjen");
+
+        await gateway.Operator.Post(consentPath, new { answer = "accept" }).IsStatus(200);
         Assert.Equal([joint.Owner, joint.Other], await joint.Names());
     }
 
