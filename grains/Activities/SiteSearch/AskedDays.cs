@@ -37,25 +37,38 @@ internal sealed record AskedDays(ImmutableArray<DateOnly> Dates, bool IsEvening,
 
     public static AskedDays None { get; } = new([], IsEvening: false, []);
 
+    /// <summary>The words of a date, which can also be the name of a celebration: "17. mai".</summary>
+    public ImmutableArray<QuestionWord> DateWords { get; init; } = [];
+
     public static AskedDays Read(ImmutableArray<QuestionWord> words, DateOnly today)
     {
-        SortedSet<DateOnly> dates = [];
+        SortedSet<DateOnly> days = [];
+        SortedSet<DateOnly> weeks = [];
         List<QuestionWord> used = [];
         QuestionWord? previous = null;
         foreach (var word in words)
         {
             var named = DatesNamedBy(previous?.Key, word.Key, today);
+            var week = WeekNamedBy(previous?.Key, word.Key, today);
             var followsDay = previous is not null && used.Contains(previous);
-            if (named.Length > 0 || (followsDay && IsPartOfDay(word.Key)))
+            var isTimeOfDay = (followsDay && IsPartOfDay(word.Key)) || NamesAnyEvening(previous?.Key, word.Key);
+            if (named.Length > 0 || week.Length > 0 || isTimeOfDay)
             {
-                dates.UnionWith(named);
+                days.UnionWith(named);
+                weeks.UnionWith(week);
                 used.Add(word);
             }
 
             previous = word;
         }
 
-        return new([.. dates], used.Any(it => NamesEvening(it.Key)), [.. used]);
+        var isEvening = used.Any(it => NamesEvening(it.Key));
+        if (AskedDate.Find(words, today) is { } date)
+        {
+            return new([date.Date], isEvening, [.. used, .. date.Words]) { DateWords = date.Words };
+        }
+
+        return used.Count == 0 ? None : new([.. Combine(days, weeks, today)], isEvening, [.. used]);
     }
 
     /// <summary>What has ended by this moment does not count for one of the days.</summary>
@@ -64,6 +77,35 @@ internal sealed record AskedDays(ImmutableArray<DateOnly> Dates, bool IsEvening,
         var start = Oslo.InstantOfLocalTime(day.ToDateTime(IsEvening ? eveningStarts : TimeOnly.MinValue));
         return start > now ? start : now;
     }
+
+    /// <summary>"Tirsdag neste uke" is one day, and "om kvelden" alone is any of the next seven.</summary>
+    private static IEnumerable<DateOnly> Combine(SortedSet<DateOnly> days, SortedSet<DateOnly> weeks, DateOnly today) =>
+        (days.Count, weeks.Count) switch
+        {
+            (0, 0) => SevenDaysFrom(today),
+            (_, 0) => days,
+            (0, _) => weeks,
+            _ => weeks.Where(date => days.Any(it => it.DayOfWeek == date.DayOfWeek)),
+        };
+
+    private static DateOnly[] WeekNamedBy(string? previous, string word, DateOnly today)
+    {
+        if (word is not ("uke" or "uka" or "uken" or "veke" or "veka" or "week"))
+        {
+            return [];
+        }
+
+        var nextMonday = SevenDaysFrom(today.AddDays(1)).First(it => it.DayOfWeek == DayOfWeek.Monday);
+        return previous switch
+        {
+            "denne" or "this" => SevenDaysFrom(today),
+            "neste" or "til" or "next" => SevenDaysFrom(nextMonday),
+            _ => [],
+        };
+    }
+
+    private static DateOnly[] SevenDaysFrom(DateOnly first) =>
+        [.. Enumerable.Range(0, DaysOfWeek).Select(first.AddDays)];
 
     private static DateOnly[] DatesNamedBy(string? previous, string word, DateOnly today)
     {
@@ -106,7 +148,16 @@ internal sealed record AskedDays(ImmutableArray<DateOnly> Dates, bool IsEvening,
                 or "morning"
                 or "afternoon";
 
+    private static bool NamesAnyEvening(string? previous, string word) =>
+        (previous, word)
+            is
+                (_, "kveldstid" or "evenings")
+                or
+                ("om" or "på", "kvelden" or "kveldene" or "kveldane")
+                or
+                ("the", "evening");
+
     private static bool NamesEvening(string word) =>
         word.Contains("kveld", StringComparison.Ordinal)
-        || word is "natt" or "inatt" or "tonight" or "evening" or "night";
+        || word is "natt" or "inatt" or "tonight" or "evening" or "evenings" or "night";
 }

@@ -80,12 +80,17 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
             ? null
             : row.Labels.Centres.Min(it => place?.DistanceTo(sources.CentresById.GetValueOrDefault(it)?.Location));
 
-    /// <summary>A place alone finds the texts that name it. Its stem would find Tønsberg for Bergen.</summary>
+    /// <summary>A place or a date alone finds the texts that name it. A stem would find Tønsberg for Bergen.</summary>
     private static string QueryOf(ParsedQuestion question)
     {
         if (question is { Words: [], HasFilter: false })
         {
             return QuestionWord.Join(question.Typed);
+        }
+
+        if (question is { Words: [], Place: null, Days.DateWords: not [] })
+        {
+            return $"\"{QuestionWord.Join(question.Days.DateWords)}\"";
         }
 
         if (question is not { Words: [], Days.Dates: [], Place: { } place })

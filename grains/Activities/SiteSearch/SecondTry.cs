@@ -6,7 +6,8 @@ using NetworkBackend.Shared.Search.Words;
 namespace NetworkBackend.SiteSearch;
 
 /// <summary>
-/// Replaces the words of a question that have no hits. It drops none, or "lei av å leve" would be answered with a trip.
+/// Replaces the words of a question that have no hits. It drops no unknown word, or "lei av å leve" would be
+/// answered with a trip.
 /// </summary>
 internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrainFactory grains)
 {
@@ -16,27 +17,38 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
     private const int MaxMissedWords = 2;
     private const int MaxCorrections = 3;
     private const int MinWordLength = 4;
+    private const int MinLongWordLength = 10;
     private const int MaxWordLength = 40;
 
     /// <summary>A shorter word is one letter away from too many others to be taken for a town or a word of asking.</summary>
     private const int MinDistinctiveLength = 6;
 
-    /// <summary>Null if a word has no replacement, or if the words only lack hits together.</summary>
+    /// <summary>Null if a word has no replacement, or if there is none to replace.</summary>
     public async Task<ParsedQuestion?> Rewrite(ParsedQuestion question, CancellationToken cancellation)
     {
         var subjects = question.Words.RemoveAll(it => !it.IsSubject);
+        var ofSubjects = question with { Words = subjects };
+        var rephrased = PersonalSentence.Rephrase(ofSubjects);
+        if (
+            rephrased is { Words.Length: <= MaxWords }
+            && await scope.HasMatch(ParsedQuestion.MatchAll(rephrased.Words), cancellation)
+        )
+        {
+            return rephrased;
+        }
+
         var missed = subjects.Length <= MaxWords ? await FindMissedWords(subjects, cancellation) : [];
         if (missed.Count is 0 or > MaxMissedWords || !missed.All(CanBeReplaced))
         {
             return null;
         }
 
-        var rewritten = question with { Words = subjects };
+        var rewritten = ofSubjects;
         foreach (var word in missed)
         {
             if (await Replace(rewritten, word, cancellation) is not { } replaced)
             {
-                return null;
+                return await JoinSplitWord(ofSubjects, missed, cancellation);
             }
 
             rewritten = replaced;
@@ -115,6 +127,35 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         };
     }
 
+    /// <summary>Titles have a compound in one piece, so its halves are corrected together: "lese sirkle".</summary>
+    private async Task<ParsedQuestion?> JoinSplitWord(
+        ParsedQuestion question,
+        List<QuestionWord> missed,
+        CancellationToken cancellation
+    )
+    {
+        foreach (var (first, second) in question.Words.Zip(question.Words.Skip(1)))
+        {
+            var areHalves = first.End + 1 == second.Start && first.Key.Length > 0 && second.Key.Length > 0;
+            if (!areHalves || missed.Except([first, second]).Any())
+            {
+                continue;
+            }
+
+            var joined = first.Key + second.Key;
+            var hasHits = await scope.HasMatch(MatchAnywhere(joined), cancellation);
+            var whole = hasHits ? joined : await CorrectOneLetter(joined, cancellation);
+            if (whole is not null)
+            {
+                var both = QuestionWord.Spanning([first, second]);
+                var words = question.Words.Remove(second).Replace(first, both with { Text = whole });
+                return question.WithMissed(both) with { Words = words };
+            }
+        }
+
+        return null;
+    }
+
     private async Task<string?> CorrectOneLetter(string word, CancellationToken cancellation)
     {
         var helpWords = await ReadHelpWords(cancellation);
@@ -126,9 +167,10 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         var titleWords = await titles.ReadWords(cancellation);
         var corrections = helpWords
             .Concat(titleWords)
-            .Where(it => HelpWordMatches.IsTypo(word, it) && !WordForms.IsStopWord(it))
+            .Where(it => IsMisspelling(word, it) && !WordForms.IsStopWord(it))
             .Distinct()
-            .OrderByDescending(helpWords.Contains)
+            .OrderByDescending(it => HelpWordMatches.IsTypo(word, it))
+            .ThenByDescending(helpWords.Contains)
             .ThenByDescending(it => it.Length)
             .ThenBy(it => it, StringComparer.Ordinal);
         foreach (var correction in corrections.Take(MaxCorrections))
@@ -143,6 +185,21 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
 
         return null;
     }
+
+    /// <summary>One wrong letter. In a long word, a single letter for a double one is not counted, nor the reverse.</summary>
+    private static bool IsMisspelling(string typed, string word)
+    {
+        if (HelpWordMatches.IsTypo(typed, word))
+        {
+            return true;
+        }
+
+        var areLongAndAlike = Math.Min(typed.Length, word.Length) >= MinLongWordLength && typed[0] == word[0];
+        return areLongAndAlike && HelpWordMatches.IsTypo(WithoutDoubleLetters(typed), WithoutDoubleLetters(word));
+    }
+
+    private static string WithoutDoubleLetters(string word) =>
+        string.Concat(word.Where((letter, index) => index == 0 || letter != word[index - 1]));
 
     private async Task<HashSet<string>> ReadHelpWords(CancellationToken cancellation)
     {

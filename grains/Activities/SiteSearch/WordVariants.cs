@@ -9,23 +9,22 @@ internal static class WordVariants
     private const int MinStemLength = 4;
     private const int MinPrefixLength = 5;
 
-    /// <summary>Last parts that say only how something is organised, as the lexicon spells them.</summary>
+    /// <summary>Last parts that leave the subject to the first.</summary>
     private static readonly string[] generalParts =
     [
-        "gruppe",
-        "kurs",
-        "trening",
-        "hjelp",
-        "tilbud",
-        "aktivitet",
-        "klubb",
-        "lag",
-        "treff",
-        "møte",
-        "kveld",
-        "time",
-        "problem",
+        // How something is organised.
+        .. "gruppe kurs trening tilbud aktivitet klubb lag treff møte kveld time verksted".Split(' '),
+        // How help is given.
+        .. "hjelp støtte samtale veiledning rådgivning rådgiving undervisning opplæring mestring".Split(' '),
+        // That something is hard.
+        .. "problem vanske plage".Split(' '),
     ];
+
+    private static readonly string[] generalForms = [.. generalParts.SelectMany(WordForms.ForQueryWord)];
+
+    private static readonly string[] nounEndings = ["", "n", "r", "ne", "en", "er", "et", "ene"];
+
+    private static readonly string[] verbEndings = ["ing", "er", "ar", "et", "te", "e"];
 
     /// <summary>Norwegian and English endings, longest first. Cutting more would make "barnepass" find "barnet".</summary>
     private static readonly string[] endings =
@@ -59,13 +58,14 @@ internal static class WordVariants
             yield return string.Join(' ', parts);
         }
 
-        var hasGeneralPart = !parts.IsEmpty && WordForms.ForQueryWord(parts[^1]).Intersect(generalParts).Any();
+        var hasGeneralPart = !parts.IsEmpty && WordForms.ForQueryWord(parts[^1]).Intersect(generalForms).Any();
         if (hasGeneralPart)
         {
             yield return string.Join(' ', parts[..^1]);
         }
 
-        foreach (var shortened in Shorten(hasGeneralPart && parts.Length == 2 ? parts[0] : word))
+        var subject = hasGeneralPart && parts.Length == 2 ? parts[0] : word;
+        foreach (var shortened in Shorten(subject).Concat(OtherFormsOfVerb(subject)))
         {
             yield return shortened;
         }
@@ -85,11 +85,33 @@ internal static class WordVariants
     }
 
     /// <summary>The splitter's statistics miss some boundaries, such as those after abbreviations.</summary>
-    private static ImmutableArray<string>? SplitBeforeGeneralPart(string word) =>
-        generalParts.FirstOrDefault(it => it.Length > MinPartLength && word.EndsWith(it, StringComparison.Ordinal))
-            is { } last
-            ? [word[..^last.Length], last]
-            : null;
+    private static ImmutableArray<string>? SplitBeforeGeneralPart(string word)
+    {
+        foreach (var last in generalParts.Where(it => it.Length > MinPartLength))
+        {
+            var start = word.LastIndexOf(last, StringComparison.Ordinal);
+            if (start >= 0 && nounEndings.Contains(word[(start + last.Length)..]))
+            {
+                // The parts can share a letter: "musikkurs".
+                var withSharedLetter = word[..(start + 1)];
+                return
+                [
+                    Lexicon.CanonicalWordsByForm.ContainsKey(withSharedLetter) ? withSharedLetter : word[..start],
+                    last,
+                ];
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>For a stem that is too short to be a prefix: "padle" finds "padling", and "baking" finds "baker".</summary>
+    private static IEnumerable<string> OtherFormsOfVerb(string word) =>
+        verbEndings
+            .Where(it => word.EndsWith(it, StringComparison.Ordinal))
+            .Select(it => word[..^it.Length])
+            .Where(stem => stem.Length is >= MinPartLength and < MinPrefixLength)
+            .SelectMany(stem => new[] { $"{stem}ing*", $"{stem}er*" });
 
     private static string[] Shorten(string word)
     {

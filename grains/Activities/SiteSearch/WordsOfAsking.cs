@@ -12,11 +12,11 @@ internal static class WordsOfAsking
     private static readonly string[] lines =
     [
         // Question words and courtesies.
-        "hvordan korleis hvorfor kvifor hvilke hvilken hvilket hei hallo takk gjerne lurer",
-        "what whats when where which who how why hi hello please thanks",
+        "hvordan korleis hvorfor kvifor hvilke hvilken hvilket hei hallo takk gjerne lurer vet veit mulig mogleg",
+        "what whats when where which who how why hi hello please thanks know possible",
         // Pronouns and other small words.
         "meg deg man noe noen noko nokon nokre andre dette denne disse desse neste hver ha litt",
-        "me my im we you your there any anything anyone anybody some something someone somebody somewhere next every about",
+        "me my im we our you your there any anything anyone anybody some something someone somebody somewhere next every about",
         // Wanting, finding and attending.
         "få får fått finne finner finn finnes fins finst trenger treng ønsker ønskjer leter leitar lyst prøve lære",
         "gå går dra komme kome kommer kjem delta treffe gjøre gjere gjør gjer skjer foregår tilbyr hjelp",

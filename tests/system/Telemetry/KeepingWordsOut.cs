@@ -107,6 +107,9 @@ public class KeepingWordsOut
             revised.Headers.ETag!.ToString()
         );
 
+        await server.Client.GetStringAsync("/sok?q=canaryquestion+i+Hamar+i+morgen");
+        await server.Client.GetStringAsync("/en/sok?q=canaryliteral&ordrett=ja");
+
         // What is refused, misshapen or not there at all.
         await server.Client.GetAsync("/v1/updates?tag=canaryquery&owner=canaryowner");
         await server.Client.GetAsync("/v1/feeds/joint?cursor=canarycursor");

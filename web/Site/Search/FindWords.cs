@@ -32,14 +32,15 @@ internal static class FindWords
         public string TryInstead => words[
             "Prøv færre eller andre ord, eller gå til:",
             "Prøv færre eller andre ord, eller gå til:",
-            "Try different words, or go to:"];
+            "Many pages are in Norwegian only. Try fewer or Norwegian words, or go to:"];
         public string MoreResults => words["Flere treff", "Fleire treff", "More results"];
 
         /// <summary>Says the place and the days of a question, e.g. "nær Hamar tirsdag 5. januar"; empty without them.</summary>
         public string DescribeFilters(SiteAnswer answer, DateOnly today)
         {
             var days = answer.Days.Select(it => NorwegianDates.FormatDateWithWeekday(it.ToDateTime(default), words, today));
-            var listedDays = words.JoinWithAnd([.. days]);
+            var isRange = answer.Days is [var first, _, _, .., var last] && first.AddDays(answer.Days.Length - 1) == last;
+            var listedDays = isRange ? NorwegianDates.FormatDateRange(answer.Days[0], answer.Days[^1], words, today) : words.JoinWithAnd([.. days]);
             string?[] parts =
             [
                 answer.Place is { } place ? $"{words.Near} {place.Name}" : null,

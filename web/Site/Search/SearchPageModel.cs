@@ -1,4 +1,5 @@
 using NetworkBackend.OpenDoors;
+using NetworkBackend.Search;
 using NetworkBackend.SiteSearch;
 using NetworkBackend.Web.Layout;
 
@@ -37,6 +38,7 @@ public sealed record SearchPageModel(PageQuery Query, SiteAnswer? Answer)
         {
             null or { Place: null, Days: [] } => false,
             _ when AsksOnlyWhereToGo || Query is not { AfterFound: null, LocalOffset: 0 } => false,
+            _ when Answer.Agenda.Any(it => !it.OpenHouses.IsEmpty) => false,
             { Words: "" } => Answer
                 .Agenda.SelectMany(it => it.Entries)
                 .All(it => it.Occurrence.IsRemote || it.Occurrence.IsCancelled),
@@ -49,6 +51,10 @@ public sealed record SearchPageModel(PageQuery Query, SiteAnswer? Answer)
 
     /// <summary>True for a question with only words of asking, such as "jeg trenger noen" or "åpent nå".</summary>
     public bool HasNoSubject => Answer is { Words: "", Days: [], Place: null };
+
+    /// <summary>A long letter has most everyday words somewhere, also those of "vil ikke mer".</summary>
+    public bool HasHitsOnlyInsideResponses =>
+        !AllHits.IsEmpty && AllHits.All(it => it.Thing is { Kind: ThingKind.Consultation, Title.Marks: [] });
 
     private bool AsksOnlyWhereToGo => Answer is { Words: "", Days: [] };
 }

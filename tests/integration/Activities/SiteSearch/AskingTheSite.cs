@@ -26,6 +26,51 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
         await site.Finds("yoga i morgon", "Yoga i skogen");
         await site.Finds("yoga on Mondays", "Rolig yoga");
         await site.Finds("yoga hamar onsdag", "Yoga i skogen");
+        await site.Finds("yoga 18. november", "Yoga i skogen");
+        Assert.Equal("Nær Bergen 9.–15. november", TextsIn(await site.Ask("yoga bergen neste uke"), "h2")[0]);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_date_alone_also_finds_the_news_about_it(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.AddNews("regnbyen", "Samefolkets dag", "Vi feirer 6. februar.");
+        await site.Finds("6. februar", "Samefolkets dag");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_day_with_an_open_house_is_not_called_empty(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        var times = new[]
+        {
+            new
+            {
+                days = (string[])["fri"],
+                starts = "10:00",
+                ends = "14:00",
+            },
+        };
+        var hours = new
+        {
+            visits = "walk-in",
+            @checked = "2026-11-02",
+            times,
+        };
+        await site.Operator.Put("/v1/centres/kompasset/hours", hours, ("If-None-Match", "*")).IsStatus(201);
+
+        Assert.Equal("Det som skjer", TextsIn(await site.Ask("tønsberg fredag"), "h2")[0]);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_sentence_about_oneself_or_a_relative_finds_its_group(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.Finds("broren min ruser seg", "Når noen ruser seg");
+        await site.Finds("mamma ruser seg ofte", "Når noen ruser seg");
+        await site.Finds("help for my wife in Bergen", "Når noen ruser seg");
+        await site.Finds("eg har mykje angst", "Sosial angst");
+        await site.Finds("broren min forsvant");
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -120,6 +165,8 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
         await site.Finds("waffle walking", "Waffles and a walk");
         await site.Finds("sosail angts", "Sosial angst");
         await site.Finds("joga bergn", "Rolig yoga");
+        await site.Finds("lese sirkle", "Lesesirkel");
+        await site.Finds("lessesirkle", "Lesesirkel");
         await site.Finds("rolgi joga bergn");
     }
 
@@ -173,6 +220,7 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
                 "lei av å leve",
                 "jeg trenger noen",
                 "joga",
+                "helt rolig",
                 "tau",
             }
         )

@@ -52,7 +52,12 @@ public class FindingAResponsesText
             ExampleItems.Consultation(lead, deadline: "2099-03-01T23:59")
         );
         var response = $"{consultation}/response";
-        var sections = new[] { new { title = "Utskriving", text = Text } };
+        var sections = new[]
+        {
+            new { title = "Utskriving", text = Text },
+            new { title = "Mat", text = "Ja." },
+            new { title = "Reise", text = "Ja." },
+        };
         await server.Do(
             "POST",
             response,
@@ -64,10 +69,31 @@ public class FindingAResponsesText
                 sections,
             }
         );
-        var section = await server.Gateway.Operator.Get($"{response}/sections/1");
-        var read = new[] { new { section = 1, hash = section.Text("hash") } };
+        await AmendLaterSections(server, response);
+        List<object> read = [];
+        for (var number = 1; number <= sections.Length; number++)
+        {
+            var section = await server.Gateway.Operator.Get($"{response}/sections/{number}");
+            read.Add(new { section = number, hash = section.Text("hash") });
+        }
+
         await server.Do("PUT", $"{response}/verdicts/{lead}", new { verdict = "sign", read });
         return response;
+    }
+
+    private static async Task AmendLaterSections(RestartedServer server, string response)
+    {
+        var amendment = new
+        {
+            basedOn = 1,
+            from = 0,
+            to = 2,
+            replacement = "Gi skolemat",
+        };
+        await server.Do("POST", $"{response}/sections/2/amendments", amendment);
+        await server.Do("POST", $"{response}/amendments/1/accept");
+        await server.Do("POST", $"{response}/sections/3/amendments", amendment with { replacement = "Gi drosje" });
+        await server.Do("POST", $"{response}/amendments/2/accept-reworded", new { basedOn = 1, text = "Gi busskort." });
     }
 
     /// <summary>Leaves the database as an upgrade finds it.</summary>
@@ -90,7 +116,10 @@ public class FindingAResponsesText
     {
         var page = await new AgendaOutputs(server.Gateway).ReadPage("/sok?q=høringssvar om husleiegaranti i Alta");
         Assert.Contains(Text, Assert.Single(page.QuerySelectorAll(".found li")).TextContent, StringComparison.Ordinal);
+        Assert.NotNull(page.QuerySelector("main .sheet a[href='tel:113']"));
         Assert.Single((await server.Gateway.Public.Get("/v1/responses?q=husleiegaranti utskriving")).Items);
+        Assert.Single((await server.Gateway.Public.Get("/v1/responses?q=skolemat busskort")).Items);
+        Assert.Empty((await server.Gateway.Public.Get("/v1/search?q=drosje")).Items);
     }
 
     private static async Task AssertNotFound(RestartedServer server)

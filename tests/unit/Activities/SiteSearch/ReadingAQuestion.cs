@@ -14,6 +14,15 @@ public class ReadingAQuestion
     [InlineData("lordag eller måndag", "7 9", false)]
     [InlineData("fredagskveld", "6", true)]
     [InlineData("tur i helga", "7 8", false)]
+    [InlineData("denne veka", "3 4 5 6 7 8 9", false)]
+    [InlineData("fredag neste uke", "13", false)]
+    [InlineData("next week in the evening", "9 10 11 12 13 14 15", true)]
+    [InlineData("på kveldstid", "3 4 5 6 7 8 9", true)]
+    [InlineData("torsdag 19. november om kvelden", "19", true)]
+    [InlineData("January 2nd 2027", "2", false)]
+    [InlineData("24th of December", "24", false)]
+    [InlineData("12. januar 2025", "", false)]
+    [InlineData("31. november eller 1. oktober", "", false)]
     [InlineData("Helga har ung kveld", "", false)]
     [InlineData("søndagstur «fredag»", "", false)]
     public void days_are_read_in_three_languages(string question, string daysOfMonth, bool isEvening)
@@ -43,6 +52,17 @@ public class ReadingAQuestion
     }
 
     [Theory]
+    [InlineData("padle", "padling*")]
+    [InlineData("baking", "baker*")]
+    [InlineData("leste", "lesing*")]
+    [InlineData("gitarundervisning", "gitar")]
+    [InlineData("søvnvansker", "søvn")]
+    [InlineData("musikkurs", "musikk")]
+    public void a_second_try_has_a_verbs_other_forms_and_a_compounds_subject(string word, string variant) =>
+        Assert.Contains(variant, WordVariants.ListFor(word));
+
+    [Theory]
+    [InlineData("sorgrupper", "sor")]
     [InlineData("barnepass", "barne*")]
     [InlineData("dansekurs", "kurs")]
     [InlineData("ettervern", "etter vern")]
