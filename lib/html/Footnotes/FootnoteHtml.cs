@@ -10,7 +10,7 @@ internal static partial class FootnoteHtml
     public const string Element = "small";
     public const string Attribute = "data-footnote";
 
-    /// <summary>Invisible. It follows a note in the editor, so that the cursor has a place outside the note.</summary>
+    /// <summary>Invisible. It gives the editor's cursor a place at the start of a note, and after it.</summary>
     public const string CursorStop = "\uFEFF";
 
     /// <summary>Each note is rendered on its own. A text with more shows them as they are written.</summary>
@@ -31,7 +31,8 @@ internal static partial class FootnoteHtml
     public static string Replace(string html, Func<string, string> replace) =>
         NotePattern().Replace(html, it => replace(it.Groups[1].Value));
 
-    public static string AddCursorStops(string html) => NotePattern().Replace(html, $"$0{CursorStop}");
+    public static string AddCursorStops(string html) =>
+        Replace(html, words => Enclose(CursorStop + words) + CursorStop);
 
     /// <summary>Null if there are no notes, or one stands where it would be lost, such as in a link's address.</summary>
     private static string? RenderWithNotes(string written)
@@ -71,8 +72,10 @@ internal static partial class FootnoteHtml
         // After a first word, nothing in the note can begin a heading or a list.
         var html = HtmlSanitizer.RenderMarkdown($"{Placeholder} {note.ReplaceLineEndings(" ")}");
         var words = BlockTagPattern().Replace(html, " ").Replace(Placeholder, "", StringComparison.Ordinal);
-        return $"<{Element} {Attribute}=\"\">{words.Trim()}</{Element}>";
+        return Enclose(words.Trim());
     }
+
+    private static string Enclose(string words) => $"<{Element} {Attribute}=\"\">{words}</{Element}>";
 
     [GeneratedRegex($"<{Element} {Attribute}=\"\">(.*?)</{Element}>", RegexOptions.Singleline)]
     private static partial Regex NotePattern();

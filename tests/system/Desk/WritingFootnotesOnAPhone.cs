@@ -26,14 +26,23 @@ public sealed class WritingFootnotesOnAPhone(RespondingOnPhones.EmptyServer serv
         await lead.Paste("<p>Mange bor alene.<a href='#_ftn1'>[1]</a><div id=ftn1><p>Side 1</div>");
         await lead.Editor.GetByText("Side 1").WaitForAsync();
         await lead.Page.Keyboard.PressAsync("ArrowLeft");
-        await lead.Page.Keyboard.TypeAsync("4\nVeien er lang.");
+        foreach (var _ in "Side 1")
+        {
+            await lead.Page.Keyboard.PressAsync("Backspace");
+        }
+
+        await lead.Page.Keyboard.TypeAsync("Side ");
+        await lead.Page.EvaluateAsync("text => navigator.clipboard.writeText(text)", "14\nog 15");
+        await lead.Page.Keyboard.PressAsync("Control+V");
+        await lead.Editor.GetByText("og 15").WaitForAsync();
+        await lead.Page.Keyboard.TypeAsync("\nVeien er lang.");
         await lead.Press("Fotnote");
         await lead.Page.Keyboard.TypeAsync(" Takk.");
         await lead.Examine();
         await lead.Tap(lead.Page.Locator("form.writing .answers button:not([name])"));
 
         await lead.Shows("Veien er lang.2 Takk.");
-        Assert.Equal(["1. Side 14", "2. Fylket"], await lead.Page.Locator(".footnotes p").AllInnerTextsAsync());
+        Assert.Equal(["1. Side 14 og 15", "2. Fylket"], await lead.Page.Locator(".footnotes p").AllInnerTextsAsync());
         await lead.Examine();
     }
 }

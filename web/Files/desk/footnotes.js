@@ -1,6 +1,6 @@
 // Footnotes in the editor of a joint text. A note stands inside its sentence, and is changed like other words.
 
-/** Invisible. It follows a note, so that the cursor has a place outside the note. The server removes it. */
+/** Invisible. It gives the cursor a place before a note's first word, and after the note. The server removes it. */
 const cursorStop = '\uFEFF';
 
 function footnoteAtCursor() {
@@ -17,6 +17,13 @@ function leaveFootnote() {
   return true;
 }
 
+/** Puts a stop behind a cursor at the edge of a note. Browsers would insert HTML on the other side of that edge. */
+function guardFootnoteEdge() {
+  const { endContainer: node, endOffset } = selected().getRangeAt(0);
+  if (!(node instanceof Text) || endOffset < node.length) return;
+  if (footnoteAtCursor() || node.nextElementSibling?.matches('[data-footnote]')) node.appendData(cursorStop);
+}
+
 /**
  * Asks for the words of a note, and inserts it at the cursor or after the selected words.
  * @param {HTMLElement} text
@@ -28,5 +35,5 @@ function addFootnote(text, question) {
   if (!words) return;
   text.focus();
   selected().collapse(endContainer, endOffset);
-  insert(make('small', { textContent: words }, { 'data-footnote': '' }).outerHTML + cursorStop);
+  insert(make('small', { textContent: cursorStop + words }, { 'data-footnote': '' }).outerHTML + cursorStop);
 }

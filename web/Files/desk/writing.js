@@ -14,6 +14,7 @@ const run = (command, value) => document.execCommand(command, false, value);
  * @param {string} html
  */
 function insert(html) {
+  guardFootnoteEdge();
   run('insertHTML', html);
   selected().collapseToEnd();
 }
@@ -72,6 +73,12 @@ async function paste(event, into, as, editor) {
     run('createLink', address);
   }
   const plain = copied.replace(/^\s*\n|\n\s*$/g, '');
+  if (as && plain && !event.defaultPrevented && footnoteAtCursor()?.contains(selected().focusNode)) {
+    // Paragraphs would split the note, and browsers put formatted words beside it.
+    event.preventDefault();
+    run('insertText', plain.replace(/\s+/g, ' '));
+    return address ? 'other' : 'plain';
+  }
   const needsServer = html || (as ? plain.includes('\n') : /\n *\d+\)\s/.test(plain)); // Markdown shows "2)" as "2."
   if (address || !needsServer) return 'other';
   event.preventDefault();
