@@ -1,3 +1,5 @@
+using NetworkBackend.Html.Footnotes;
+
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>A paragraph that an edit changes, adds or removes, or several that cannot be paired.</summary>
@@ -10,6 +12,8 @@ internal sealed class ParagraphChange
     private readonly List<WordSet> _gained;
     private readonly HashSet<string> _removed;
     private readonly HashSet<string> _written;
+    private readonly HashSet<string> _lostNotes;
+    private readonly HashSet<string> _gainedNotes;
 
     public ParagraphChange(int from, string before, string after)
     {
@@ -18,6 +22,8 @@ internal sealed class ParagraphChange
         var newSentences = SentenceSplitter.SentencesOf(after);
         _removed = [.. oldSentences.Except(newSentences)];
         _written = [.. newSentences.Except(oldSentences)];
+        _lostNotes = [.. FootnotesOf(before).Except(FootnotesOf(after))];
+        _gainedNotes = [.. FootnotesOf(after).Except(FootnotesOf(before))];
 
         var removedWords = _removed.Take(MaxComparedSentences).Select(WordSet.Of).ToList();
         var writtenWords = _written.Take(MaxComparedSentences).Select(WordSet.Of).ToList();
@@ -28,11 +34,16 @@ internal sealed class ParagraphChange
     public Replacement Replacement { get; }
 
     /// <summary>
-    /// True if a sentence moves between the two, or both write the same one, which a merge takes for a duplicate.
+    /// True if a sentence or a footnote moves between the two, or both write the same sentence, which a merge takes for
+    /// a duplicate.
     /// </summary>
     public bool MustBeAcceptedWith(ParagraphChange other) =>
-        MovesSentenceTo(other) || other.MovesSentenceTo(this) || _written.Overlaps(other._written);
+        MovesTextTo(other) || other.MovesTextTo(this) || _written.Overlaps(other._written);
 
-    private bool MovesSentenceTo(ParagraphChange other) =>
-        _removed.Overlaps(other._written) || _lost.Exists(it => other._gained.Exists(it.Resembles));
+    private static IEnumerable<string> FootnotesOf(string text) => FootnoteSyntax.FindIn(text).Select(it => text[it]);
+
+    private bool MovesTextTo(ParagraphChange other) =>
+        _removed.Overlaps(other._written)
+        || _lostNotes.Overlaps(other._gainedNotes)
+        || _lost.Exists(it => other._gained.Exists(it.Resembles));
 }

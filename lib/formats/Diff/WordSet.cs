@@ -1,8 +1,10 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Html.Footnotes;
 
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>The different words of a passage, without regard to capitals.</summary>
+/// <remarks>Footnotes are left out. A source is often longer than its sentence, and others cite it too.</remarks>
 internal sealed partial class WordSet
 {
     private readonly HashSet<string> _words;
@@ -10,7 +12,7 @@ internal sealed partial class WordSet
     private WordSet(HashSet<string> words) => _words = words;
 
     public static WordSet Of(string text) =>
-        new([.. WordPattern().Matches(text).Select(it => it.Value.ToUpperInvariant())]);
+        new([.. WordPattern().Matches(FootnoteSyntax.RemoveFrom(text)).Select(it => it.Value.ToUpperInvariant())]);
 
     /// <summary>True if the passages share at least half of their words.</summary>
     public bool Resembles(WordSet other) => PercentSharedWith(other) >= 50;

@@ -56,6 +56,8 @@ internal static partial class FootnoteSyntax
         return text is null ? markdown : text.Append(markdown[end..]).ToString();
     }
 
+    public static string RemoveFrom(string markdown) => Replace(markdown, _ => "");
+
     /// <summary>Turns each note into ordinary words in brackets, for a passage that has no list of notes.</summary>
     /// <remarks>The invisible tag keeps the bracket out of a web address that ends the note.</remarks>
     public static string SpellOut(string markdown, string label) =>

@@ -2,6 +2,7 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
+using NetworkBackend.Consultations;
 using NetworkBackend.Html;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Html.Footnotes;
@@ -9,12 +10,14 @@ using NetworkBackend.Html.Reading;
 using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Exports;
+using NetworkBackend.Web.Desk.Comparisons;
 using NetworkBackend.Web.Desk.Pasting;
 
 namespace NetworkBackend.Tests.Texts;
 
 public class WritingFootnotes
 {
+    private const string Source = "^[Direktoratet (2025): Kartlegging av brukerstyrte sentre i norske kommuner.]";
     private const string WordMark = "<a href='file:///a.htm#_ftn1'><span class=MsoFootnoteReference>[1]</span></a>";
     private const string WordNote = "<div><hr><div id=ftn1><p><a href=#_ftnref1 name=_ftn1>[1]</a> ";
 
@@ -82,6 +85,30 @@ public class WritingFootnotes
         string[] sentences = ["Ja.^[Se loven. Den er ny.]", "Vi^[Alle sammen. Nesten.] Tre kom^[Hvem? Vi].", "Nei."];
 
         Assert.Equal(sentences, SentenceSplitter.SentencesOf(string.Join(' ', sentences)));
+    }
+
+    [Theory]
+    [InlineData("Mange bor alene.", $"Mange bor alene.{Source}")]
+    [InlineData($"Mange bor alene.{Source}", "Mange bor alene.")]
+    [InlineData("Mange bor alene.^[Gjestene sa det.]", $"Mange bor alene.{Source}")]
+    [InlineData("## Tall", $"## Tall{Source}")]
+    [InlineData($"Mange bor alene.{Source}\n\nVeien er lang.", $"Mange bor alene.\n\nVeien er lang.{Source}")]
+    public void a_comment_stays_at_a_paragraph_that_gains_or_loses_a_long_note(string before, string after) =>
+        Assert.Equal(0, ParagraphShift.Follow(0, ParagraphShift.Between(before, after)));
+
+    [Theory]
+    [InlineData(Source), InlineData("^[Loven.]")]
+    public void a_note_that_moves_to_another_paragraph_is_one_suggestion_and_its_only_change(string note)
+    {
+        var before = $"Mange bor alene.{note}\n\nDet haster.\n\nVeien er lang.\n";
+        var after = $"Mange bor alene.\n\nDet haster.\n\nVeien er lang.{note}\n";
+        var shown = $" [Fotnote: {note[2..]}";
+
+        var blocks = TextComparison.Compare(new(From: 0, before, after), includesUnchanged: false, "Fotnote");
+        var changes = blocks.SelectMany(it => it.Runs).Where(it => it.Kind != RunKind.Kept);
+
+        Assert.Single(ParagraphAmendments.SplitEditIntoAmendments(before, NormalisedText.Normalise(after).Text!));
+        Assert.Equal([(RunKind.Removed, shown), (RunKind.Added, shown)], changes.Select(it => (it.Kind, it.Text)));
     }
 
     [Fact]

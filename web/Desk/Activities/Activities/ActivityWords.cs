@@ -164,12 +164,12 @@ internal static class ActivityWords
             "Program, om de har eit. Ei linje for kvart punkt: 10.00–11.00 Velkomen. Fleire dagar: skriv datoen på ei eiga linje over",
             "Programme (optional). Write one item per line: 10:00–11:00 Welcome. For a multi-day activity, put each date on its own line"];
 
-        /// <summary>What to do about a line of the programme that has no time.</summary>
         public string ProgrammeHeadingLeftOut => words[
             "Den første linja i programmet var en overskrift, og ble ikke med.",
             "Den første linja i programmet var ei overskrift, og vart ikkje med.",
             "The first line of the programme was a heading, so it was left out."];
 
+        /// <summary>What to do about a line of the programme that has no time.</summary>
         public string ProgrammeLineError(string line) => words[
             $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen. Skriv datoer slik: 10. februar. Flytt lang tekst, og tekst foran dagens første punkt, til teksten om aktiviteten.",
             $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen. Skriv datoar slik: 10. februar. Flytt lang tekst, og tekst framfor det første punktet på dagen, til teksten om aktiviteten.",

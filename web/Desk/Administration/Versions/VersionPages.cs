@@ -40,7 +40,11 @@ public sealed record VersionModel(
     VersionWithAuthor Version,
     ImmutableArray<(string Label, ImmutableArray<DifferenceRun> Runs)> ChangesByField,
     bool MayRestore
-);
+)
+{
+    /// <summary>True if <c>^[…]</c> in this version is a footnote.</summary>
+    public bool AllowsFootnotes { get; init; }
+}
 
 /// <summary>
 /// Shows the earlier versions of what several people write, and takes one back. Only for those who may write it.
@@ -94,7 +98,8 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             return request.RedirectToSectionList();
         }
 
-        var fields = (await text.ReadVersion(number))?.Fields ?? [];
+        var shown = await text.ReadVersion(number);
+        var fields = shown?.Fields ?? [];
         var before = versions is [_, var olderVersion] ? await text.ReadVersion(olderVersion.Version.Number) : null;
         List<(string, ImmutableArray<DifferenceRun>)> changes = [];
         foreach (var field in fields)
@@ -119,7 +124,10 @@ internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrain
             versions[0],
             [.. changes],
             mayTakeBack
-        );
+        )
+        {
+            AllowsFootnotes = shown is { AllowsFootnotes: true },
+        };
         return await renderer.RenderDeskPage<VersionPage>(request.Context, model);
     }
 

@@ -36,7 +36,11 @@ internal interface IVersionedTextKind : ISingleton
 internal sealed record EarlierText(
     ImmutableArray<Field> Fields,
     Func<Command, long, Task<Refusal?>> RestoreAsNewVersion
-);
+)
+{
+    /// <summary>True if <c>^[…]</c> in this version is a footnote.</summary>
+    public bool AllowsFootnotes { get; init; }
+}
 
 /// <summary>Something that several people write, for a caller who may write it.</summary>
 /// <param name="DeskPageUrl">Its page at the desk.</param>

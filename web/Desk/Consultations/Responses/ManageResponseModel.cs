@@ -1,5 +1,6 @@
 using NetworkBackend.Consultations;
 using NetworkBackend.Html.Editing;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Comparisons;
 using NetworkBackend.Web.Desk.Networks;
@@ -83,5 +84,8 @@ public sealed record DiscussedSection(SectionSummary Section, string Text)
 
     /// <summary>The end and the first words of each block, after which a paragraph can be placed.</summary>
     internal List<(int End, string Opening)> Places =>
-        field ??= BlockText.Of(Text).Blocks.ConvertAll(it => (it.To, ReadableText.Of(it.Body).Opening));
+        field ??= BlockText.Of(Text).Blocks.ConvertAll(it => (it.To, OpeningOf(it.Body)));
+
+    private string OpeningOf(string block) =>
+        ReadableText.Of(Section.AllowsFootnotes ? FootnoteSyntax.RemoveFrom(block) : block).Opening;
 }

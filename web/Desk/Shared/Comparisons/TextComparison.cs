@@ -29,44 +29,42 @@ internal static class TextComparison
     public static PassageChange ToChange(this ImmutableArray<DifferenceRun> runs) =>
         new(From: 0, TextWithout(RunKind.Added, runs), TextWithout(RunKind.Removed, runs));
 
-    public static PassageChange WithFootnotesSpelledOut(this PassageChange change, string label) =>
-        change with
-        {
-            Before = FootnoteSyntax.SpellOut(change.Before, label),
-            After = FootnoteSyntax.SpellOut(change.After, label),
-        };
-
     /// <summary>The blocks in their new order, with removed ones where they stood.</summary>
     /// <param name="includesUnchanged">False to render and return only those that differ.</param>
-    public static List<ComparedBlock> Compare(PassageChange change, bool includesUnchanged)
+    /// <param name="footnoteLabel">The word before each footnote; null for a text that has none.</param>
+    public static List<ComparedBlock> Compare(
+        PassageChange change,
+        bool includesUnchanged,
+        string? footnoteLabel = null
+    )
     {
         BlockAlignment alignment = new(BlockText.Of(change.Before), BlockText.Of(change.After), isOneEdit: true);
-        var blocks = RemovedFrom(alignment, start: 0).ToList();
+        var blocks = RemovedFrom(alignment, start: 0, footnoteLabel).ToList();
         foreach (var (position, block) in alignment.After.Blocks.Index())
         {
             var pair = alignment.PairOfNew(position);
             if (pair is null)
             {
-                blocks.Add(CompareBlocks([], [block]) with { Added = block });
+                blocks.Add(CompareBlocks([], [block], footnoteLabel) with { Added = block });
             }
             else if (pair.New.Start == position)
             {
                 var isWanted = includesUnchanged || pair.IsMoved || alignment.IsEdited(pair);
-                blocks.AddRange(isWanted ? [ComparePair(alignment, pair)] : []);
-                blocks.AddRange(RemovedFrom(alignment, pair.Old.End));
+                blocks.AddRange(isWanted ? [ComparePair(alignment, pair, footnoteLabel)] : []);
+                blocks.AddRange(RemovedFrom(alignment, pair.Old.End, footnoteLabel));
             }
         }
 
         return includesUnchanged ? blocks : blocks.FindAll(it => it.IsChanged);
     }
 
-    private static IEnumerable<ComparedBlock> RemovedFrom(BlockAlignment alignment, int start) =>
+    private static IEnumerable<ComparedBlock> RemovedFrom(BlockAlignment alignment, int start, string? footnoteLabel) =>
         alignment
             .Before.All.Positions.Skip(start)
             .TakeWhile(it => alignment.PairOfOld(it) is null)
-            .Select(it => CompareBlocks([alignment.Before.Blocks[it]], []));
+            .Select(it => CompareBlocks([alignment.Before.Blocks[it]], [], footnoteLabel));
 
-    private static ComparedBlock ComparePair(BlockAlignment alignment, BlockPair pair)
+    private static ComparedBlock ComparePair(BlockAlignment alignment, BlockPair pair, string? footnoteLabel)
     {
         var before = alignment.Before[pair.Old];
         var after = alignment.After[pair.New];
@@ -75,19 +73,23 @@ internal static class TextComparison
             before[0] = before[0].WithMarkerOf(after[0]);
         }
 
-        var compared = CompareBlocks(before, after);
+        var compared = CompareBlocks(before, after, footnoteLabel);
         var previous = alignment.After.Blocks.ElementAtOrDefault(pair.New.Start - 1);
         return compared with
         {
-            MovedAfter = pair.IsMoved ? ReadableText.Of(previous?.Body ?? "").Opening : null,
+            MovedAfter = pair.IsMoved ? Read(previous?.Body ?? "", footnoteLabel).Opening : null,
             HasOtherLayout = compared.HasOtherLayout || before[0].Indent != after[0].Indent,
         };
     }
 
-    private static ComparedBlock CompareBlocks(List<MarkdownBlock> before, List<MarkdownBlock> after)
+    private static ComparedBlock CompareBlocks(
+        List<MarkdownBlock> before,
+        List<MarkdownBlock> after,
+        string? footnoteLabel
+    )
     {
-        var old = ReadableText.Of(BlockText.JoinWithoutMarker(before));
-        var current = ReadableText.Of(BlockText.JoinWithoutMarker(after));
+        var old = Read(BlockText.JoinWithoutMarker(before), footnoteLabel);
+        var current = Read(BlockText.JoinWithoutMarker(after), footnoteLabel);
         var runs = ReadableRuns.Between(LabelOf(before) + old.Words, LabelOf(after) + current.Words);
         var formats = FormatChange
             .FindAll(old, current)
@@ -95,6 +97,10 @@ internal static class TextComparison
         ComparedBlock compared = new(runs, [.. formats]);
         return compared with { HasOtherLayout = !compared.IsChanged && old.Html != current.Html };
     }
+
+    /// <summary>Notes are spelled out after the blocks are paired, or a long note would decide the pairs.</summary>
+    private static ReadableText Read(string markdown, string? footnoteLabel) =>
+        ReadableText.Of(footnoteLabel is null ? markdown : FootnoteSyntax.SpellOut(markdown, footnoteLabel));
 
     private static string LabelOf(List<MarkdownBlock> blocks) =>
         blocks switch

@@ -78,6 +78,43 @@ public class KeepingADocumentsMeaning(RunningGateway gateway)
         draft.Lead.Shows("Vi har sendt svaret");
     }
 
+    [Fact]
+    public async Task an_address_in_a_link_of_the_leads_wording_is_asked_about_before_anybody_signs()
+    {
+        using var draft = await SharedDraft.Begin(gateway, "Vi er enige.");
+        await draft.Suggest(draft.West, "Vi er helt enige.");
+        await draft.OpenAs(draft.Lead);
+        var field = draft.Lead.Page.QuerySelector(".reword textarea")!.GetAttribute("name")!;
+
+        await draft.Lead.Press("Godta med denne ordlyden", (field, $"Vi er enige.^[Se {Link}.]"));
+
+        Assert.Equal(Link, draft.Lead.Page.QuerySelector("mark")?.TextContent);
+        await draft.Lead.Press("Rett teksten");
+        await draft.Lead.Press("Godta med denne ordlyden");
+        await draft.Lead.Press(GoOn);
+        Assert.Equal($"Vi er enige.^[Se {Link}.]", await draft.ReadText());
+    }
+
+    [Fact]
+    public async Task a_signer_and_a_reader_of_versions_see_a_new_notes_words()
+    {
+        const string Shown = "Vi er enige. [Fotnote: Styret. Sak 4.]";
+        using var draft = await SharedDraft.Begin(gateway, "Vi er enige.", "Be om signaturer");
+        await draft.OpenAs(draft.West);
+        await draft.West.Press("Gi svar", ("svar", "Sign"));
+        await draft.Suggest(draft.South, "Vi er enige.^[Styret. Sak 4.]");
+        await draft.OpenAs(draft.Lead);
+        await draft.Lead.Press("Godta");
+
+        await draft.OpenAs(draft.West);
+        await draft.OpenAs(draft.Lead, "/del/1");
+        var versions = draft.Lead.Page.Links.Single(it => it.TextContent == "Tidligere versjoner");
+        await draft.Lead.Open($"{versions.GetAttribute("href")}/2");
+
+        draft.West.Shows(Shown);
+        draft.Lead.Shows(Shown);
+    }
+
     private async Task SignAndFinish(SharedDraft draft)
     {
         var lead = await gateway.IssueKeyFor(draft.Lead.CurrentOrganisation, "leader");

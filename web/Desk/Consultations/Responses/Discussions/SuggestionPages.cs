@@ -62,6 +62,11 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
             return await page.Show(request.WithError(acceptance.Refusal), cancellation);
         }
 
+        if (await AskAboutLinks(request, grain, acceptance.Value.Text, cancellation) is { } asked)
+        {
+            return asked;
+        }
+
         var accepted = await grain.AcceptAndMergeAmendment(request.CreateCommand(), acceptance.Value, cancellation);
         var followUp = accepted.Refusal?.Code switch
         {
@@ -154,6 +159,23 @@ internal sealed class SuggestionPages(IGrainFactory grains, JointTextPage page, 
                 Text = wording,
             }
             : DeskWords.InvalidInputRefusal(request.Context.Words.PlaceIsMissing);
+    }
+
+    /// <param name="reworded">The section with the lead's wording; null if the suggestion is accepted as it is.</param>
+    private async Task<DeskResponse?> AskAboutLinks(
+        DeskRequest request,
+        IConsultationGrain grain,
+        string? reworded,
+        CancellationToken cancellation
+    )
+    {
+        if (reworded is null)
+        {
+            return null;
+        }
+
+        var stored = await grain.Section(request.By, request.ReadNumber("del") ?? 0, cancellation);
+        return await questions.AskAboutLinks(request, reworded, stored.Value?.Text, cancellation);
     }
 
     private async Task<DeskResponse?> AskAboutPersonalData(

@@ -86,7 +86,10 @@ internal sealed class SectionVersions(IGrainFactory grains) : IVersionedTextKind
                     );
                     return written.Refusal;
                 }
-            );
+            )
+            {
+                AllowsFootnotes = earlier.Section.AllowsFootnotes,
+            };
         }
     }
 
