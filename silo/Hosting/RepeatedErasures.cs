@@ -123,8 +123,7 @@ internal sealed partial class RepeatedErasures(
     private IErasesAgain GrainOf(string stream) =>
         grains.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
 
-    private static Command CommandFor(Erasure erasure) =>
-        new(Caller.System, string.Create(CultureInfo.InvariantCulture, $"erased-again/{erasure.SequenceNumber}"), "");
+    private static Command CommandFor(Erasure erasure) => RestoreCommands.ForErasure(erasure.SequenceNumber);
 
     [LoggerMessage(
         LogLevel.Warning,

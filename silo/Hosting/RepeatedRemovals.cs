@@ -1,7 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Installations;
@@ -74,7 +73,7 @@ internal sealed partial class RepeatedRemovals(
     private async Task RepeatRemoval(LoggedRemoval removal, DateTimeOffset at, CancellationToken cancellation)
     {
         var grain = grains.GetGrain<IErasesAgain>(GrainId.Parse(removal.Stream, CultureInfo.InvariantCulture));
-        Command command = new(Caller.System, $"removed-again/{removal.Stream}/{removal.SequenceNumber}", "");
+        var command = RestoreCommands.ForRemoval(removal.Stream, removal.SequenceNumber);
         var isRepeated = await grain.RemoveAgain(command, removal.RemovalStep, cancellation);
         if (!(await store.ReadOutbox(removal.Stream, cancellation)).IsEmpty)
         {

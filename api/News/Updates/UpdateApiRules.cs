@@ -100,6 +100,17 @@ internal static class UpdateApiRules
             """
             Once the text has changed, the owner can ask a centre that declined or withdrew again, with `askAgain` in a
             `PATCH`. The same request can change the text. `inviteCentres` never asks a centre twice.
+            `POST …/consents/{centre}/reinvite` also asks about the same text.
+            """
+        );
+
+    public static ApiRule RemovingACoPublisher =>
+        new(
+            [UpdateOperations.RemoveCoPublisher],
+            """
+            A removed co-publisher is `withdrawn`, its comment is erased, and it gets the task `update.publisher_removed`.
+            It can still read the update, but cannot answer until `POST …/consents/{centre}/reinvite` asks it again.
+            A centre that has not accepted loses its invitation instead.
             """
         );
 
@@ -198,10 +209,11 @@ internal static class UpdateApiRules
             """
             This marks the invited centres' answers as read if `{centre}` is the owner. For any other centre, it marks the
             owner's corrections, erasures or withdrawal as read. This clears the centre's tasks `update.answered`,
-            `update.corrected`, `update.erasure` and `update.withdrawal`.
+            `update.corrected`, `update.erasure`, `update.publisher_removed` and `update.withdrawal`.
 
             Co-publishers get `update.erasure` when the owner erases a text or picture that has been published. Its
-            e-mail quotes nothing. A correction in the same request also gives `update.corrected`.
+            e-mail quotes nothing. A correction in the same request also gives `update.corrected`. When an announcement
+            follows an erasure in its activity or joint text, all its publishers get the task, except the one that erased.
             """
         );
 

@@ -24,8 +24,8 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
     {
         var invitations = await ReadUpdates(staff, any with { AskedCentre = centre }, cancellation);
         var unread = await ReadUpdates(staff, any with { UnreadBy = centre }, cancellation);
-        var answered = await Task.WhenAll(
-            unread.Where(it => it.Update.Owner == centre).Select(it => AnsweredTask(staff, it, cancellation))
+        var ownerNotices = await Task.WhenAll(
+            unread.Where(it => it.Update.Owner == centre).Select(it => OwnerNotices(staff, it, cancellation))
         );
         var notices = await Task.WhenAll(
             unread.Where(it => it.Update.Owner != centre).Select(it => CoPublisherNotices(staff, it, cancellation))
@@ -33,12 +33,12 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         List<WaitingTask> tasks =
         [
             .. invitations.Select(it => InvitationTask(it, centre)),
-            .. answered,
+            .. ownerNotices.SelectMany(it => it),
             .. notices.SelectMany(it => it),
         ];
         foreach (var draft in await ReadDraftsToPublish(staff, centre, cancellation))
         {
-            var unreadAnswers = answered.FirstOrDefault(it => it.Update == draft.Update.Id);
+            var unreadAnswers = tasks.Find(it => it.Type == WaitingTypes.Answered && it.Update == draft.Update.Id);
             tasks.Add(await reminders.AsReminderIfDue(DraftTask(draft, unreadAnswers), centre, cancellation));
         }
 
@@ -73,7 +73,9 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         }
 
         var isWithdrawn = update.State == UpdateState.Withdrawn;
-        var notice = TaskOf(isWithdrawn ? WaitingTypes.Withdrawal : WaitingTypes.Corrected, summary) with
+        var isRemoved = update.Centres.Any(it => it.Id == staff.Organisation && it.IsRemoved);
+        var change = isRemoved ? WaitingTypes.CoPublisherRemoved : WaitingTypes.Corrected;
+        var notice = TaskOf(isWithdrawn ? WaitingTypes.Withdrawal : change, summary) with
         {
             Deadline = null,
             AskedBy = update.Owner,
@@ -87,7 +89,8 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
         var erasure = notice with { Type = WaitingTypes.Erasure, Change = number };
         var coPublishes = update.Centres.Any(it => it.Id == staff.Organisation && it.Consent == ConsentState.Accepted);
         var hasUnreadCorrection = update.Unconfirmed.Any(it => it.Centre == staff.Organisation && !it.IsRead);
-        return !isWithdrawn && coPublishes && hasUnreadCorrection ? [erasure, notice] : [erasure];
+        var hasUnreadChange = isRemoved || (coPublishes && hasUnreadCorrection);
+        return !isWithdrawn && hasUnreadChange ? [erasure, notice] : [erasure];
     }
 
     private static WaitingTask DraftTask(UpdateSummary draft, WaitingTask? unreadAnswers)
@@ -115,16 +118,24 @@ internal sealed class UpdateTasks(IGrainFactory grains, OwnStepReminders reminde
             EnglishTitle = update.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
         };
 
-    private async Task<WaitingTask> AnsweredTask(Caller staff, UpdateSummary summary, CancellationToken cancellation)
+    private async Task<WaitingTask[]> OwnerNotices(Caller staff, UpdateSummary summary, CancellationToken cancellation)
     {
         var found = await grains.Update(summary.Update.Id).Get(staff, cancellation);
         var answers = found.Value?.UnreadAnswers ?? [];
-        return TaskOf(WaitingTypes.Answered, summary) with
+        var answered = TaskOf(WaitingTypes.Answered, summary) with
         {
             Deadline = null,
             Events = answers,
             Change = answers.Max(it => it.Number),
         };
+        if (found.Value is not { UnreadErasure: { } number } update)
+        {
+            return [answered];
+        }
+
+        // Another organisation has erased something from the activity or joint text that this announces.
+        var erasure = TaskOf(WaitingTypes.Erasure, summary) with { Version = update.Version, Change = number };
+        return update.Answered.IsEmpty ? [erasure] : [erasure, answered];
     }
 
     /// <summary>Reads the drafts that wait neither for an answer nor for their scheduled time.</summary>

@@ -202,9 +202,14 @@ internal sealed record ConsentGiven(
     int? Writing = null,
     string? CommentHash = null,
     bool? IsNews = null
-) : UpdateEvent;
+) : UpdateEvent
+{
+    /// <summary>True if the owner has removed the centre.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRemoval { get; init; }
+}
 
-/// <summary>The owner no longer asks a centre that had not answered.</summary>
+/// <summary>The owner no longer asks a centre that had not accepted.</summary>
 internal sealed record InvitationTakenBack(OrganisationId Centre) : UpdateEvent;
 
 /// <summary>A centre has read the others' answers, or the corrections of a text that it accepted.</summary>
@@ -244,6 +249,9 @@ internal sealed record TextsRedacted(
 {
     /// <summary>True if the co-publishers are notified, because they may have shared what was erased.</summary>
     public bool? IsNews { get; init; }
+
+    /// <summary>The organisation that erased it in an announcement's source; null means the owner.</summary>
+    public OrganisationId? ErasedBy { get; init; }
 
     public static TextsRedacted ForComments(ImmutableArray<string> hashes, DateTimeOffset at) =>
         new(0, [], hashes, "", at, OfAnswers: true);

@@ -75,4 +75,8 @@ public sealed partial record Announcement(OrganisationId Owner, UpdateText Text)
     /// <summary>True to erase the earlier revisions, or everything if the announcement is withdrawn.</summary>
     [Id(11)]
     public bool ErasesEarlier { get; init; }
+
+    /// <summary>The organisation that erased. The other publishers are notified; null notifies nobody.</summary>
+    [Id(12)]
+    public OrganisationId? ErasedBy { get; init; }
 }

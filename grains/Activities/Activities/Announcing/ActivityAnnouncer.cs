@@ -37,6 +37,7 @@ internal sealed class ActivityAnnouncer(
             Left = message.Left,
             ReplacesEdits = true,
             ErasesEarlier = message.ErasesEarlier,
+            ErasedBy = message.ErasesEarlier ? await log.FindEraser(journal.Stream, version, activity.Owner) : null,
         };
 
         // It can have been unlisted and listed again since the last delivery.

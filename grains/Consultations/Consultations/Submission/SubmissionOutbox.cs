@@ -14,8 +14,12 @@ internal sealed record AnnounceSubmission(
 );
 
 /// <summary>Keeps the joint update that announces a submission up to date. One instance per activation.</summary>
-internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvider clock, ILogger<SubmissionOutbox> log)
-    : IScoped
+internal sealed partial class SubmissionOutbox(
+    IGrainFactory grains,
+    AnnouncementLog announcements,
+    TimeProvider clock,
+    ILogger<SubmissionOutbox> log
+) : IScoped
 {
     private readonly OutboxDispatcher _dispatcher = new(clock);
 
@@ -68,22 +72,22 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
     private Func<long, string, Task> DeliveryCallbackFor(
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal
-    ) =>
-        (version, message) =>
-            SyncAnnouncement(id, journal.LastCommit.State, version, JournalJson.Read<AnnounceSubmission>(message));
+    ) => (version, message) => SyncAnnouncement(id, journal, version, JournalJson.Read<AnnounceSubmission>(message));
 
     private static SourceLabels LabelsOf(Consultation jointText) =>
         new(jointText.Profile.Topics, Tags: [], jointText.Profile.Network is { } network ? [network] : []);
 
     private async Task SyncAnnouncement(
         ConsultationId id,
-        Consultation jointText,
+        IJournal<Consultation, ConsultationEvent> journal,
         long version,
         AnnounceSubmission message
     )
     {
+        var jointText = journal.LastCommit.State;
+        var lead = jointText.Response.Lead;
         Announcement wantedAnnouncement = new(
-            jointText.Response.Lead,
+            lead,
             SubmissionAnnouncement.Compose(jointText, jointText.Response.Submission!)
         )
         {
@@ -91,6 +95,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
             Dropped = message.Dropped ?? SourceLabels.None,
             RemovedFrom = [.. jointText.RemovedFrom.Select(it => it.Network)],
             ErasesEarlier = message.ErasesEarlier,
+            ErasedBy = message.ErasesEarlier ? await announcements.FindEraser(journal.Stream, version, lead) : null,
         };
         if (message.Hash is not null)
         {

@@ -1,3 +1,5 @@
+using NetworkBackend.Shared.Removals;
+
 namespace NetworkBackend.Updates;
 
 /// <summary>
@@ -15,6 +17,19 @@ internal sealed class AnnouncementLog(IReadModel readModel) : ISingleton
     /// <summary>The id of the source that gave a command; null for other commands.</summary>
     public static string? AnnouncedItemIdOf(string? command) =>
         command?.Split(Marker) is [var source, _] ? source : null;
+
+    /// <summary>The organisation whose erasure made a version of a source; null if a restore repeated it.</summary>
+    /// <param name="responsible">The organisation for which an operator acts.</param>
+    public async Task<OrganisationId?> FindEraser(string sourceStream, long version, OrganisationId responsible)
+    {
+        var events = await readModel.Query(
+            $"SELECT organisation, command FROM journal WHERE stream = {sourceStream} AND version = {version}",
+            row => (Organisation: row.IdOrNull<OrganisationId>("organisation"), Command: row.TextOrNull("command")),
+            CancellationToken.None
+        );
+        var erasure = events.Single();
+        return RestoreCommands.IsRepetition(erasure.Command) ? null : erasure.Organisation ?? responsible;
+    }
 
     public async Task<bool> IsWithdrawnByStaff(UpdateId update, CancellationToken cancellation) =>
         (await ReadEvents(update, cancellation)).Any(it => it is { Type: "update.withdrawn", CommandSourceId: null });

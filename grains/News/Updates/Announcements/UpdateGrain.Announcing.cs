@@ -42,6 +42,13 @@ internal sealed partial class UpdateGrain : IUpdateAnnouncing
 
             var reason = StoredTextFactory.FromBody(ErasedTexts.AfterCorrection);
             var redactions = await RedactionsRequestedByAnnouncedItem(after, reason.Hash, cancellation);
+            if (announcement.ErasedBy is { } eraser)
+            {
+                var published = await history.ListPublishedContents(cancellation);
+                var attributed = redactions.Select(it => it with { ErasedBy = eraser });
+                redactions = [.. attributed.Select(it => after.MarkAsNewsIfShared(it, published))];
+            }
+
             AppendExtras extras = new(
                 texts.Add(reason),
                 [.. redactions.SelectMany(ErasureStatementsFor)],

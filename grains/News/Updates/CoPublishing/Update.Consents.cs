@@ -40,8 +40,8 @@ internal sealed partial record Update
     public bool IsJoint => Others.AcceptedOrInvitedIds.Any();
 
     /// <summary>
-    /// The centres that have something to read: the owner about answers, co-publishers about corrections, erasures and
-    /// the withdrawal.
+    /// The centres that have something to read: the owner about answers, co-publishers about corrections, erasures,
+    /// their removal and the withdrawal.
     /// </summary>
     [JsonIgnore]
     public ImmutableArray<OrganisationId> CentresWithUnreadChanges
@@ -59,8 +59,11 @@ internal sealed partial record Update
             }
 
             var corrections = Unconfirmed.Where(it => !it.IsRead && AcceptedCentres.Contains(it.Centre));
-            var coPublishers = corrections.Select(it => it.Centre).Union(ErasureNotices.UnreadBy);
-            return Answered.IsEmpty ? [.. coPublishers] : [Owner, .. coPublishers];
+            var coPublishers = corrections
+                .Select(it => it.Centre)
+                .Union(ErasureNotices.UnreadBy)
+                .Union(UnawareOfRemoval);
+            return Answered.IsEmpty ? [.. coPublishers] : [.. coPublishers.Prepend(Owner).Distinct()];
         }
     }
 
@@ -106,6 +109,7 @@ internal sealed partial record Update
             (null, _) => UpdateRefusals.NotInvited,
             _ when State == UpdateState.Withdrawn && !leavesBeforeReturn => UpdateRefusals.IsWithdrawn,
             _ when State == UpdateState.Merged => UpdateRefusals.IsMerged,
+            _ when before is { IsRemoved: true } => UpdateRefusals.WasRemoved,
             (_, ConsentAnswer.Accept) when read < LastNewContent => UpdateRefusals.HasNewContent,
             (ConsentState.Accepted, ConsentAnswer.Decline) => UpdateRefusals.HasAccepted,
             (ConsentState.Invited or ConsentState.Declined, ConsentAnswer.Withdraw) when !before!.IsAskedAgain =>
@@ -173,7 +177,7 @@ internal sealed partial record Update
             _ => [],
         };
 
-    /// <summary>Invites those who declined once more. A decline holds for as long as the text is the same.</summary>
+    /// <summary>Invites those who declined an earlier text once more, as part of a change.</summary>
     public Decision<UpdateEvent> ReinviteDeclined(UpdateViewer viewer, ImmutableArray<OrganisationId> organisations)
     {
         ImmutableArray<OrganisationId> askedIds = [.. organisations.Except(Others.AcceptedOrInvitedIds)];
@@ -196,6 +200,37 @@ internal sealed partial record Update
             (_, _, null) => Decision.AlreadySo,
             (_, _, ConsentState.Invited) => new InvitationTakenBack(centre),
             _ => UpdateRefusals.HasAnswered,
+        };
+
+    /// <param name="closed">The centre, if it has closed down.</param>
+    public Decision<UpdateEvent> Reinvite(
+        UpdateViewer viewer,
+        OrganisationId centre,
+        ImmutableArray<OrganisationId> closed
+    )
+    {
+        Decision<UpdateEvent> decision = Others.FirstOrDefault(it => it.Id == centre) switch
+        {
+            _ when CheckCanChangeCoPublisher(viewer, centre) is { } refusal => refusal,
+            null => UpdateRefusals.NotAsked,
+            { Consent: ConsentState.Invited or ConsentState.Accepted } => Decision.AlreadySo,
+            var former => new CentresInvited([centre], AreMembers: former.IsMember ? true : null),
+        };
+        return decision.RefuseIfCentreClosed(closed, CentresJoiningWith);
+    }
+
+    public Decision<UpdateEvent> RemoveCoPublisher(UpdateViewer viewer, OrganisationId centre) =>
+        CheckCanChangeCoPublisher(viewer, centre) is { } refusal ? refusal : DecideRemovalOf(centre);
+
+    /// <summary>A removal is a withdrawn consent that the centre cannot give again by itself.</summary>
+    public Decision<UpdateEvent> DecideRemovalOf(OrganisationId centre) =>
+        Others.FirstOrDefault(it => it.Id == centre) switch
+        {
+            null or { IsRemoved: true } => Decision.AlreadySo,
+            { Consent: ConsentState.Invited or ConsentState.Declined, IsAskedAgain: false } => new InvitationTakenBack(
+                centre
+            ),
+            _ => new ConsentGiven(centre, ConsentState.Withdrawn) { IsRemoval = true },
         };
 
     public Decision<UpdateEvent> Read(UpdateViewer viewer, OrganisationId centre)
@@ -234,6 +269,16 @@ internal sealed partial record Update
 
         return hashes.IsEmpty ? Decision.AlreadySo : TextsRedacted.ForComments(hashes, now);
     }
+
+    private Refusal? CheckCanChangeCoPublisher(UpdateViewer viewer, OrganisationId centre) =>
+        CheckEditorOfOwner(viewer) switch
+        {
+            { } refusal => refusal,
+            _ when centre == Owner => UpdateRefusals.OwnerStands,
+            _ when State == UpdateState.Withdrawn => UpdateRefusals.IsWithdrawn,
+            _ when IsPublishedOrScheduled && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            _ => null,
+        };
 
     private static Refusal? CheckEditorOf(UpdateViewer viewer, OrganisationId centre)
     {
@@ -285,6 +330,7 @@ internal sealed partial record Update
         {
             Others = Others.WithAnswer(given.Centre, given.Consent),
             DeclinedEarlierText = DeclinedEarlierText.Remove(given.Centre),
+            UnawareOfRemoval = UnawareOfRemoval.Remove(given.Centre),
             Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != given.Centre), .. OutdatedConsentsFrom(given)],
             Answered = given.IsNews is true && !Answered.Contains(given.Centre) ? Answered.Add(given.Centre) : Answered,
             AnswerNumbers = given.IsNews is true ? AnswerNumbersWithNextFor(given.Centre) : AnswerNumbers,
@@ -293,6 +339,14 @@ internal sealed partial record Update
                 .. Comments.Where(other => other.Centre != given.Centre),
                 .. given.CommentHash is { } hash ? new AnswerComment[] { new(given.Centre, hash) } : [],
             ],
+        };
+
+    private Update WithRemovalOf(OrganisationId centre) =>
+        this with
+        {
+            Others = Others.WithRemoved(centre),
+            Answered = Answered.Remove(centre),
+            UnawareOfRemoval = UnawareOfRemoval.Add(centre),
         };
 
     private ImmutableSortedDictionary<string, int> AnswerNumbersWithNextFor(OrganisationId centre) =>
@@ -315,6 +369,7 @@ internal sealed partial record Update
             Others = others,
             Unconfirmed = Unconfirmed.RemoveAll(other => other.Centre == takenBack.Centre),
             Answered = Answered.Remove(takenBack.Centre),
+            UnawareOfRemoval = UnawareOfRemoval.Remove(takenBack.Centre),
             Comments = Comments.RemoveAll(other => other.Centre == takenBack.Centre),
         };
     }
@@ -331,6 +386,7 @@ internal sealed partial record Update
         {
             Unconfirmed = [.. unconfirmed],
             WithdrawalUnreadBy = WithdrawalUnreadBy.Remove(read.Centre),
+            UnawareOfRemoval = UnawareOfRemoval.Remove(read.Centre),
         };
     }
 }

@@ -13,8 +13,8 @@ internal sealed record ErasureNotices(ImmutableArray<OrganisationId> UnreadBy, i
     public ErasureNotices With(UpdateEvent change, Update before) =>
         change switch
         {
-            TextsRedacted { IsNews: true } => new(
-                [.. UnreadBy.Union(before.ConsentingCentres)],
+            TextsRedacted { IsNews: true } erasure => new(
+                [.. UnreadBy.Union(before.PublishersToNotify(erasure.ErasedBy))],
                 Number + 1,
                 CoversWholeUpdate: before.State == UpdateState.Withdrawn
             ),

@@ -7,8 +7,13 @@ namespace NetworkBackend.Updates;
 /// <summary>The erasure of what an update no longer says or shows.</summary>
 internal sealed partial record Update
 {
-    private bool HasCoPublishersToNotify =>
-        Published is not null && ConsentingCentres.Any() && !ErasureNotices.CoversWholeUpdate;
+    /// <summary>Those who are asked to remove their copies after an erasure.</summary>
+    /// <param name="erasedBy">Null for the owner.</param>
+    public IEnumerable<OrganisationId> PublishersToNotify(OrganisationId? erasedBy)
+    {
+        var mayHaveCopies = Published is not null && !ErasureNotices.CoversWholeUpdate;
+        return mayHaveCopies ? ConsentingCentres.Append(Owner).Except([erasedBy ?? Owner]) : [];
+    }
 
     /// <summary>Erases the texts of a revision.</summary>
     public Decision<UpdateEvent> Redact(
@@ -58,7 +63,7 @@ internal sealed partial record Update
             Files: context.FilesToErase.IsEmpty ? null : context.FilesToErase
         )
         {
-            IsNews = HasCoPublishersToNotify ? true : null,
+            IsNews = PublishersToNotify(Owner).Any() ? true : null,
         };
     }
 
@@ -74,7 +79,8 @@ internal sealed partial record Update
             .SelectMany(it => it.PictureIds())
             .Except(Redactions.SelectMany(it => it.Pictures ?? []));
         var erasesPicture = pictures.Intersect(erasure.Pictures ?? []).Any();
-        return HasCoPublishersToNotify && (erasesText || erasesPicture) ? erasure with { IsNews = true } : erasure;
+        var hasRecipients = PublishersToNotify(erasure.ErasedBy).Any();
+        return hasRecipients && (erasesText || erasesPicture) ? erasure with { IsNews = true } : erasure;
     }
 
     private Refusal? CheckRedaction(RedactionRequest redaction, RedactionContext context)

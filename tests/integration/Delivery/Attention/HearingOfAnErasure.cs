@@ -1,7 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Journals;
 using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Pictures;
+using NetworkBackend.Tests.Updates;
 
 namespace NetworkBackend.Tests.Attention;
 
@@ -97,6 +100,69 @@ public sealed class HearingOfAnErasure(RunningGateway gateway) : IClassFixture<R
         Assert.Empty(await ReadTasks());
     }
 
+    [Theory]
+    [InlineData(true, true), InlineData(false, true), InlineData(false, false)]
+    public async Task an_erasure_in_an_activity_notifies_the_other_organisers(bool isByOwner, bool isListed)
+    {
+        var host = isByOwner ? _owner : _partner;
+        var guest = isByOwner ? _partner : _owner;
+        var (activity, announcement) = await AnnouncedSources.AnnounceDinner(gateway, host.Id, partner: guest.Id);
+        var correction = new
+        {
+            title = "Kveldsmat",
+            listed = isListed,
+            eraseEarlier = true,
+        };
+
+        await _owner.Key.Patch($"/v1/activities/{activity}", correction, IfMatch.Any).IsStatus(200);
+
+        await WaitForErasure(announcement);
+        await _partner.WaitForMail();
+        Assert.Equal(["update.erasure"], await ReadTasks());
+        Assert.DoesNotContain("update.erasure", await ReadTasksOf(_owner));
+        Assert.Contains("bør dere fjerne dem", _partner.MailText, StringComparison.Ordinal);
+        using var staff = await Visitor.SignInAt(gateway, _partner.Id);
+        await staff.Open($"/desk/{_partner.Id}");
+        await staff.Follow("Se hva som står igjen");
+        staff.Shows(Notice);
+        Assert.Empty(await ReadTasks());
+    }
+
+    [Fact]
+    public async Task erasing_the_headline_of_an_op_ed_notifies_its_signer()
+    {
+        var (opEd, announcement) = await AnnouncedSources.AnnounceOpEd(gateway, _owner.Id, signer: _partner.Id);
+        var erasure = new { part = "title", reason = "Et navn" };
+
+        await gateway.Operator.Post($"/v1/consultations/{opEd}/response/redactions", erasure).IsStatus(200);
+
+        await WaitForErasure(announcement);
+        Assert.Equal(["update.erasure"], await ReadTasks());
+    }
+
+    [Fact]
+    public async Task an_announcement_that_follows_a_restore_gives_no_notice()
+    {
+        var (opEd, announcement) = await AnnouncedSources.AnnounceOpEd(gateway, _owner.Id, signer: _partner.Id);
+        var grains = gateway.Services.GetRequiredService<IGrainFactory>();
+        var source = grains.Consultation(new(opEd)).GetGrainId();
+        var command = RestoreCommands.ForRemoval($"{source}", number: 1);
+
+        await grains.GetGrain<IErasesAgain>(source).RemoveAgain(command, "title-erased", default);
+        await grains.Teller($"{source}").DispatchOutbox(default);
+
+        await WaitForErasure(announcement);
+        Assert.Empty(await ReadTasks());
+    }
+
+    private Task WaitForErasure(string update)
+    {
+        var grain = gateway.Services.GetRequiredService<IGrainFactory>().Update(new(update));
+        return Tests.Waiting.Until(async () =>
+            await grain.Get(Caller.System, default) is { Value.Redactions.IsEmpty: false }
+        );
+    }
+
     private Task<Reply> Erase(string what) =>
         _owner.SendAndWaitForMail(key =>
             what switch
@@ -116,9 +182,11 @@ public sealed class HearingOfAnErasure(RunningGateway gateway) : IClassFixture<R
             }
         );
 
-    private async Task<List<string>> ReadTasks()
+    private Task<List<string>> ReadTasks() => ReadTasksOf(_partner);
+
+    private static async Task<List<string>> ReadTasksOf(MailedCentre centre)
     {
-        var tasks = await _partner.Key.Get($"/v1/centres/{_partner.Id}/waiting").IsStatus(200);
+        var tasks = await centre.Key.Get($"/v1/centres/{centre.Id}/waiting").IsStatus(200);
         var types = tasks.Items.Select(it => it.GetProperty("type").GetString()!);
         return [.. types.Where(it => it.StartsWith("update.", StringComparison.Ordinal)).Order(StringComparer.Ordinal)];
     }

@@ -89,8 +89,9 @@ public sealed class ReportingRegistrations(AgeingSessions gateway) : IAsyncLifet
         await AssertErased(row);
     }
 
-    [Fact]
-    public async Task a_former_organiser_hears_only_of_erasures_of_rows_that_it_could_read()
+    [Theory]
+    [InlineData("leave"), InlineData("remove")]
+    public async Task a_former_organiser_hears_only_of_erasures_of_rows_that_it_could_read(string ending)
     {
         await using var other = await RegistrationSubscriber.Start(gateway, _invited);
         await Erase(await Register(_owner.Key, "1"));
@@ -98,7 +99,7 @@ public sealed class ReportingRegistrations(AgeingSessions gateway) : IAsyncLifet
         await Post($"{_activity}/organisers/{_invited}/accept");
         var known = await Register(_owner.Key, "2");
         Assert.Equal([(known, false)], await other.TakeEvents());
-        await Post($"{_activity}/organisers/{_invited}/leave");
+        await Post($"{_activity}/organisers/{_invited}/{ending}");
 
         var unknown = await Register(_owner.Key, "3");
         await Post($"{known}/cancel");
