@@ -78,7 +78,9 @@ internal sealed partial record Consultation
             )
             .Then(events => Response.Begin(by, With(events), response, context, sections, now))
             .Then(events =>
-                response.Asks ? With(events).Response.BeginSigningAtOnce(by, response, now) : Decision.AlreadySo
+                response.Asks
+                    ? With(events).Response.BeginSigningAtOnce(by, response, now)
+                    : With(events).Response.ConfirmFindings(by, response.Sections.SelectMany(it => it.Confirmed))
             )
             .Then(events => new FeedbackDecisions(With(events), by, now).SetFirstReplyDate(response.ReplyBy))
             .WithFallbackRefusal(SectionTextFields.All.CheckEach(response.Sections, []))

@@ -16,10 +16,7 @@ internal static class DraftReading
         ImmutableArray<AuthoredEvent> history
     )
     {
-        var sinceDraft = history.SkipWhile(it => it.Change is not SectionWritten { Section.Bytes: > 0 });
-        var reply = history.LastOrDefault(it => it.Change is RepliedNothingToAdd replied && replied.Party == party)
-            ?? sinceDraft.FirstOrDefault(it => it.By == party && it.Change is Commented or AmendmentProposed);
-        if (reply is null)
+        if (FindReply(party, history) is not { } reply)
         {
             return null;
         }
@@ -31,6 +28,20 @@ internal static class DraftReading
         [
             .. read.CurrentSections.Select(it => (it.Number, Math.Min(it.Version, VersionNamedBy(reply.Change, it)))),
         ];
+    }
+
+    /// <summary>False if the party was silent until the latest request to sign.</summary>
+    public static bool HasRepliedBeforeSigning(OrganisationId party, ImmutableArray<AuthoredEvent> history)
+    {
+        var request = history.LastOrDefault(it => it.Change is SigningBegun);
+        return FindReply(party, history) is { } reply && (request is null || reply.Version < request.Version);
+    }
+
+    private static AuthoredEvent? FindReply(OrganisationId party, ImmutableArray<AuthoredEvent> history)
+    {
+        var sinceDraft = history.SkipWhile(it => it.Change is not SectionWritten { Section.Bytes: > 0 });
+        return history.LastOrDefault(it => it.Change is RepliedNothingToAdd replied && replied.Party == party)
+            ?? sinceDraft.FirstOrDefault(it => it.By == party && it.Change is Commented or AmendmentProposed);
     }
 
     private static long? ReadVersionIn(ConsultationEvent reply) =>

@@ -14,7 +14,7 @@ internal sealed class UnreadChanges(
         )} AS texts
         FROM journal j
         WHERE j.stream = @p0 AND (
-          j.type IN ('consultation.section_written', 'consultation.sections_arranged', 'consultation.nothing_to_add')
+          j.type IN ('consultation.section_written', 'consultation.sections_arranged', 'consultation.nothing_to_add', 'consultation.signing_begun')
           OR (j.type IN ('consultation.commented', 'consultation.amendment_proposed') AND j.organisation = @p1))
         ORDER BY j.version
         """;
@@ -51,7 +51,12 @@ internal sealed class UnreadChanges(
         var before = read.ConvertAll(it => it.Number);
         var current = response.CurrentSections.Select(it => it.Number).ToList();
         var keepsOrder = before.Intersect(current).SequenceEqual(current.Intersect(before));
-        return new(await Compare(current.Union(before), read, cancellation), IsReordered: !keepsOrder);
+
+        // A silent reader who asks what has changed has not thereby read the changes.
+        var mayHaveReadEarlierText =
+            !DraftReading.HasRepliedBeforeSigning(party, history) && read.Exists(it => it.Version > 1);
+        var changed = await Compare(current.Union(before), read, cancellation);
+        return new(changed, IsReordered: !keepsOrder, IsUnknown: mayHaveReadEarlierText);
     }
 
     private async Task<ImmutableArray<ChangedSection>> Compare(

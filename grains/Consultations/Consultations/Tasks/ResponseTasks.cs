@@ -36,7 +36,7 @@ internal static class ResponseTasks
 
         var work = WorkTasksBesideComments(jointText, party, steps.RemoveAll(StaysUntilRead), discussion, now)
             .Where(it => it.Type != WaitingTypes.Reading || !discussion.HasReplied)
-            .Select(it => party == jointText.Response.Lead ? it : WithReplyDate(it, jointText))
+            .Select(it => party == jointText.Response.Lead ? it : WithReplyDate(it, jointText, now))
             .Select(it => it with { IsPaused = jointText.Response.FixedFile is not null && NeedsOpenText(it) });
         return [.. work, .. notices];
     }
@@ -69,8 +69,17 @@ internal static class ResponseTasks
     }
 
     /// <summary>An earlier date, or a reminder to read, makes the lead's request a new task.</summary>
-    private static ResponseStep WithReplyDate(ResponseStep step, Consultation jointText)
+    private static ResponseStep WithReplyDate(ResponseStep step, Consultation jointText, DateTimeOffset now)
     {
+        var round = jointText.Response.Round;
+        var until = round.DueAt() < step.Until ? round.DueAt()!.Value : step.Until;
+
+        // A question that is asked after the reply date is not overdue.
+        if (step.Type == WaitingTypes.Discussion && until > now)
+        {
+            return step with { Until = until };
+        }
+
         if (
             step.Type
             is not (WaitingTypes.Reading or WaitingTypes.Section or WaitingTypes.Joined or WaitingTypes.Signature)
@@ -79,11 +88,10 @@ internal static class ResponseTasks
             return step;
         }
 
-        var round = jointText.Response.Round;
         var repeats = round.TimesMovedEarlier + round.Reminders;
         return step with
         {
-            Until = round.DueAt() < step.Until ? round.DueAt()!.Value : step.Until,
+            Until = until,
             Change = repeats == 0 ? step.Change : (step.Change ?? 0) + repeats,
             TimesMovedEarlier = round.TimesMovedEarlier,
             Origin = round.RemindedFor > round.ReplyDateSetAt ? TaskOrigin.Reminder : step.Origin,

@@ -95,6 +95,12 @@ internal sealed class ResponseMessages : IDeskMessages
         "Forslaget er avvist.",
         "Suggestion rejected.");
 
+    public static DeskMessage AskedForFeedback { get; } = new(
+        "tekst-innspill",
+        "De andre er bedt om innspill.",
+        "Dei andre er bedne om innspel.",
+        "Feedback requested.");
+
     public static DeskMessage Begun { get; } = new(
         "tekst-begynt",
         "Dere er i gang med teksten.",

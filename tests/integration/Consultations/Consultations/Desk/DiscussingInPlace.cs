@@ -131,7 +131,48 @@ public sealed class DiscussingInPlace(RunningGateway gateway)
         await EraseEarlierVersions(draft);
         await Task.WhenAll(draft.OpenAs(draft.West), draft.OpenAs(draft.South));
         draft.West.Shows("versjonen dere leste, er slettet");
+        draft.West.ShowsNo("Vi vet ikke hvilken versjon");
         draft.South.Shows("Vi vet ikke hvilken versjon");
+        await draft.South.Press("Send kommentar", ("kommentar", "Hva er endret?"));
+        draft.South.Shows("Vi vet ikke hvilken versjon");
+    }
+
+    [Fact]
+    public async Task personal_data_is_confirmed_once_before_the_parties_are_asked_for_feedback()
+    {
+        using var draft = await SharedDraft.Begin(gateway, $"{Draft} Skriv til kari.prove@gmail.com.");
+        Assert.Empty(await draft.ReadTaskTypesOf(draft.West));
+
+        await draft.Lead.Press("Dette kan stå, gå videre");
+
+        draft.Lead.Shows("De andre er bedt om innspill");
+        Assert.Equal(["response.reading"], await draft.ReadTaskTypesOf(draft.West));
+        await draft.Lead.Press("Be om signaturer");
+        Assert.Equal(["response.signature"], await draft.ReadTaskTypesOf(draft.West));
+    }
+
+    [Fact]
+    public async Task a_question_to_a_centre_is_due_on_the_reply_date()
+    {
+        using var draft = await SharedDraft.Begin(gateway, Draft, replyBy: "2099-02-10");
+        await draft.Suggest(draft.West, WithFigure(15));
+        await draft.OpenAs(draft.Lead);
+
+        await Send(draft.Lead, "#forslag-1", Question);
+
+        await draft.West.Open($"/desk/{draft.West.CurrentOrganisation}");
+        Assert.Matches("(?s)Svar på forslag og kommentarer.*10. februar", draft.West.Text);
+    }
+
+    [Fact]
+    public async Task the_author_of_a_suggestion_returns_to_its_card()
+    {
+        using var draft = await SharedDraft.Begin(gateway, Draft);
+        await draft.Suggest(draft.West, WithFigure(15));
+
+        await draft.Suggest(draft.West, $"{Draft} Det haster.");
+
+        Assert.NotNull(draft.West.Page.QuerySelector($"#avsnitt-1-3 + {draft.West.Fragment} + #forslag-2"));
     }
 
     [Theory]

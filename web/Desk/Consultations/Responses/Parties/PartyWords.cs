@@ -141,9 +141,9 @@ internal static class PartyWords
                 $"{name} har avvist eit forslag frå dykk.",
                 $"{name} has rejected one of your suggestions."],
             PartyChangeKind.ThreadResolved => words[
-                $"{name} har avsluttet samtalen om kommentaren deres.",
-                $"{name} har avslutta samtalen om kommentaren dykkar.",
-                $"{name} has resolved your comment."],
+                $"{name} har avsluttet samtalen dere var med i.",
+                $"{name} har avslutta samtalen de var med i.",
+                $"{name} has resolved a thread that involved you."],
             _ => words[
                 $"{name} leder arbeidet nå.",
                 $"{name} leier arbeidet no.",

@@ -5,6 +5,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
 using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -250,7 +251,27 @@ internal sealed class SectionPages(
             [_] => ResponseMessages.Suggested,
             _ => ResponseMessages.SuggestedSeveral,
         };
-        return DeskResponse.Redirect(request.Context.Links.Response(model.Consultation.Id), message);
+        var next = await FindCardAddress(request, model.Consultation.Id, proposed.Value[0], cancellation);
+        return DeskResponse.Redirect(next, message);
+    }
+
+    /// <summary>The author goes on at the suggestion, and not at the top of a long letter.</summary>
+    private async Task<string> FindCardAddress(
+        DeskRequest request,
+        ConsultationId id,
+        ProposedAmendment proposed,
+        CancellationToken cancellation
+    )
+    {
+        var reviewed = await grains.Consultation(id).ListAmendmentsForReview(request.By, cancellation);
+        var stored = reviewed
+            .OrEmpty()
+            .Select(it => it.Amendment)
+            .Where(it => it.State == AmendmentState.Open && it.Organisation == request.Organisation)
+            .Where(it => it.Amendment.BasedOn == proposed.BasedOn && it.Amendment.From == proposed.From)
+            .MaxBy(it => it.Id);
+        var links = request.Context.Links.Response(id);
+        return stored is null ? links.Path : links.ContinueAt(ResponseLinks.SuggestionId(stored.Id));
     }
 
     private static bool HasSeveralParagraphs(string text) => text.Trim().Contains("\n\n", StringComparison.Ordinal);

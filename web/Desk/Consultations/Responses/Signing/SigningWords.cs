@@ -8,9 +8,9 @@ internal static class SigningWords
     extension(DeskWords words)
     {
         public string ReadVersionIsUnknown => words[
-            "Vi vet ikke hvilken versjon dere har lest, og kan ikke vise hva som er endret. Les hele teksten før dere svarer.",
-            "Vi veit ikkje kva versjon de har lese, og kan ikkje vise kva som er endra. Les heile teksten før de svarer.",
-            "We do not know which version you have read, so we cannot show what has changed. Read the whole text before you answer."];
+            "Vi vet ikke hvilken versjon dere har lest, og kan ikke vise alt som er endret. Les hele teksten før dere svarer.",
+            "Vi veit ikkje kva versjon de har lese, og kan ikkje vise alt som er endra. Les heile teksten før de svarer.",
+            "We do not know which version you have read, so we cannot show every change. Read the whole text before you answer."];
         public string ReadVersionIsErased => words[
             "Teksten er endret, men versjonen dere leste, er slettet. Les teksten på nytt før dere svarer.",
             "Teksten er endra, men versjonen de las, er sletta. Les teksten på nytt før de svarer.",

@@ -64,7 +64,8 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
             response = response with { Sections = [response.Sections[0] with { Text = shortened }] };
         }
 
-        if (response.Asks)
+        var asksForFeedback = response is { Asks: false, IsLeadsDraft: true, Centres.IsEmpty: false };
+        if (response.Asks || asksForFeedback)
         {
             var found = await grain.PreviewPersonalDataInSection(
                 request.By,
@@ -82,6 +83,7 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         var hasAsked = begun.Value is { IsAsking: true, Centres.Length: > 1 };
         var message = shortened switch
         {
+            null when asksForFeedback => ResponseMessages.AskedForFeedback,
             null => hasAsked ? ResponseMessages.Asked : ResponseMessages.Begun,
             _ => hasAsked ? ResponseMessages.AskedWithoutHeading : ResponseMessages.SavedWithoutHeading,
         };
