@@ -7,6 +7,9 @@ namespace NetworkBackend.Tests.Desk;
 public sealed class WritingFootnotesOnAPhone(RespondingOnPhones.EmptyServer server)
     : IClassFixture<RespondingOnPhones.EmptyServer>
 {
+    private const string SelectWordsBefore =
+        "it => getSelection().setBaseAndExtent(it.parentNode, 0, it.previousSibling, it.previousSibling.length)";
+
     [BrowserFact]
     public async Task a_note_is_pasted_changed_and_added_in_the_editor()
     {
@@ -38,6 +41,9 @@ public sealed class WritingFootnotesOnAPhone(RespondingOnPhones.EmptyServer serv
         await lead.Page.Keyboard.TypeAsync("\nVeien er lang.");
         await lead.Press("Fotnote");
         await lead.Page.Keyboard.TypeAsync(" Takk.");
+        await lead.Editor.Locator("[data-footnote]").First.EvaluateAsync(SelectWordsBefore);
+        await lead.Page.Keyboard.PressAsync("Backspace");
+        await lead.Page.Keyboard.TypeAsync("Flere bor alene.");
         await lead.Examine();
         await lead.Tap(lead.Page.Locator("form.writing .answers button:not([name])"));
 

@@ -25,6 +25,24 @@ function guardFootnoteEdge() {
 }
 
 /**
+ * Keeps the cursor before a note when all words before the note are deleted. Their replacement would go into the note.
+ * @param {HTMLElement} text
+ */
+function keepCursorBeforeFootnotes(text) {
+  let wasInWords = false;
+  text.addEventListener('beforeinput', () => {
+    // The stop itself can be deleted, or its paragraph could not be joined to the previous one.
+    wasInWords = !footnoteAtCursor() && selected().anchorNode?.nodeValue !== cursorStop;
+  });
+  text.addEventListener('input', () => {
+    const note = footnoteAtCursor();
+    if (!wasInWords || !note || selected().anchorOffset > 0 || note.previousSibling?.textContent) return;
+    note.before(cursorStop);
+    selected().collapse(note.previousSibling, 1);
+  });
+}
+
+/**
  * Asks for the words of a note, and inserts it at the cursor or after the selected words.
  * @param {HTMLElement} text
  * @param {string} question

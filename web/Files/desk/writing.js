@@ -311,6 +311,7 @@ function edit(field) {
     const [footnote, question] = field.dataset.footnotes.split('|');
     tool(footnote, '', () => !!footnoteAtCursor(), () => leaveFootnote() || addFootnote(text, question));
     text.addEventListener('beforeinput', ({ inputType }) => inputType === 'insertParagraph' && leaveFootnote());
+    keepCursorBeforeFootnotes(text);
   }
   // Few need the plain field, so a form may have a place for this button among its rare options.
   const toggle = button(field.form?.querySelector('[data-editor-options]') ?? below, marks, async () => {
