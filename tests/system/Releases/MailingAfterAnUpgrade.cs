@@ -21,7 +21,7 @@ public class MailingAfterAnUpgrade
         {
             Options = new() { DataFolder = data.Home.Folder, PostgresConnectionString = data.Home.Connection },
         };
-        await GiveEverybodyAnAddress(database);
+        await GiveStaffAddresses(database);
         RecordingPost mailRecorder = new();
         SetClock clock = new(GoldenAnswers.TimeOf(release, kind == DatabaseKind.Postgres ? "postgres" : ""));
 
@@ -30,6 +30,7 @@ public class MailingAfterAnUpgrade
             clock.Set(services);
             services.Replace(ServiceDescriptor.Singleton<IMailSender>(mailRecorder));
         });
+        await GiveCentresAddresses(database);
         for (var round = 0; round < 5; round++)
         {
             await silo.Grains.Mailer.Start(CancellationToken.None);
@@ -43,13 +44,23 @@ public class MailingAfterAnUpgrade
     }
 
     /// <summary>The tasks that staff have seen at the desk stand in for those that they were e-mailed.</summary>
-    private static async Task GiveEverybodyAnAddress(FreshDatabase database)
+    private static async Task GiveStaffAddresses(FreshDatabase database)
     {
         await using var storage = OpenStorage.Connect(database.Options);
         await storage.RunScript(
-            $$"""
-            UPDATE attention SET pace = '{{MailFrequencyNames.NameOf(MailPace.AtOnce)}}',
+            $"""
+            UPDATE attention SET pace = '{MailFrequencyNames.NameOf(MailPace.AtOnce)}',
               address = person || '@staff.example', told = seen, seen = '';
+            """
+        );
+    }
+
+    /// <summary>Follows the start, because an upgrade can rebuild these rows.</summary>
+    private static async Task GiveCentresAddresses(FreshDatabase database)
+    {
+        await using var storage = OpenStorage.Connect(database.Options);
+        await storage.RunScript(
+            """
             UPDATE centre_row
             SET profile = replace(profile, '"contact":{', '"contact":{"email":"' || id || '@centre.example",');
             """
