@@ -7,7 +7,7 @@ namespace NetworkBackend.OpenDoors;
 public sealed partial record SpecialHours(ImmutableArray<OtherHoursPeriod> Periods, ImmutableArray<DoorDay> Days)
 {
     /// <summary>No changes.</summary>
-    public static SpecialHours None { get; } = new([], []);
+    public static SpecialHours None { get; } = new(Periods: [], Days: []);
 }
 
 /// <summary>Other opening hours for several days, as staff entered them.</summary>

@@ -35,7 +35,7 @@ internal sealed record AskedDays(ImmutableArray<DateOnly> Dates, bool IsEvening,
         select KeyValuePair.Create(name + ending, (DayOfWeek)day.Index)
     ).ToFrozenDictionary(StringComparer.Ordinal);
 
-    public static AskedDays None { get; } = new([], IsEvening: false, []);
+    public static AskedDays None { get; } = new(Dates: [], IsEvening: false, Words: []);
 
     /// <summary>The words of a date, which can also be the name of a celebration: "17. mai".</summary>
     public ImmutableArray<QuestionWord> DateWords { get; init; } = [];

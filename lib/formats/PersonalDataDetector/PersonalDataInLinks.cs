@@ -13,7 +13,7 @@ internal static class PersonalDataInLinks
         var written =
             from found in PersonalDataCheck.FindPersonalDataPassages(text, isNews: true, findsNames)
             let link = links.Find(it => it.AddressFrom <= found.Passage.From && found.Passage.To <= it.To)
-            select (Passage: link is null ? found.Passage : Cover(link, found.Passage), found.What);
+            select (Passage: link is null ? found.Passage : WidenToLink(link, found.Passage), found.What);
         return written.Concat(links.SelectMany(it => FindEncoded(it, findsNames))).OrderBy(it => it.Passage.From);
     }
 
@@ -32,10 +32,10 @@ internal static class PersonalDataInLinks
         return PersonalDataCheck
             .FindPersonalDataPassages(link.DecodedAddress, isNews: true, findsNames)
             .ExceptBy(written.Select(it => it.What), it => it.What)
-            .Select(it => (Cover(link, it.Passage), it.What));
+            .Select(it => (WidenToLink(link, it.Passage), it.What));
     }
 
-    private static PossibleFinding Cover(WrittenLink link, PossibleFinding finding) =>
+    private static PossibleFinding WidenToLink(WrittenLink link, PossibleFinding finding) =>
         finding with
         {
             From = link.From,

@@ -44,7 +44,9 @@ internal sealed class MarkdownTable(HtmlConversion conversion, Func<IElement, Te
         var row = Enumerable.Repeat(emptyCell, width).ToArray();
         foreach (var cell in cells)
         {
-            row[cell.Column] = _written.Add(cell.Element) ? ConvertCell(cell.Element) : Repeat(cell.Element);
+            row[cell.Column] = _written.Add(cell.Element)
+                ? ConvertCell(cell.Element)
+                : RepeatSpanningCell(cell.Element);
             if (Math.Min(cell.EndColumn, width) > cell.Column + 1 && row[cell.Column] != emptyCell)
             {
                 conversion.Losses.Add(ConversionLoss.SplitCell);
@@ -70,7 +72,7 @@ internal sealed class MarkdownTable(HtmlConversion conversion, Func<IElement, Te
         return converted;
     }
 
-    private TextBlock Repeat(IElement cell)
+    private TextBlock RepeatSpanningCell(IElement cell)
     {
         if (_repetitions[cell] != emptyCell)
         {
