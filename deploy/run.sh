@@ -38,7 +38,7 @@ for argument in "$@"; do
     --data=*) data=${argument#--data=} ;;
     --sign-in-link | --sign-in-link=*) link='' ;; # the server refuses an option that is given twice
     --database*) database=given ;;
-    --verify* | --prepare* | --backup-to* | --restore-from* | --try-restore* | --move-to* | --take-back* | --record-copy* | --count-centres* | --choose-backup*) starts='' ;;
+    --verify* | --prepare* | --backup-to* | --restore-from* | --try-restore* | --move-to* | --take-back* | --record-* | --count-centres* | --choose-backup*) starts='' ;;
   esac
   case "$argument" in --port | --bind | --data) before="$argument=" ;; *) before= ;; esac
 done

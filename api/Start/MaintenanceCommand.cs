@@ -17,6 +17,7 @@ internal static class MaintenanceCommand
             { ReplaceJournalKey: true } => () => ReplaceJournalKey(options),
             { BackupTo: { } folder } => () => Backup(options, folder),
             { RecordCopy: true } => () => RecordCopy(options),
+            { RecordKeptData: { } folder } => () => RecordKeptData(options, folder),
             { CountCentres: true } => () => CountCentres(options),
             { ChooseBackup: { } folder } => () => ChooseBackup(options, folder),
             { TryRestore: { } folder } => () => TestRestore(options, folder),
@@ -40,6 +41,7 @@ internal static class MaintenanceCommand
                 "--planned-move needs the old server's journal key: leave out --replace-journal-key.",
             (not ["--try-restore"], { ScratchDatabase: not null }) =>
                 "--scratch-database can only be used with --try-restore.",
+            (not ["--try-restore"], { MaySkip: true }) => "--may-skip can only be used with --try-restore.",
             _ => null,
         };
 
@@ -56,6 +58,7 @@ internal static class MaintenanceCommand
             ("--replace-journal-key", options is { ReplaceJournalKey: true, RestoreFrom: null }),
             ("--backup-to", options.BackupTo is not null),
             ("--record-copy", options.RecordCopy),
+            ("--record-kept-data", options.RecordKeptData is not null),
             ("--count-centres", options.CountCentres),
             ("--choose-backup", options.ChooseBackup is not null),
             ("--restore-from", options.RestoreFrom is not null),
@@ -109,6 +112,13 @@ internal static class MaintenanceCommand
         return true;
     }
 
+    private static async Task<bool> RecordKeptData(StartOptions options, string folder)
+    {
+        var otherFolders = Console.IsInputRedirected ? await Console.In.ReadToEndAsync() : "";
+        await BackupCommands.RecordKeptData(options.Silo, folder, otherFolders.Split('\n'), Console.WriteLine);
+        return true;
+    }
+
     private static async Task<bool> CountCentres(StartOptions options)
     {
         Console.WriteLine(await BackupCommands.CountCentres(options.Silo));
@@ -146,8 +156,7 @@ internal static class MaintenanceCommand
         {
             await BackupCommands.RunTrialRestore(
                 options.Silo,
-                folder,
-                options.ScratchDatabase,
+                new TrialRequest(folder, options.ScratchDatabase) { MaySkip = options.MaySkip },
                 Console.WriteLine,
                 stopped.Token
             );

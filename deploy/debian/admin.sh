@@ -6,23 +6,27 @@ backups=/var/lib/network-backend-backups
 settings=/etc/network-backend/environment
 manual=/opt/network-backend/docs/operate
 
+# Where the service can read a backup that an earlier restore has set aside.
+staged=$data/.set-aside
+
 usage() {
   cat <<TEXT
 network-backend-admin COMMAND [OPTION …]
 
   --sign-in-link         prints a link that signs the operator in once; asks for the key if operator.key is gone
-  --restore-from BACKUP  stops the server, sets its data aside, restores the backup, and starts the server;
-                         add --planned-move for the last backup of a server that stays stopped
+  --restore-from BACKUP  stops the server, sets its data aside, restores the backup, starts the server, and prints the
+                         way back; add --planned-move for the last backup of a server that stays stopped
   --try-restore BACKUP   checks that the backup can be restored, while the server runs
   --backup-to FOLDER     makes a named backup, which you must delete yourself, in a new folder in $backups
-  --record-copy          records that the backups were copied to another machine; two days without it are a trouble
+  --record-copy          records that a job of your own has copied the backups to another machine
   --verify               checks the event log
 
 BACKUP is a folder in $backups, or that folder itself for the newest backup.
 The server's commands --prepare, --replace-journal-key, --move-to, --take-back, --count-centres, --choose-backup and
 --version also work. They run with the user, data and secrets of the service.
 
-To back up now: systemctl start network-backend-backup
+To back up now:                                       systemctl start network-backend-backup
+To copy now, and look for data that is kept too long: systemctl start network-backend-copy
 TEXT
 }
 
@@ -93,6 +97,20 @@ checked_backup() {
   echo "$backups${path#"$parent"}"
 }
 
+# Succeeds for the folder in which a restore has set data aside: is_set_aside PATH
+is_set_aside() { [ -d "$1" ] && [[ $(realpath "$1") = "$(realpath "${data%/*}")/${data##*/}"-before-restore-* ]]; }
+
+# Makes a set-aside backup readable for the service, outside the folder in which backups are chosen: stage_backup ASIDE
+stage_backup() {
+  local files
+  [ -e "$1/manifest.json" ] || fail "'$1' has no backup, only the replaced files. See $manual/backup.md#undo-a-restore"
+  mapfile -t files < <(find "$1/" -maxdepth 1 -type f)
+  mkdir -m 700 "$staged"
+
+  # Links need no room, but cannot cross file systems.
+  cp -l -t "$staged" "${files[@]}" 2>/dev/null || cp -t "$staged" "${files[@]}"
+}
+
 first_line() { [ ! -f "$1" ] || head -n 1 "$1"; }
 
 # An event log keeps its first anchor for life, also through restores and new keys: shares_first_anchor BACKUP
@@ -108,17 +126,17 @@ is_of_another_installation() {
 shares_secrets() { as_service --verify && as_service --try-restore "$1"; } >/dev/null 2>&1
 
 # Decides whether the restore is a move from another machine, and fails if that would replace a network in use.
-# Sets $is_move.
+# Sets $is_move, and $is_unused for a move to a server without a centre.
 plan_restore() {
   local is_foreign=false centres
-  is_move=false
+  is_move=false is_unused=false
   if is_of_another_installation "$backup"; then is_foreign=true; fi
   if ! $is_foreign && [ -s "$backup/anchors.log" ]; then return; fi
 
   # The number is unknown if the database is damaged, or is a new one on PostgreSQL.
   centres=$(as_service --count-centres 2>/dev/null) || centres=unknown
   if [ "$centres" = 0 ]; then
-    is_move=true
+    is_move=true is_unused=true
   elif $is_foreign; then
     [ "$centres" = unknown ] || shares_secrets "$backup" || refuse_move "$backup"
     # Also with the same secrets, the backup's anchors replace the present ones.
@@ -133,7 +151,7 @@ refuse_move() {
 }
 
 # Applies an action of find to the files that a restore replaces: with_data FOLDER ACTION …
-with_data() { find "$1/" -mindepth 1 -maxdepth 1 ! -name '*.log' ! -name '*.key' ! -name keys.secret "${@:2}"; }
+with_data() { find "$1/" -mindepth 1 -maxdepth 1 ! -name '*.log' ! -name '*.key' ! -name keys.secret ! -name "${staged##*/}" "${@:2}"; }
 
 move_data() { with_data "$1" -exec mv -t "$2" {} +; }
 
@@ -150,7 +168,40 @@ set_own_logs_aside() {
   grep -qF -- "$first_erasure" "$data/erased.log" || mv "$data/erased.log" "$1/"
 }
 
-# If it fails, the data folder has nothing of the backup: replace_data ASIDE BACKUP [OPTION …]
+# The way back must leave room for the restore itself: has_room_for_way_back BACKUP
+has_room_for_way_back() {
+  local needed free
+  needed=$(du -ck --apparent-size "$data"/network.db* "$1/" | tail -n 1 | cut -f 1)
+  free=$(df -k --output=avail "$data/" | tail -n 1)
+  [ "$free" -gt $((needed + needed / 10)) ]
+}
+
+# Makes the set-aside folder a backup of the present SQLite data. If it fails, the folder stays empty: back_up_into ASIDE
+back_up_into() {
+  local made=$data/before-restore status=0
+  as_service --backup-to "$made" >/dev/null && mv -t "$1" "$made"/* || status=$?
+  rm -rf "$made" "$made".*
+  [ "$status" = 0 ] || find "$1" -mindepth 1 -delete
+  return "$status"
+}
+
+# Prints how to undo the restore, as far as that is possible: prepare_way_back ASIDE BACKUP
+prepare_way_back() {
+  if $is_unused; then return 0; fi
+  if [ -e "${settings%/*}/database" ]; then
+    echo "To undo this restore, return to the old database: $manual/postgresql.md#undo-a-restore"
+  elif [ ! -e "$data/network.db" ]; then
+    return 0
+  elif ! has_room_for_way_back "$2"; then
+    echo "The disk has no room for a backup of the replaced data, so no command undoes this restore. Its files are in $1/files."
+  elif back_up_into "$1"; then
+    echo "To undo this restore, run: network-backend-admin --restore-from $1"
+  else
+    echo "The backup of the replaced data failed, so no command undoes this restore. Its files are in $1/files."
+  fi
+}
+
+# If it fails, the data folder has nothing of the backup: replace_data FOLDER BACKUP [OPTION …]
 replace_data() {
   if ! move_data "$data" "$1"; then
     # A move to another, full disk leaves partial copies, which must not replace their originals.
@@ -173,8 +224,8 @@ set_stale_operator_key_aside() {
 }
 
 restore() {
-  local backup is_move aside unit running=() units=(network-backend.service network-backend-backup.timer)
-  backup=$(checked_backup "${1:-}")
+  local backup=${1:-} is_move is_unused aside way_back unit running=() units=(network-backend.service network-backend-backup.timer)
+  is_set_aside "$backup" || backup=$(checked_backup "$backup")
   # With an option such as --help, the server would report success and restore nothing.
   case "${*:2}" in
     '' | --replace-journal-key) ;;
@@ -184,9 +235,15 @@ restore() {
   [ -d "$data" ] || fail "$data is missing. See $manual/backup.md#restore-on-another-machine"
   exec 9>/run/network-backend-restore.lock
   flock --nonblock 9 || fail "Another restore is running."
+  rm -rf "$staged"
+  if is_set_aside "$backup"; then
+    trap 'rm -rf "$staged"' EXIT
+    stage_backup "$backup"
+    backup=$staged
+  fi
   backup=$(as_service --choose-backup "$backup")
   plan_restore
-  echo "Restoring the backup $backup"
+  echo "Restoring the backup ${backup/#"$staged"/$1}"
   for unit in "${units[@]}"; do
     if systemctl is-active --quiet "$unit"; then running+=("$unit"); fi
   done
@@ -195,10 +252,13 @@ restore() {
 
   # The restore is a unit of its own, and would go on after Ctrl-C or a lost connection.
   trap '' INT HUP PIPE
-  systemctl stop "${units[@]}" network-backend-backup.service
-  if ! replace_data "$aside" "$backup" "${@:2}"; then
-    find "$aside" -mindepth 1 -maxdepth 1 -exec mv -t "$data" {} +
-    rmdir "$aside"
+  systemctl stop "${units[@]}" network-backend-{backup,copy,trial}.service
+  way_back=$(prepare_way_back "$aside" "$backup")
+  mkdir "$aside/files"
+  if ! replace_data "$aside/files" "$backup" "${@:2}"; then
+    find "$aside/files" -mindepth 1 -maxdepth 1 -exec mv -t "$data" {} +
+    rmdir "$aside/files"
+    rm -r "$aside"
     for unit in "${running[@]}"; do systemctl start "$unit" || true; done
     echo "The restore failed, and the data is back in place." >&2
     if $is_move || [ ! -e "$data/anchors.log" ]; then
@@ -208,13 +268,25 @@ restore() {
   fi
   systemctl start "${units[@]}"
   echo "The backup is restored. Delete $aside within 30 days, because erasures do not reach it."
+  [ -z "$way_back" ] || echo "$way_back"
 
   # Only the server's start notices a wrong keys.secret.
   trap - INT HUP PIPE
   wait_until_ready
-  set_stale_operator_key_aside "$aside"
+  set_stale_operator_key_aside "$aside/files"
   echo "The server is running."
   if $is_move; then echo "Sign in with the passkey or operator key that you had when the backup was made."; fi
+}
+
+# The settings' scratch database counts unless another is given. A connection string would show in the process list.
+try_restore() {
+  local backup scratch options=("${@:2}")
+  backup=$(checked_backup "${1:-}")
+  scratch=$(setting NETWORK_SCRATCH_DATABASE)
+  if [ -n "$scratch" ] && [[ $scratch != *=* && ${options[*]} != *--scratch-database* ]]; then
+    options+=(--scratch-database "$scratch")
+  fi
+  as_service --try-restore "$backup" "${options[@]}"
 }
 
 if [ "${1:---help}" = --help ]; then usage; exit 0; fi
@@ -222,7 +294,8 @@ if [ "${1:---help}" = --help ]; then usage; exit 0; fi
 case "$1" in
   --sign-in-link) print_sign_in_link ;;
   --restore-from) restore "${@:2}" ;;
-  --try-restore | --choose-backup)
+  --try-restore) try_restore "${@:2}" ;;
+  --choose-backup)
     backup=$(checked_backup "${2:-}")
     as_service "$1" "$backup" "${@:3}"
     ;;

@@ -21,6 +21,15 @@ add_program() {
   install -D -m 644 "$here/environment" "$tree/usr/share/network-backend/environment"
 }
 
+# These timers run while the server does. An operator enables nothing, and an earlier package removes them again.
+add_chores() {
+  local units="$tree/usr/lib/systemd/system" timer
+  install -D -m 755 "$here/copy.sh" "$tree/usr/lib/network-backend/copy"
+  install -m 644 -t "$units" "$here"/*.service "$here"/*.timer
+  mkdir "$units/network-backend.service.wants"
+  for timer in "$here"/*.timer; do ln -s "../${timer##*/}" "$units/network-backend.service.wants/"; done
+}
+
 add_documents() {
   local documents="$tree/usr/share/doc/network-backend"
   install -D -m 644 "$folder/LICENSE" "$documents/copyright"
@@ -49,6 +58,7 @@ add_control_files() {
 }
 
 add_program
+add_chores
 add_documents
 add_control_files
 dpkg-deb --root-owner-group --build "$tree" "$to/network-backend_${version}_amd64.deb" >/dev/null

@@ -10,7 +10,7 @@ create_settings() {
 }
 
 select_database() {
-  for unit in network-backend.service network-backend-backup.service; do
+  for unit in network-backend.service network-backend-backup.service network-backend-trial.service; do
     if [ -e "$settings/database" ]; then
       rm -f "/etc/systemd/system/$unit.d/sqlite.conf"
     else

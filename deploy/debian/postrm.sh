@@ -17,6 +17,8 @@ if [ "$1" = purge ] && [ ! -f /etc/systemd/system/network-backend.service ]; the
   remove_with_empty_folder /etc/network-backend/environment
   remove_with_empty_folder /etc/systemd/system/network-backend.service.d/sqlite.conf
   remove_with_empty_folder /etc/systemd/system/network-backend-backup.service.d/sqlite.conf
+  remove_with_empty_folder /etc/systemd/system/network-backend-trial.service.d/sqlite.conf
+  rm -rf /var/cache/network-backend-copy
   echo "The data and the backups stay in /var/lib/private/network-backend and /var/lib/private/network-backend-backups."
 fi
 

@@ -389,6 +389,18 @@ tests:
         eval_time: 55m
         exp_samples: [{ labels: "{}", value: 1 }]
 
+  - name: a trial restore fails
+    interval: 1m
+    input_series:
+      - series: 'network_trouble{host_name="a",kind="trial-restore-failed"}'
+        values: 0x30 1x30
+    alert_rule_test:
+      - { eval_time: 29m, alertname: BackupDutyUndone, exp_alerts: [] }
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="BackupDutyUndone",alertstate="firing"})
+        eval_time: 55m
+        exp_samples: [{ labels: "{}", value: 1 }]
+
   - name: an e-mail waits for more than an hour
     interval: 1m
     input_series:

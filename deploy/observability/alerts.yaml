@@ -180,6 +180,13 @@ groups:
         annotations:
           summary: "The backups were last copied to another machine more than two days ago."
           runbook: docs/operate/runbook.md#the-last-backup-is-old
+      - alert: BackupDutyUndone
+        expr: max by (kind) (network_trouble{kind=~"backup-copy-missing|trial-restore-failed|data-kept-too-long"}) > 0
+        for: 10m
+        labels: { severity: warn }
+        annotations:
+          summary: "A duty about the backups is undone: {{ $labels.kind }}."
+          runbook: docs/operate/monitoring.md#troubles
       - alert: CertificateExpires
         expr: min by (host_name) (network_certificate_remaining_seconds) < 14 * 24 * 3600
         for: 10m

@@ -112,7 +112,10 @@ internal sealed record Manifest(
     /// <exception cref="StartRefusedException">A file is missing, changed or unknown.</exception>
     public async Task VerifyFiles(string folder, CancellationToken cancellation)
     {
-        foreach (var (name, hash) in Files)
+        // A copy to another machine leaves out both secrets, and a restore then takes them from the data folder.
+        string[] secrets = [DataFiles.JournalKey, DataFiles.KeysSecret];
+        var hasSecrets = secrets.Any(it => File.Exists(Path.Combine(folder, it)));
+        foreach (var (name, hash) in hasSecrets ? Files : Files.RemoveRange(secrets))
         {
             var file = Path.Combine(folder, name);
             var sentence = name switch

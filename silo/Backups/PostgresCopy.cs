@@ -127,7 +127,8 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
                 it.All(table =>
                     table == StartObstacle.Restoring || (options.IsTrialRestore && table == StartObstacle.Trial)
                 ),
-            "This database has tables, and a restore overwrites nothing: choose an empty database, or the name of a new one, with --database.",
+            "This database has tables, and a restore overwrites nothing: choose an empty database, or the name of a new one, with --database. "
+                + "With the Debian package, see docs/operate/postgresql.md#restore.",
             cancellation
         );
         var programs = await FindPrograms(database, cancellation);

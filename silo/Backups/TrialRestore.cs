@@ -1,7 +1,7 @@
-using System.Data.Common;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Journals;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Backups.Choosing;
+using NetworkBackend.Silo.Backups.Duties;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
@@ -14,7 +14,7 @@ namespace NetworkBackend.Silo.Backups;
 /// so it calls nobody.
 /// </summary>
 /// <param name="options">The installation, whose data folder holds the scratch folder.</param>
-/// <param name="original">Its database, which gets the time of the success.</param>
+/// <param name="original">Its database.</param>
 /// <param name="clock">The time.</param>
 /// <param name="say">Called with each line of output.</param>
 internal sealed class TrialRestore(
@@ -30,8 +30,10 @@ internal sealed class TrialRestore(
     /// For PostgreSQL: the name of an empty database on the same server, or a connection string.
     /// </param>
     /// <param name="cancellation">Interrupts it. The copy is removed all the same.</param>
+    /// <returns>The manifest of the backup that was tried.</returns>
     /// <exception cref="StartRefusedException">The backup could not be restored.</exception>
-    public async Task RestoreAndVerify(string folder, string? scratchDatabase, CancellationToken cancellation)
+    /// <exception cref="TrialSkippedException">No trial can be made.</exception>
+    public async Task<Manifest> RestoreAndVerify(string folder, string? scratchDatabase, CancellationToken cancellation)
     {
         var backup = await FindBackup(folder, cancellation);
         say($"Trying the backup {backup}");
@@ -64,15 +66,7 @@ internal sealed class TrialRestore(
                 $"The backup of {manifest.Began:u} can be restored: {manifest.Journal.Events} events. The copy was removed."
             )
         );
-        if (manifest.Database != original.DatabaseKind)
-        {
-            say(
-                "/drift does not show this trial, because the installation has another kind of database than the backup."
-            );
-            return;
-        }
-
-        await RecordTrialTime();
+        return manifest;
     }
 
     private static FileStream LockScratchFolder(string scratch)
@@ -84,7 +78,11 @@ internal sealed class TrialRestore(
         }
         catch (IOException error) when (File.Exists(file))
         {
-            throw new StartRefusedException("Another trial restore is running: wait until it has ended.", error);
+            throw new TrialSkippedException(
+                reason: null,
+                "Another trial restore is running: wait until it has ended.",
+                error
+            );
         }
     }
 
@@ -94,7 +92,8 @@ internal sealed class TrialRestore(
         FileInfo file = new(Path.Combine(backup, DataFiles.Sqlite));
         if (file.Exists && new DriveInfo(folder).AvailableFreeSpace < 2 * file.Length)
         {
-            throw new StartRefusedException(
+            throw new TrialSkippedException(
+                TrialOutcome.NoRoom,
                 FormattableString.Invariant(
                     $"A trial restore needs {2 * file.Length / 1e6:F0} MB on the disk of the data folder: make room, or try it on another machine."
                 )
@@ -132,7 +131,8 @@ internal sealed class TrialRestore(
     {
         BackupChooser chooser = new(options.DataFolder, original, clock, say);
         return await chooser.ChooseForTrial(folder, cancellation)
-            ?? throw new StartRefusedException(
+            ?? throw new TrialSkippedException(
+                TrialOutcome.NoBackup,
                 $"There is no backup in '{folder}': name a backup, or the folder of the nightly ones."
             );
     }
@@ -141,7 +141,8 @@ internal sealed class TrialRestore(
     {
         if (string.IsNullOrWhiteSpace(scratchDatabase))
         {
-            throw new StartRefusedException(
+            throw new TrialSkippedException(
+                TrialOutcome.NoScratchDatabase,
                 "This is a backup of PostgreSQL: name an empty database for the copy with --scratch-database."
             );
         }
@@ -206,23 +207,5 @@ internal sealed class TrialRestore(
             : throw new StartRefusedException(
                 "The backup has other secrets than this installation: name one of its own backups."
             );
-    }
-
-    /// <summary>The proof holds without it, as on another machine.</summary>
-    private async Task RecordTrialTime()
-    {
-        try
-        {
-            await original.UseOriginalDatabase(database =>
-                BackupTimestamp.LastTrialRestore.WriteTime(database, clock.GetUtcNow())
-            );
-        }
-        catch (Exception error)
-            when (error is StartRefusedException or StorageException or StatementFailedException or DbException)
-        {
-            say(
-                $"/drift does not show this trial, because it could not be recorded: {error.Message.ReplaceLineEndings(" ")}"
-            );
-        }
     }
 }

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Journals;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Backups.Choosing;
+using NetworkBackend.Silo.Backups.Duties;
 using NetworkBackend.Silo.Moves;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
@@ -39,16 +40,30 @@ public static class BackupCommands
         int kept,
         bool withSecrets,
         Action<string> say
-    ) =>
-        RunAndTranslateErrors("The backup failed", () =>
-            new RegularBackups(BackupFor(settings), DiskSpaceFor(settings, say), ProcessClock.Current).Add(
-                folder,
-                kept,
-                withSecrets,
-                say,
-                CancellationToken.None
-            )
-        );
+    ) => RunAndTranslateErrors("The backup failed", async () =>
+        {
+            RegularBackups backups = new(BackupFor(settings), DiskSpaceFor(settings, say), ProcessClock.Current);
+            await backups.Add(folder, kept, withSecrets, say, CancellationToken.None);
+            await KeptDataCheckFor(settings, say).TryRecordBackups(folder);
+        });
+
+    /// <summary>Records which backups and other folders are kept too long.</summary>
+    /// <param name="settings">The installation.</param>
+    /// <param name="folder">The folder of all backups.</param>
+    /// <param name="otherFolders">A line for each, with the seconds since 1970, a tab and its path.</param>
+    /// <param name="say">Called for each overdue folder.</param>
+    /// <exception cref="SiloRefusedException">A line is invalid, or the database cannot be written.</exception>
+    public static Task RecordKeptData(
+        SiloSettings settings,
+        string folder,
+        IEnumerable<string> otherFolders,
+        Action<string> say
+    ) => RunAndTranslateErrors("The kept data could not be recorded", async () =>
+        {
+            var check = KeptDataCheckFor(settings, say);
+            await check.RecordOtherFolders(otherFolders);
+            await check.RecordBackups(folder);
+        });
 
     /// <summary>Records that the backups have just been copied to another machine.</summary>
     /// <param name="settings">The installation.</param>
@@ -121,26 +136,20 @@ public static class BackupCommands
     /// Restores a backup beside the installation, verifies the copy and removes it. Servers may run meanwhile.
     /// </summary>
     /// <param name="settings">The installation.</param>
-    /// <param name="folder">A backup, or a folder of backups, of which the newest is tried.</param>
-    /// <param name="scratchDatabase">For PostgreSQL: an empty database, by its name or a connection string.</param>
+    /// <param name="request">The backup, and where to restore it.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>
     public static Task RunTrialRestore(
         SiloSettings settings,
-        string folder,
-        string? scratchDatabase,
+        TrialRequest request,
         Action<string> say,
         CancellationToken cancellation
-    ) =>
-        RunAndTranslateErrors("The trial restore failed", () =>
-            new TrialRestore(
-                settings.Storage,
-                DatabaseCopyFor(settings),
-                SecretsFor(settings),
-                ProcessClock.Current,
-                say
-            ).RestoreAndVerify(folder, scratchDatabase, cancellation)
-        );
+    ) => RunAndTranslateErrors("The trial restore failed", () =>
+        {
+            var original = DatabaseCopyFor(settings);
+            TrialRestore trial = new(settings.Storage, original, SecretsFor(settings), ProcessClock.Current, say);
+            return new RecordedTrial(trial, original, ProcessClock.Current, say).Run(request, cancellation);
+        });
 
     /// <summary>
     /// Migrates an installation from SQLite to PostgreSQL, or continues an interrupted migration. No server may run on
@@ -203,6 +212,9 @@ public static class BackupCommands
 
     private static BackupDiskSpace DiskSpaceFor(SiloSettings settings, Action<string> say) =>
         new(DatabaseCopyFor(settings), DiskSpace.Measure, say);
+
+    private static KeptDataCheck KeptDataCheckFor(SiloSettings settings, Action<string> say) =>
+        new(DatabaseCopyFor(settings), ProcessClock.Current, say);
 
     private static IDatabaseCopy DatabaseCopyFor(SiloSettings settings) =>
         settings.PostgresConnectionString is null

@@ -60,8 +60,8 @@ public sealed record SiloSettings
     /// <summary>True to call no URLs of others: sources, webhooks and subscribers.</summary>
     public bool IsOffline { get; init; }
 
-    /// <summary>True to call servers on this machine also when <see cref="IsOffline"/>.</summary>
-    public bool AllowsLocalCallsWhenOffline { get; init; }
+    /// <summary>True for a place to try. It calls servers on this machine also when <see cref="IsOffline"/>.</summary>
+    public bool IsSandbox { get; init; }
 
     /// <summary>A URL with information about this installation, sent to the servers of sources.</summary>
     public Uri? ContactUrlForSources { get; init; }
@@ -92,7 +92,7 @@ public sealed record SiloSettings
             {
                 AllowLoopback = SourcesAllowLoopback,
                 IsOffline = IsOffline,
-                AllowsLoopbackOffline = AllowsLocalCallsWhenOffline,
+                AllowsLoopbackOffline = IsSandbox,
                 InstallationUrl = PublicAddress,
             };
             return ContactUrlForSources is { } contact ? options with { ContactUrl = contact.AbsoluteUri } : options;
@@ -106,6 +106,7 @@ public sealed record SiloSettings
             DataFolder = DataFolder,
             JournalKey = JournalKey,
             WasRestored = WasRestored,
+            IsSandbox = IsSandbox,
             IsSingleProcess = Cluster is null,
         };
 }

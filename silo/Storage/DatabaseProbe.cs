@@ -1,10 +1,16 @@
 using NetworkBackend.Monitoring;
+using NetworkBackend.Silo.Backups.Duties;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>Reads what operators see of the database: never its host, name or user.</summary>
-internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics metrics, TimeProvider clock) : IDatabaseProbe
+internal sealed class DatabaseProbe(
+    IDatabase database,
+    MaintenanceMetrics metrics,
+    TimeProvider clock,
+    StorageOptions options
+) : IDatabaseProbe
 {
     public DatabaseEngine Engine => database.Dialect == "sqlite" ? DatabaseEngine.Sqlite : DatabaseEngine.Postgres;
 
@@ -46,6 +52,8 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics metri
         var lastTrial = await BackupTimestamp.LastTrialRestore.ReadTime(database, cancellation);
         var erasures =
             Engine == DatabaseEngine.Postgres ? await ErasureProgress.ReadBacklog(database, cancellation) : null;
+        var firstEvent = await ReadFirstEventTime(cancellation);
+        var duties = await DutyProbe.Read(database, firstEvent, clock.GetUtcNow(), cancellation);
         return new(
             version,
             bytes,
@@ -58,8 +66,9 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics metri
         {
             Backups = await BackupTimestamp.ReadBackupState(database, clock.GetUtcNow(), cancellation),
             BackupShortfall = await BackupShortfall.ReadMissingBytes(database, cancellation),
-            FirstEvent = await ReadFirstEventTime(cancellation),
+            FirstEvent = firstEvent,
             LastBackupCopy = await BackupTimestamp.LastCopy.ReadTime(database, cancellation),
+            Duties = duties with { IsExempt = duties.IsExempt || options.IsSandbox },
         };
     }
 

@@ -27,6 +27,9 @@ internal sealed record StorageOptions
     /// <summary>True for the first start after an older copy of the database was restored.</summary>
     public bool WasRestored { get; init; }
 
+    /// <summary>True for a place to try, whose data nobody needs to keep.</summary>
+    public bool IsSandbox { get; init; }
+
     /// <summary>True to refuse all changes to the database.</summary>
     public bool IsReadOnly { get; init; }
 

@@ -4,6 +4,9 @@ using System.Text;
 using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Journals;
+using NetworkBackend.Monitoring;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
@@ -31,6 +34,8 @@ internal static class ErrorPage
         Text Full,
         Text Failed,
         Text MaybeUnsaved,
+        Text DatabaseDown,
+        string Runbook,
         string Resend,
         string Front,
         string Centres,
@@ -61,6 +66,11 @@ internal static class ErrorPage
             "Vi har tekniske problemer. Vent litt, og sjekk i en ny fane om det ble lagret. "
                 + "Hvis ikke, går du tilbake i denne fanen og prøver igjen."
         ),
+        DatabaseDown: new(
+            "Serveren får ikke kontakt med databasen",
+            "Ingen får logget inn eller lagret noe før den er tilbake."
+        ),
+        Runbook: "Se løsning i driftshåndboka (på engelsk)",
         Resend: "Vi har tekniske problemer. Vent litt, og last inn denne siden på nytt. "
             + "Svar ja hvis nettleseren vil sende skjemaet igjen. Vi lagrer det bare én gang.",
         Front: "/",
@@ -89,6 +99,11 @@ internal static class ErrorPage
             "Vi har tekniske problem. Vent litt, og sjekk i ei ny fane om det vart lagra. "
                 + "Viss ikkje, går du tilbake i denne fana og prøver igjen."
         ),
+        DatabaseDown: new(
+            "Tenaren får ikkje kontakt med databasen",
+            "Ingen får logga inn eller lagra noko før han er tilbake."
+        ),
+        Runbook: "Sjå løysing i driftshandboka (på engelsk)",
         Resend: "Vi har tekniske problem. Vent litt, og last inn denne sida på nytt. "
             + "Svar ja om nettlesaren vil sende skjemaet igjen. Vi lagrar det berre éin gong.",
         Front: "/nn",
@@ -117,6 +132,8 @@ internal static class ErrorPage
             "We are having technical problems. Wait a moment, and check in a new tab whether it was saved. "
                 + "If it was not, go back in this tab and try again."
         ),
+        DatabaseDown: new("The database cannot be reached", "Nobody can sign in or save anything until it is back."),
+        Runbook: "See the runbook for what to do",
         Resend: "We are having technical problems. Wait a moment, and reload this page. "
             + "Confirm if your browser asks to resend the form. We will save it only once.",
         Front: "/en",
@@ -215,12 +232,37 @@ internal static class ErrorPage
             401 or 403 => words.Forbidden,
             413 => words.Large,
             503 when problem.Code == StorageException.Full => words.Full,
+            503 when IsOutageOfOperatorsPage(problem, http.Request.Path) => words.DatabaseDown,
             408 or >= 500 when isForm && isSafeToResend => words.MaybeUnsaved with { Advice = words.Resend },
             408 or >= 500 when isForm => words.MaybeUnsaved,
             408 or 429 or 503 => words.Busy,
             >= 500 => words.Failed,
             _ => words.BadRequest,
         };
+    }
+
+    /// <summary>
+    /// No session can be checked during an outage, so anybody may be reading. A gateway without a silo cannot reach the
+    /// database either.
+    /// </summary>
+    private static bool IsOutageOfOperatorsPage(Problem problem, PathString path)
+    {
+        var isOutage = problem.Code is "storage.unavailable" or "service.unavailable";
+        return isOutage && path == DeskLinks.Operation;
+    }
+
+    private static string LinksHtml(Problem problem, Words words, PathString path)
+    {
+        if (IsOutageOfOperatorsPage(problem, path))
+        {
+            var runbook = OperationPaths.ManualFor(TroubleKind.DatabaseUnavailable);
+            return $"""<p><a class="more" href="{runbook}" hreflang="en">{words.Runbook}</a></p>""";
+        }
+
+        return $"""
+            <p><a class="more" href="{words.Centres}">{words.Call}</a></p>
+            <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
+            """;
     }
 
     private static byte[] Render(Problem problem, Text text, Words words, string traceId, PathString path)
@@ -266,8 +308,7 @@ internal static class ErrorPage
                 {search}
                 </div></div>
                 <div class="band"><div class="wrap text">
-                {reference}<p><a class="more" href="{words.Centres}">{words.Call}</a></p>
-                <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
+                {reference}{LinksHtml(problem, words, path)}
                 {help}</div></div>
                 </main>
                 {PageFrame.FooterHtml(siteWords, FrontPageUrlIn)}</body>

@@ -67,8 +67,15 @@ internal sealed class OptionReader
         OptionReader reader = new();
         reader.ReadSwitches(arguments);
         var hasSandboxSwitch = reader.IsSandbox;
+        var hasScratchSwitch = reader._values.ContainsKey(nameof(StartOptions.ScratchDatabase));
         reader.ReadSourceFilteredForSandbox(() => reader.ReadEnvironment(environment));
         reader.ReadSourceFilteredForSandbox(reader.ReadSettings);
+
+        // The server shares its settings with the weekly trial restore.
+        if (!hasScratchSwitch && !reader._values.ContainsKey(nameof(StartOptions.TryRestore)))
+        {
+            reader._values.Remove(nameof(StartOptions.ScratchDatabase));
+        }
 
         // A service or container that is set up as a sandbox, with a folder of its own, keeps the usual port.
         var isBesideInstallation =

@@ -132,10 +132,19 @@ internal sealed record StartOptions
     public bool WithSecrets { get; init; }
 
     /// <summary>
-    /// Records that the backups have been copied to another machine, and exits. From then on, two days without such a
-    /// record are an urgent trouble.
+    /// The folder to which the Debian package copies the backups by SSH, e.g. backup@nas.example.org:network-backend.
+    /// Other installations copy nothing.
     /// </summary>
+    public string? CopyTo { get; init; }
+
+    /// <summary>Records that a job has copied the backups to another machine, and exits.</summary>
     public bool RecordCopy { get; init; }
+
+    /// <summary>
+    /// Records the overdue backups in this folder, and exits. Standard input lists other folders, each as seconds since
+    /// 1970, a tab and a path. Used by the Debian package.
+    /// </summary>
+    public string? RecordKeptData { get; init; }
 
     /// <summary>Prints the number of centres, and exits. Used by the Debian package before a restore.</summary>
     public bool CountCentres { get; init; }
@@ -160,8 +169,11 @@ internal sealed record StartOptions
     /// </summary>
     public string? TryRestore { get; init; }
 
+    /// <summary>With --try-restore: if no trial can be made, records why, and exits with 0.</summary>
+    public bool MaySkip { get; init; }
+
     /// <summary>
-    /// For --try-restore on PostgreSQL: the name of an empty database on the same server, or a connection string. It is
+    /// For trial restores on PostgreSQL: the name of an empty database on the same server, or a connection string. It is
     /// emptied again.
     /// </summary>
     public string? ScratchDatabase { get; init; }
@@ -316,7 +328,7 @@ internal sealed record StartOptions
             KeysSecret = KeysSecret,
             SourcesAllowLoopback = SourcesAllowLoopback,
             IsOffline = Offline || Sandbox,
-            AllowsLocalCallsWhenOffline = Sandbox,
+            IsSandbox = Sandbox,
             ContactUrlForSources = SourcesContact,
             PublicAddress = PublicAddress,
             SmtpSetting = Smtp,

@@ -10,7 +10,10 @@ public interface IMaintenanceGrain : IGrainWithStringKey
     [Alias("confirm-clock")]
     Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation);
 
-    /// <summary>Declares that other programs make the backups, or takes that back.</summary>
+    /// <summary>
+    /// Declares that other programs make the backups, or takes that back. The declaration also ends the troubles about
+    /// the last copy and the last trial restore.
+    /// </summary>
     [Alias("declare-backups")]
     Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
 
@@ -19,4 +22,8 @@ public interface IMaintenanceGrain : IGrainWithStringKey
     /// </summary>
     [Alias("declare-copying-stopped")]
     Task<Refusal?> DeclareCopyingStopped(Caller by, CancellationToken cancellation);
+
+    /// <summary>Confirms that the two secrets are stored away from the server. It holds until one is replaced.</summary>
+    [Alias("confirm-secrets-stored")]
+    Task<Refusal?> ConfirmSecretsStored(Caller by, CancellationToken cancellation);
 }

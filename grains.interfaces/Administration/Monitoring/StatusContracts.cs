@@ -121,9 +121,16 @@ public sealed partial record DatabaseFacts(
     /// </summary>
     [Id(3)]
     public DateTimeOffset? LastBackupCopy { get; init; }
+
+    /// <summary>The operator's duties; null if they are unknown.</summary>
+    [Id(4)]
+    public DutyFacts? Duties { get; init; }
+
+    /// <summary>True if a copy to another machine is recorded, or other programs make the backups.</summary>
+    public bool HasCopying => LastBackupCopy is not null || Backups == BackupState.Elsewhere;
 }
 
-/// <summary>The state of the installation. It has no secrets, no ids and nothing about people.</summary>
+/// <summary>The state of the installation. It has no secrets, no ids and nothing that staff or visitors wrote.</summary>
 /// <param name="Silos">
 /// The silos, by address. One that is dead stays for a day, or until another starts at its address.
 /// </param>
@@ -165,4 +172,8 @@ public sealed partial record InstallationStatus(
     /// <summary>What needs the operator's attention. The other members have the details.</summary>
     [Id(4)]
     public ImmutableArray<TroubleKind> Troubles { get; init; } = [];
+
+    /// <summary>What will need the operator's attention after an upgrade; null if nothing will.</summary>
+    [Id(5)]
+    public TroubleNotice? Notice { get; init; }
 }

@@ -44,6 +44,15 @@ public enum TroubleKind
 
     /// <summary>The last recorded copy of the backups to another machine is more than two days old.</summary>
     BackupCopyOld,
+
+    /// <summary>No copy of the backups to another machine is recorded, a week after the first centre was added.</summary>
+    BackupCopyMissing,
+
+    /// <summary>The newest backup could not be restored in the last trial.</summary>
+    TrialRestoreFailed,
+
+    /// <summary>A backup, set-aside data or an abandoned copy is more than 30 days old.</summary>
+    DataKeptTooLong,
 }
 
 /// <summary>Ranks troubles.</summary>

@@ -27,10 +27,15 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
         }
 
         var now = clock.Now();
-        var declaration = areElsewhere
-            ? InstallationTimes.SetStatement(BackupsElsewhere, now)
-            : InstallationTimes.ClearStatement(BackupsElsewhere);
-        await store.Write([declaration], now, cancellation);
+        ImmutableArray<Statement> declaration = areElsewhere
+            ?
+            [
+                InstallationTimes.SetStatement(BackupsElsewhere, now),
+                InstallationTimes.ClearStatement(LastBackupCopy),
+                DutyRows.SetTrialOutcomeStatement(TrialOutcome.None),
+            ]
+            : [InstallationTimes.ClearStatement(BackupsElsewhere)];
+        await store.Write(declaration, now, cancellation);
         return null;
     }
 
@@ -42,6 +47,17 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
         }
 
         await store.Write([InstallationTimes.ClearStatement(LastBackupCopy)], clock.Now(), cancellation);
+        return null;
+    }
+
+    public async Task<Refusal?> ConfirmSecretsStored(Caller by, CancellationToken cancellation)
+    {
+        if (!by.IsOperator)
+        {
+            return StatusRefusals.NotAnOperator;
+        }
+
+        await store.Write([DutyRows.ConfirmSecretsStatement], clock.Now(), cancellation);
         return null;
     }
 }

@@ -60,7 +60,12 @@ internal sealed class StatusQueries(
             LastRestore = restore.PeriodLost,
             HearingFailures = await askedHearings,
         };
-        return status with { Troubles = TroubleRules.FindTroubles(status, clock.GetUtcNow()) };
+        var now = clock.GetUtcNow();
+        return status with
+        {
+            Troubles = TroubleRules.FindTroubles(status, now),
+            Notice = DutyRules.FindNotice(status, now),
+        };
     }
 
     private async Task<ImmutableArray<HearingFailure>> ProbeHearingFailures(CancellationToken cancellation)

@@ -35,6 +35,6 @@ internal static class TroubleRules
             (TroubleKind.SiloLost, status.Silos.Any(it => it.State is SiloState.Dead or SiloState.Unresponsive)),
             (TroubleKind.HearingsUnread, !status.HearingFailures.IsEmpty),
         ];
-        return [.. rules.Where(it => it.Applies).Select(it => it.Kind)];
+        return [.. rules.Where(it => it.Applies).Select(it => it.Kind), .. DutyRules.FindTroubles(status, now)];
     }
 }

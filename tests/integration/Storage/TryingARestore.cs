@@ -1,3 +1,4 @@
+using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
@@ -33,10 +34,11 @@ public sealed class TryingARestore : IAsyncLifetime
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_trial_restore_always_removes_its_copy_and_records_only_a_success(DatabaseKind kind)
+    public async Task a_trial_restore_always_removes_its_copy_and_records_its_outcome(DatabaseKind kind)
     {
         await Begin(kind);
         await AssertRefused("There is no backup in", Try);
+        Assert.Equal(TrialOutcome.None, await ReadLastOutcome());
         Directory.CreateDirectory(Path.Combine(_backups, "2020-01-01T00-00-00Z"));
         await BackUp("2020-01-02T00-00-00Z");
         var before = await Contents();
@@ -44,18 +46,52 @@ public sealed class TryingARestore : IAsyncLifetime
         await AssertRefused("keys.secret", () => Try(_settings with { KeysSecret = new('b', 64) }, NameOf(_scratch)));
         Assert.Equal(before, await Contents());
         Assert.Null(await BackupTimestamp.LastTrialRestore.ReadTime(_storage.Database, default));
+        Assert.Equal(TrialOutcome.Failed, await ReadLastOutcome());
 
         await Try();
         Assert.Contains("can be restored: 1 events", _said[^1], StringComparison.Ordinal);
         Assert.Equal(before, await Contents());
         Assert.NotNull(await BackupTimestamp.LastTrialRestore.ReadTime(_storage.Database, default));
+        Assert.Equal(TrialOutcome.None, await ReadLastOutcome());
 
         await File.AppendAllTextAsync(
             Directory.GetFiles(Path.Combine(_backups, "2020-01-02T00-00-00Z"), "*.d*")[0],
             "x"
         );
-        await AssertRefused("changed or damaged", Try);
+        await AssertRefused("changed or damaged", () => TryNamed("2020-01-02T00-00-00Z"));
+        Assert.Equal(TrialOutcome.None, await ReadLastOutcome());
+
+        await AssertRefused("changed or damaged", TryAsWeeklyJob);
         Assert.Equal(before, await Contents());
+        Assert.Equal(TrialOutcome.Failed, await ReadLastOutcome());
+    }
+
+    [PostgresFact]
+    public async Task the_weekly_job_records_why_it_skips_a_trial()
+    {
+        await Begin(DatabaseKind.Postgres);
+        TrialRequest withoutScratch = new(_backups, ScratchDatabase: null) { MaySkip = true };
+
+        await BackupCommands.RunTrialRestore(_settings, withoutScratch, _said.Add, default);
+        Assert.Equal(TrialOutcome.NoBackup, await ReadLastOutcome());
+
+        await BackUp();
+        await BackupCommands.RunTrialRestore(_settings, withoutScratch, _said.Add, default);
+        Assert.Equal(TrialOutcome.NoScratchDatabase, await ReadLastOutcome());
+    }
+
+    [Fact]
+    public async Task a_backup_whose_copy_left_out_the_secrets_can_be_restored()
+    {
+        await Begin(DatabaseKind.Sqlite);
+        var backup = Path.Combine(_backups, "named");
+        await BackupCommands.CreateBackup(_settings, backup, withSecrets: true, _said.Add);
+        File.Delete(Path.Combine(backup, DataFiles.JournalKey));
+        File.Delete(Path.Combine(backup, DataFiles.KeysSecret));
+
+        await Try();
+
+        Assert.Contains("can be restored", _said[^1], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -72,9 +108,15 @@ public sealed class TryingARestore : IAsyncLifetime
 
         using CancellationTokenSource stop = new();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            BackupCommands.RunTrialRestore(_settings, _backups, scratchDatabase: null, _ => stop.Cancel(), stop.Token)
+            BackupCommands.RunTrialRestore(
+                _settings,
+                new(_backups, ScratchDatabase: null),
+                _ => stop.Cancel(),
+                stop.Token
+            )
         );
         Assert.False(Directory.Exists(folder));
+        Assert.Equal(TrialOutcome.None, await ReadLastOutcome());
     }
 
     [PostgresFact]
@@ -148,7 +190,25 @@ public sealed class TryingARestore : IAsyncLifetime
     private Task Try() => Try(_settings, NameOf(_scratch));
 
     private Task Try(SiloSettings installation, string? scratchDatabase) =>
-        BackupCommands.RunTrialRestore(installation, _backups, scratchDatabase, _said.Add, default);
+        BackupCommands.RunTrialRestore(installation, new(_backups, scratchDatabase), _said.Add, default);
+
+    private Task TryNamed(string name)
+    {
+        TrialRequest request = new(Path.Combine(_backups, name), NameOf(_scratch));
+        return BackupCommands.RunTrialRestore(_settings, request, _said.Add, default);
+    }
+
+    private Task TryAsWeeklyJob()
+    {
+        TrialRequest request = new(_backups, NameOf(_scratch)) { MaySkip = true };
+        return BackupCommands.RunTrialRestore(_settings, request, _said.Add, default);
+    }
+
+    private async Task<TrialOutcome> ReadLastOutcome()
+    {
+        var facts = await _storage.Get<IDatabaseProbe>().ReadDatabaseFacts(default);
+        return facts.Duties!.LastTrial;
+    }
 
     private async Task<(int Folders, long Objects)> Contents()
     {

@@ -1,21 +1,28 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>
-/// Debian 13 with a running systemd, PostgreSQL, nginx and Caddy, in a container with a network of its own. Changes in
-/// it are in memory and gone afterwards.
+/// Debian 13 with a running systemd, PostgreSQL, SSH, nginx and Caddy, in a container with a network of its own.
+/// Changes in it are in memory and gone afterwards.
 /// </summary>
 public sealed class DebianMachine : IAsyncLifetime
 {
     private const string Release = "trixie";
     private const string Packages =
-        "systemd,systemd-sysv,dbus,libicu76,tzdata,ca-certificates,openssl,curl,postgresql,nginx-light,caddy";
+        "systemd,systemd-sysv,dbus,libicu76,tzdata,ca-certificates,openssl,curl,postgresql,nginx-light,caddy,"
+        + "rsync,openssh-client,openssh-server";
     private static readonly TimeSpan timeout = TimeSpan.FromMinutes(5);
 
     // Outside the repository, because the formatter follows its links into /proc, and never ends.
-    private static readonly string root = Path.Combine("/var/cache/network-backend-tests", $"debian-{Release}");
+    // Another list of packages needs another folder.
+    private static readonly string root = Path.Combine(
+        "/var/cache/network-backend-tests",
+        $"debian-{Release}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Packages)))[..8]}"
+    );
 
     // The host's variables, such as TMPDIR, name folders that the container lacks.
     private static readonly string[] cleanShell = ["env", "-i", "PATH=/usr/sbin:/usr/bin", "HOME=/root", "bash", "-ec"];

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Tests.Deploy;
 
@@ -75,6 +76,45 @@ public abstract class DebianPackageTest : IAsyncLifetime
         Assert.Equal(titles, all.Where(it => updates.Contains(it, StringComparison.Ordinal)));
         Assert.Equal("active\nactive\n", await Machine.Do($"systemctl is-active {Units}"));
         Assert.Equal("enabled\nenabled\n", await Machine.Do($"systemctl is-enabled {Units}"));
+    }
+
+    protected async Task InstallWithCentre()
+    {
+        await Machine.Do(PackageManual.Installation);
+        await AddCentre();
+    }
+
+    /// <summary>Installs as on a new machine, and keeps the earlier installation's files in a folder of root.</summary>
+    protected async Task InstallAnew(string keepAs)
+    {
+        await Machine.Do(
+            $"""
+            apt-get purge -y network-backend
+            mkdir /root/{keepAs}
+            mv /root/operator.key /var/lib/private/network-backend* /root/{keepAs}/
+            rm -rf {Data} {Backups}
+            {PackageManual.Installation}
+            """
+        );
+        await Machine.WaitUntilReady();
+    }
+
+    protected async Task Restart(string newSetting = "")
+    {
+        await Machine.Do($"echo '{newSetting}' >>{Settings} && systemctl restart network-backend");
+        await Machine.WaitUntilReady();
+    }
+
+    protected async Task PostAtDesk(string path, string field) =>
+        await Machine.Do(
+            "curl -fsS -b /root/cookies -c /root/cookies -H 'Sec-Fetch-Site: same-origin' "
+                + $"-d {field} -d nr={Guid.NewGuid():N} http://127.0.0.1:8080{path}"
+        );
+
+    protected async Task SignInAtDesk()
+    {
+        var link = await Machine.Do($"{PackageManual.SignInLink} </root/operator.key");
+        await PostAtDesk("/logg-inn", Regex.Match(link, @"kode=\S+").Value);
     }
 
     protected async Task<string> Fail(string script, string reason)

@@ -1,3 +1,6 @@
+using NetworkBackend.Silo.Backups;
+using NetworkBackend.Silo.Storage;
+
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>
@@ -24,13 +27,28 @@ public class FindingTheCommandsForSystemd
     [Fact]
     public void a_planned_move_disables_the_old_server_before_its_last_backup() =>
         Assert.Matches(
-            "disable --now .*timer\n *systemctl start network-backend-backup$",
+            "disable --now .*timer\n *systemctl start network-backend-backup network-backend-copy$",
             PackageManual.LeaveOldMachine
         );
 
     [Fact]
-    public void the_manuals_nightly_copy_is_recorded_after_it_has_succeeded() =>
-        Assert.Matches("ExecStartPost=[+].*rsync.*\n *ExecStartPost=.* --record-copy$", PackageManual.NightlyCopy);
+    public void the_manual_has_the_commands_that_set_up_and_fetch_the_copy()
+    {
+        Assert.Matches("NETWORK_COPY_TO=.*\n *systemctl start network-backend-copy$", PackageManual.SetUpCopy);
+        Assert.Matches("rsync .*/backups/ .*\n *rsync .*/erased.log ", PackageManual.FetchCopy);
+    }
+
+    [Fact]
+    public void the_copy_job_takes_every_file_of_a_backup_except_the_secrets()
+    {
+        var script = File.ReadLines(Path.Combine(DeploymentFile.Root, "debian", "copy.sh"));
+        var list = script.Single(it => it.StartsWith("backup_files=", StringComparison.Ordinal)).Split('(', ')')[1];
+        var expected = BackupFiles
+            .AllFileNames.Except([DataFiles.JournalKey, DataFiles.KeysSecret])
+            .Concat([Manifest.Name, BackupOrder.FileName, BackupRetention.UpgradeMarker]);
+
+        Assert.Equal(expected.Order(StringComparer.Ordinal), list.Split(' ').Order(StringComparer.Ordinal));
+    }
 
     [Fact]
     public void the_manual_has_the_installation_commands_from_settings_to_service_start()

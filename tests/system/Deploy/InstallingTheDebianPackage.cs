@@ -70,7 +70,7 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
     }
 
     [DebianFact]
-    public async Task the_package_installs_upgrades_backs_up_and_restores_with_a_configured_postgres_database()
+    public async Task the_package_installs_upgrades_rolls_back_backs_up_and_restores_with_a_configured_postgres_database()
     {
         await PackagePreviousReleaseIfAvailable();
         await SetUpPostgres();
@@ -80,9 +80,15 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         var settings = await Machine.Do($"cat {Settings}");
 
         await Build("1.1.0");
-        await Machine.Do(Install("1.1.0"));
+        var upgrade = await Machine.Do(Install("1.1.0"));
         await AssertNews("Morgenkaffe");
         Assert.Equal(settings, await Machine.Do($"cat {Settings}"));
+
+        await Publish("Kveldsmat");
+        await RollBackOnPostgres(Regex.Match(upgrade, $@"{Backups}/\S+Z").Value);
+        await AssertNews("Morgenkaffe");
+        await Machine.Do(Install("1.1.0"));
+        await Machine.WaitUntilReady();
 
         await Machine.Do($"rm -r {Backups}/*Z");
         await Machine.Do($"systemctl start network-backend-backup && test -f {Backups}/*/database.dump");
@@ -184,6 +190,7 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         // Fails once, and leaves a partial copy, as mv does when the other disk is full.
         const string FailingMove = $"""
             #!/bin/sh
+            case "$2" in */files) ;; *) exec /usr/bin/mv "$@" ;; esac
             head -c 4096 {Data}/network.db >"$2/network.db"
             rm "$0"
             exit 1
@@ -213,6 +220,9 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         await Machine.Do($"backup={backup}\n{steps[1]}");
         await Machine.Do($"test -s {Data}-before-restore-*/network.db");
     }
+
+    private async Task RollBackOnPostgres(string backup) =>
+        await Machine.Do($"version=1.0.0 backup={backup}\n{SystemdManual.NewDatabase}\n{PackageManual.Rollback}");
 
     private async Task RestoreAsOnAnotherMachine()
     {

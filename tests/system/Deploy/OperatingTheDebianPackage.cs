@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Tests.Deploy;
 
@@ -26,6 +25,13 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
             }
             exit;
         }
+        """;
+
+    /// <summary>The drop-in for the nightly job that the manual of 0.12.0 had.</summary>
+    private const string OwnNightlyCopy = """
+        [Service]
+        ExecStartPost=+/usr/bin/rsync -a --delete /var/lib/network-backend-backups/ backup@nas.example.org:network-backend/
+        ExecStartPost=+/usr/bin/network-backend-admin --record-copy
         """;
 
     [DebianFact]
@@ -84,12 +90,12 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
     }
 
     [DebianFact]
-    public async Task a_failing_copy_blocks_no_upgrade_and_is_a_trouble_until_the_operator_stops_copying()
+    public async Task an_operators_own_failing_copy_blocks_no_upgrade_and_is_a_trouble_until_another_method_is_declared()
     {
         await InstallWithCentre();
-        await Machine.Do("ln -s true /usr/bin/rsync");
+        await Machine.Do("ln -sf true /usr/bin/rsync");
         const string DropIn = "/etc/systemd/system/network-backend-backup.service.d/override.conf";
-        await Machine.Do($"cat >{DropIn} && systemctl daemon-reload", PackageManual.NightlyCopy);
+        await Machine.Do($"cat >{DropIn} && systemctl daemon-reload", OwnNightlyCopy);
         await Machine.Do("systemctl start network-backend-backup");
 
         await Machine.Do("ln -sf false /usr/bin/rsync");
@@ -103,9 +109,8 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
         Assert.Equal("recent", await ReadState("backup"));
         Assert.Equal("503", await ReadOverallHealth());
 
-        var link = await Machine.Do($"{PackageManual.SignInLink} </root/operator.key");
-        await PostAtDesk("/logg-inn", Regex.Match(link, @"kode=\S+").Value);
-        await PostAtDesk("/drift/kopier", "hvor=ingen-kopiering");
+        await SignInAtDesk();
+        await PostAtDesk("/drift/kopier", "hvor=andre");
         await Restart();
         Assert.Equal("200", await ReadOverallHealth());
     }
@@ -271,33 +276,6 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
         Assert.Matches("another installation.*has a centre", refusal.Split('\n')[0]);
     }
 
-    private async Task InstallWithCentre()
-    {
-        await Machine.Do(PackageManual.Installation);
-        await AddCentre();
-    }
-
-    /// <summary>Installs as on a new machine, and keeps the earlier installation's files in a folder of root.</summary>
-    private async Task InstallAnew(string keepAs)
-    {
-        await Machine.Do(
-            $"""
-            apt-get purge -y network-backend
-            mkdir /root/{keepAs}
-            mv /root/operator.key /var/lib/private/network-backend* /root/{keepAs}/
-            rm -rf {Data} {Backups}
-            {PackageManual.Installation}
-            """
-        );
-        await Machine.WaitUntilReady();
-    }
-
-    private async Task Restart(string newSetting = "")
-    {
-        await Machine.Do($"echo '{newSetting}' >>{Settings} && systemctl restart network-backend");
-        await Machine.WaitUntilReady();
-    }
-
     private async Task UpdateRuntime(string version) =>
         await Machine.Do(
             $"""
@@ -335,12 +313,6 @@ public sealed class OperatingTheDebianPackage : DebianPackageTest
     private async Task WaitForMail(string state) =>
         await Machine.Do(
             $"until {AsOperator} {Api}/status | grep -q '\"state\":\"{state}\"'; do [ $SECONDS -lt 150 ]; sleep 1; done"
-        );
-
-    private async Task PostAtDesk(string path, string field) =>
-        await Machine.Do(
-            "curl -fsS -b /root/cookies -c /root/cookies -H 'Sec-Fetch-Site: same-origin' "
-                + $"-d {field} -d nr={Guid.NewGuid():N} http://127.0.0.1:8080{path}"
         );
 
     private async Task<string?> ReadState(string part)

@@ -14,14 +14,19 @@ internal static class PackageManual
     public static string UntilFirstSignIn =>
         string.Join('\n', Installation, FirstBlock("install.md", "## TLS"), SignInLink);
 
-    public static string FirstBackup => FirstBlock("install.md", "## First backup");
+    public static string FirstBackup => $"{BackUpNow}\n{TryRestore}";
 
-    /// <summary>The drop-in for the nightly job that copies the backups to another machine.</summary>
-    public static string NightlyCopy => FirstBlock("backup.md", "## Copies on another machine");
+    public static string SetUpCopy => FirstBlock("backup.md", "## Copies on another machine");
+
+    public static string FetchCopy => FirstBlock("backup.md", "### Fetch the copy");
+
+    public static string TryRestore => FirstBlock("backup.md", "## Try a restore");
+
+    public static string SetUpScratchDatabase => FirstBlock("postgresql.md", "## Backups");
 
     public static string Restore => FirstBlock("backup.md", "## Restore");
 
-    public static string BackUpNow => FirstBlock("backup.md", "## Nightly backups").Split('\n')[0];
+    public static string BackUpNow => FirstBlock("backup.md", "## Nightly backups");
 
     public static string LeaveOldMachine => FirstBlock("backup.md", "### Restore on another machine");
 

@@ -173,6 +173,13 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
 
             using var ofStranger = await gateway.Public.Http.GetAsync("/drift");
             Assert.Equal(503, (int)ofStranger.StatusCode);
+
+            using Visitor stranger = new(gateway.Public.Http.BaseAddress!);
+            await stranger.Open("/drift");
+            stranger.Shows("Serveren får ikke kontakt med databasen");
+            stranger.ShowsNo("Silo");
+            await stranger.Follow("Se løsning i driftshåndboka (på engelsk)");
+            Assert.NotNull(stranger.Page.GetElementById("the-database-is-down"));
         }
         finally
         {
@@ -215,9 +222,12 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
                 );
     }
 
-    private sealed class Failing(WithOutages gateway, IDatabase database, MaintenanceMetrics metrics)
-        : IReadModel,
-            IDatabaseProbe
+    private sealed class Failing(
+        WithOutages gateway,
+        IDatabase database,
+        MaintenanceMetrics metrics,
+        StorageOptions options
+    ) : IReadModel, IDatabaseProbe
     {
         public DatabaseEngine Engine => DatabaseEngine.Sqlite;
 
@@ -227,7 +237,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;
 
         public Task<DatabaseFacts> ReadDatabaseFacts(CancellationToken cancellation) =>
-            new DatabaseProbe(Reached, metrics, TestClock.Provider).ReadDatabaseFacts(cancellation);
+            new DatabaseProbe(Reached, metrics, TestClock.Provider, options).ReadDatabaseFacts(cancellation);
 
         public Task<ImmutableArray<T>> Query<T>(
             FormattableString sql,

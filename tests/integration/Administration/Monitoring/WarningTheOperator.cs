@@ -35,7 +35,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     }
 
     [Fact]
-    public async Task an_old_copy_is_shown_above_the_checklist_until_the_operator_stops_copying()
+    public async Task an_old_copy_is_shown_above_the_checklist_until_the_operator_declares_another_method()
     {
         const string Warning = "ikke kopiert til den andre maskinen";
         DateTimeOffset copied = new(TestClock.Now.UtcDateTime.Date.AddDays(-3));
@@ -48,9 +48,9 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         Assert.Equal(copied, status.GetProperty("backup").GetProperty("lastCopy").GetDateTimeOffset());
         Assert.Contains("backup-copy-old", status.GetProperty("troubles").ToString(), StringComparison.Ordinal);
 
-        await visitor.Press("Vi har sluttet å kopiere dit");
-        visitor.Shows("Varselet er slått av");
+        await visitor.Press("Vi tar kopier på en annen måte");
         visitor.ShowsNo(Warning);
+        await visitor.Press("Si fra når kopier mangler");
     }
 
     [Fact]

@@ -5,7 +5,6 @@ internal static class BackupButtons
 {
     public const string Here = "her";
     public const string Elsewhere = "andre";
-    public const string NoCopies = "ingen-kopiering";
 
-    public static ImmutableArray<string> All { get; } = [Here, Elsewhere, NoCopies];
+    public static ImmutableArray<string> All { get; } = [Here, Elsewhere];
 }

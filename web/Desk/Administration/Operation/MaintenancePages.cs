@@ -4,7 +4,7 @@ using NetworkBackend.Web.Desk.Restores;
 
 namespace NetworkBackend.Web.Desk.Operation;
 
-/// <summary>What operators say about the clock and the backups.</summary>
+/// <summary>What operators say about the clock, the backups and the secrets.</summary>
 internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
 {
     // csharpier-ignore
@@ -12,6 +12,7 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
     [
         new("confirmClock", "POST", OperationPaths.Clock, Role.Operator, ConfirmClock),
         new("declareBackups", "POST", OperationPaths.Backups, Role.Operator, DeclareBackupLocation) { ButtonName = "hvor", AllowedButtonValues = BackupButtons.All },
+        new("confirmSecrets", "POST", OperationPaths.Secrets, Role.Operator, ConfirmSecrets),
     ];
 
     private async Task<DeskResponse> ConfirmClock(DeskRequest request, CancellationToken cancellation)
@@ -26,21 +27,15 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
 
     private async Task<DeskResponse> DeclareBackupLocation(DeskRequest request, CancellationToken cancellation)
     {
-        var button = request.ReadText("hvor");
-        if (button == BackupButtons.NoCopies)
-        {
-            return await DeclareCopyingStopped(request, cancellation);
-        }
-
-        var isElsewhere = button == BackupButtons.Elsewhere;
+        var isElsewhere = request.ReadText("hvor") == BackupButtons.Elsewhere;
         var refusal = await grains.Maintenance.DeclareBackups(request.By, isElsewhere, cancellation);
         var message = isElsewhere ? OperationMessages.BackupWarningsOff : OperationMessages.BackupWarningsOn;
         return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? message : null);
     }
 
-    private async Task<DeskResponse> DeclareCopyingStopped(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ConfirmSecrets(DeskRequest request, CancellationToken cancellation)
     {
-        var refusal = await grains.Maintenance.DeclareCopyingStopped(request.By, cancellation);
-        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? OperationMessages.CopyWarningOff : null);
+        var refusal = await grains.Maintenance.ConfirmSecretsStored(request.By, cancellation);
+        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? OperationMessages.SecretsConfirmed : null);
     }
 }

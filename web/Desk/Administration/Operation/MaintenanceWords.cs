@@ -37,19 +37,16 @@ internal static class MaintenanceWords
             "There has been no backup for two days."];
         public string BackupCopyIsOld(string copied) => words[
             $"Sikkerhetskopiene er ikke kopiert til den andre maskinen siden {copied}. "
-                + "Går serveren tapt, mister dere alt som er nyere. Se i loggen til den nattlige jobben.",
+                + "Går serveren tapt, mister dere alt som er nyere. Se i loggen til jobben som kopierer: journalctl -u network-backend-copy",
             $"Tryggingskopiane er ikkje kopierte til den andre maskina sidan {copied}. "
-                + "Går tenaren tapt, mistar de alt som er nyare. Sjå i loggen til den nattlege jobben.",
-            $"Backups have not been copied to the other machine since {copied}. If you lose this server, all changes since then will be lost. Check the nightly job’s log."];
+                + "Går tenaren tapt, mistar de alt som er nyare. Sjå i loggen til jobben som kopierer: journalctl -u network-backend-copy",
+            $"Backups have not been copied to the other machine since {copied}. "
+                + "If you lose this server, all changes since then will be lost. Check the copy job’s log: journalctl -u network-backend-copy"];
         public string TurnOffWarning => words["Slå av et varsel", "Slå av eit varsel", "Turn off a warning"];
         public string OnlyWithOtherBackups => words[
-            "Gjør dette bare hvis dere sikrer dataene på en annen måte.",
-            "Gjer dette berre om de sikrar dataa på ein annan måte.",
-            "Only do this if you keep your data safe in another way."];
-        public string WeStoppedCopying => words[
-            "Vi har sluttet å kopiere dit",
-            "Vi har slutta å kopiere dit",
-            "We no longer copy backups"];
+            "Gjør dette bare hvis et annet program kopierer dataene til en annen maskin.",
+            "Gjer dette berre om eit anna program kopierer dataa til ei anna maskin.",
+            "Only do this if another program copies your data to another machine."];
         public string WeBackUpElsewhere => words[
             "Vi tar kopier på en annen måte",
             "Vi tek kopiar på ein annan måte",

@@ -35,11 +35,11 @@ internal sealed class OperationMessages : IDeskMessages
         "Varsel om manglande kopiar er slått på.",
         "Missing-backup warnings enabled.");
 
-    public static DeskMessage CopyWarningOff { get; } = new(
-        "kopiering-stoppet-ok",
-        "Varselet er slått av til dere kopierer til en annen maskin igjen.",
-        "Varselet er slått av til de kopierer til ei anna maskin igjen.",
-        "Warning disabled until you next copy a backup to another machine.");
+    public static DeskMessage SecretsConfirmed { get; } = new(
+        "hemmeligheter-ok",
+        "Du har bekreftet at hemmelighetene er lagret et annet sted.",
+        "Du har stadfesta at løyndommane er lagra ein annan stad.",
+        "You have confirmed that the secrets are stored elsewhere.");
 
     public ImmutableArray<DeskMessage> Refusals =>
     [

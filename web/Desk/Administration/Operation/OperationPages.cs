@@ -39,15 +39,19 @@ public sealed record StatusModel(
     ImmutableArray<ProxyFault> ProxyFaults
 )
 {
-    /// <summary>The troubles of the installation and of this gateway, urgent ones first.</summary>
+    /// <summary>The troubles of the installation and of this gateway, and announced ones, urgent ones first.</summary>
     public ImmutableArray<TroubleKind> Troubles
     {
         get
         {
             TroubleKind[] ofGateway = ProxyFaults.IsEmpty ? [] : [TroubleKind.ProxyMisconfigured];
-            return [.. Status.Troubles.Union(ofGateway).OrderByDescending(it => it.IsUrgent())];
+            var announced = Status.Notice?.Kinds ?? [];
+            return [.. Status.Troubles.Union(ofGateway).Union(announced).OrderByDescending(IsUrgent)];
         }
     }
+
+    /// <summary>True for a trouble that fails the overall health check now.</summary>
+    public bool IsUrgent(TroubleKind trouble) => trouble.IsUrgent() && Status.Troubles.Contains(trouble);
 }
 
 /// <summary>The operators' pages for the status, the API keys and their own devices.</summary>

@@ -11,6 +11,10 @@ internal static class OperationPaths
 
     public const string Backups = $"{DeskLinks.Operation}/kopier";
 
+    public const string Secrets = $"{DeskLinks.Operation}/hemmeligheter";
+
+    public const string ManualForSecrets = "/docs/manual/operate/install#first-backup";
+
     public const string Passkey = $"{DeskLinks.Operation}/passnokkel";
 
     public const string PasskeyChallenge = $"{Passkey}/start";
@@ -35,7 +39,9 @@ internal static class OperationPaths
             TroubleKind.ClockDoubted => "runbook#the-clock-is-wrong",
             TroubleKind.BackupMissing or TroubleKind.FirstBackupPending => "backup#nightly-backups",
             TroubleKind.BackupOld => "runbook#the-last-backup-is-old",
-            TroubleKind.BackupCopyOld => "backup#copies-on-another-machine",
+            TroubleKind.BackupCopyOld or TroubleKind.BackupCopyMissing => "backup#copies-on-another-machine",
+            TroubleKind.TrialRestoreFailed => "runbook#a-trial-restore-has-failed",
+            TroubleKind.DataKeptTooLong => "runbook#data-is-kept-too-long",
             TroubleKind.BackupsLackRoom => "runbook#backups-lack-room",
             TroubleKind.ErasureOverdue => "runbook#an-erasure-is-overdue",
             TroubleKind.MailFailing => "runbook#e-mail-is-not-sent",

@@ -35,6 +35,12 @@ internal static class StatusWords
                 "Den eksterne kopien er for gammel",
                 "Den eksterne kopien er for gammal",
                 "The off-site copy is out of date"],
+            TroubleKind.BackupCopyMissing => words[
+                "Ingen kopi på en annen maskin", "Ingen kopi på ei anna maskin", "There is no off-site copy"],
+            TroubleKind.TrialRestoreFailed => words[
+                "Kopien kunne ikke gjenopprettes", "Kopien kunne ikkje gjenopprettast", "The test restore failed"],
+            TroubleKind.DataKeptTooLong => words[
+                "Gamle data må slettes", "Gamle data må slettast", "Old data must be deleted"],
             TroubleKind.BackupsLackRoom => words[
                 "Kopiene får ikke plass", "Kopiane får ikkje plass", "Backups are running out of space"],
             TroubleKind.ErasureOverdue => words[
@@ -100,11 +106,9 @@ internal static class StatusWords
         public string LastBackupCopy => words["Til annen maskin", "Til anna maskin", "Last off-site copy"];
         public string NoBackupCopy => words[
             "Ingen kopiering er registrert.", "Inga kopiering er registrert.", "None recorded."];
-        public string LastTrialRestore => words["Kopi sist prøvd", "Kopi sist prøvd", "Last test restore"];
+        public string LastTrialRestore => words["Siste vellykkede prøve", "Siste vellukka prøve", "Last successful test restore"];
         public string NoTrialRestore => words[
-            "Ingen kopi er gjenopprettet på prøve. Kjør network-backend-admin eller serveren med --try-restore.",
-            "Ingen kopi er gjenoppretta på prøve. Køyr network-backend-admin eller tenaren med --try-restore.",
-            "No backup has been tested yet. Run network-backend-admin or the server with --try-restore."];
+            "Ingen kopi er gjenopprettet på prøve.", "Ingen kopi er gjenoppretta på prøve.", "None yet."];
         public string ErasedData => words["Sletting", "Sletting", "Erasure"];
         public string NotKnownNow => words["Ukjent akkurat nå.", "Ukjent akkurat no.", "Currently unknown."];
         public string GrainsByType => words[

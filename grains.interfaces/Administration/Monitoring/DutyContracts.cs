@@ -1,0 +1,45 @@
+namespace NetworkBackend.Monitoring;
+
+/// <summary>How the last trial restore of the newest backup ended.</summary>
+public enum TrialOutcome
+{
+    /// <summary>It succeeded, or none was tried.</summary>
+    None,
+
+    /// <summary>The backup could not be restored.</summary>
+    Failed,
+
+    /// <summary>It was skipped, because there was no backup.</summary>
+    NoBackup,
+
+    /// <summary>It was skipped, because PostgreSQL needs a scratch database, and none was named.</summary>
+    NoScratchDatabase,
+
+    /// <summary>It was skipped, because the disk lacked room for the copy.</summary>
+    NoRoom,
+}
+
+/// <summary>What is known about the operator's duties: the copy, the trial restore, and deleting old data.</summary>
+/// <param name="IsExempt">True for the demo and the sandbox, which have no data worth keeping.</param>
+/// <param name="FirstCentre">When the first centre was added; null if there is none.</param>
+/// <param name="Upgraded">
+/// When a release that watches these duties replaced one that did not; null for a newer installation.
+/// </param>
+/// <param name="LastTrial">How the last trial restore ended.</param>
+/// <param name="KeptTooLong">The folders that the jobs have found overdue, also on the machine with the copies.</param>
+/// <param name="AreSecretsStored">True if an operator has confirmed a copy of the present secrets.</param>
+[GenerateSerializer, Immutable, Alias("duty-facts")]
+public sealed partial record DutyFacts(
+    bool IsExempt,
+    DateTimeOffset? FirstCentre,
+    DateTimeOffset? Upgraded,
+    TrialOutcome LastTrial,
+    ImmutableArray<string> KeptTooLong,
+    bool AreSecretsStored
+);
+
+/// <summary>The undone duties that are no troubles yet, in the first week after an upgrade.</summary>
+/// <param name="Kinds">The troubles that they will be.</param>
+/// <param name="Ends">When that happens.</param>
+[GenerateSerializer, Immutable, Alias("trouble-notice")]
+public sealed partial record TroubleNotice(ImmutableArray<TroubleKind> Kinds, DateTimeOffset Ends);
