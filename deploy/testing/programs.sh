@@ -25,9 +25,10 @@ declare -A sign_of=(
   [caddy]=/usr/bin/caddy
   [nginx]=/usr/sbin/nginx
   [iproute2]=/usr/sbin/ip
+  [rsync]=/usr/bin/rsync
 )
 packages_of_rest=(chromium libreoffice-writer-nogui poppler-utils khal python3-icalendar newsboat npm python3-feedparser wrk curl procps)
-packages_of_long=(xfsprogs firefox-esr webkit2gtk-driver xvfb debootstrap systemd-container postfix pgbouncer caddy nginx iproute2)
+packages_of_long=(xfsprogs firefox-esr webkit2gtk-driver xvfb debootstrap systemd-container postfix pgbouncer caddy nginx iproute2 rsync)
 missing=''
 
 # Succeeds for a name that stands for the tools of a language, and not for a Debian package.
