@@ -6,9 +6,10 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 usage() {
   cat <<'TEXT'
-bash deploy/image.sh [--archive network-backend.tar.gz] [--base image]
+bash deploy/image.sh [--archive network-backend.tar] [--base image]
 
-  --archive  write the image to this file, for docker load or podman load, instead of the local Docker or Podman
+  --archive  write the image to this file, for docker load or podman load, instead of the local Docker or Podman.
+             A name that ends in .gz gives a compressed file, which Podman 4.3 loads only after gunzip
   --base     another base image with the ASP.NET Core 10 runtime, e.g. a copy in your own registry
 
 Needs access to the registry of the base image. How to run the image: docs/operate/containers.md

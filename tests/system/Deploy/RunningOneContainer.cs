@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
@@ -19,7 +20,19 @@ public class RunningOneContainer
     public void each_step_is_found_in_the_manual(string heading, string command) =>
         Assert.Contains(command, Step(heading), StringComparison.Ordinal);
 
-    [ProgramFact("/usr/bin/unshare", "/usr/sbin/ip"), Trait("Size", "long")]
+    /// <summary>Podman has no log driver "local", has its own bridge, and after a reboot starts only "always".</summary>
+    [Theory]
+    [InlineData("Start", "--log-driver json-file --log-opt max-size=")]
+    [InlineData("Start", "--restart always")]
+    [InlineData("Settings", "10.88.0.1/32")]
+    public void the_commands_suit_podman(string heading, string option) =>
+        Assert.Contains(option, Step(heading), StringComparison.Ordinal);
+
+    [Fact]
+    public void a_copy_is_recorded_only_after_rsync_has_succeeded() =>
+        Assert.Matches("--backup-to .* && rsync -a --delete .* && [$]server --record-copy\n", CronCommands());
+
+    [ProgramFact("/usr/bin/unshare", "/usr/sbin/ip", "/usr/bin/rsync"), Trait("Size", "long")]
     public async Task a_backup_is_restored_after_an_upgrade_and_on_another_machine()
     {
         Skipping.Unless(Environment.UserName == "root", "only root can mount a file system");
@@ -43,17 +56,26 @@ public class RunningOneContainer
             {{Step("Upgrade")}}
             {{Step("Start")}}
             ready
+
+            # The backup's name is now taken, so this upgrade fails, and must leave the server running.
+            {{Step("Upgrade")}}
+            ready
             add lost
             {{Step("Restore")}}
             ready
             centre after
             centre lost
+            mkdir copies
+            ({{CronCommands()}})
 
-            # Another machine has only the backups, the secrets and erased.log.
+            # Another machine has only the secrets and the copies.
             docker stop network-backend
             docker rm network-backend
-            find volume/data -mindepth 1 ! -name journal.key ! -name keys.secret ! -name erased.log -delete
+            find volume -mindepth 1 ! -path volume/data ! -path volume/data/journal.key ! -path volume/data/keys.secret -delete
             {{Step("Start").Replace("run -d", "create", StringComparison.Ordinal)}}
+            cp -r copies/network-backend volume/backups
+            cp copies/erased.log volume/data/
+            chown -R 1654:1654 volume
             {{Step("Restore")}}
             ready
             centre before
@@ -86,6 +108,15 @@ public class RunningOneContainer
         SystemdManual
             .FirstBlock("containers.md", $"### {heading}")
             .Replace("/etc/network-backend", "settings", StringComparison.Ordinal);
+
+    /// <summary>The crontab's lines without their schedules. The folder "copies" stands for the other machine.</summary>
+    private static string CronCommands()
+    {
+        var crontab = Step("Nightly backups and copies")
+            .Replace("/var/lib/docker/volumes/network-backend/_data", "volume", StringComparison.Ordinal)
+            .Replace("backup@nas.example.org:", "copies/", StringComparison.Ordinal);
+        return Regex.Replace(crontab, "^ +([0-9*]+ ){5}", "", RegexOptions.Multiline);
+    }
 
     /// <summary>Those of the project, and those of Microsoft's base image.</summary>
     private static IEnumerable<string> ImageVariables() =>

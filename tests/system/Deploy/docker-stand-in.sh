@@ -30,7 +30,7 @@ run_or_create() {
       --env-file) settings=$2; shift 2 ;;
       --entrypoint) entrypoint=("$2"); shift 2 ;;
       --name) is_named=yes; shift 2 ;;
-      --restart | --stop-timeout | --memory | --log-driver | --cap-drop | --security-opt | -p | -v) shift 2 ;;
+      --restart | --stop-timeout | --memory | --log-driver | --log-opt | --cap-drop | --security-opt | -p | -v) shift 2 ;;
       -d | --rm | --read-only) shift ;;
       *) return 64 ;;
     esac
