@@ -4,9 +4,6 @@ using System.Text;
 using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Journals;
-using NetworkBackend.Monitoring;
-using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
@@ -19,6 +16,8 @@ namespace NetworkBackend.Api.Http.Problems;
 internal static class ErrorPage
 {
     private const string MediaType = "text/html; charset=utf-8";
+    private const string OperatorsPage = "/drift";
+    private const string OutageRunbook = "/docs/manual/operate/runbook#the-database-is-down";
 
     /// <summary>The title of a kind of error, and advice.</summary>
     private sealed record Text(string Title, string Advice);
@@ -248,15 +247,14 @@ internal static class ErrorPage
     private static bool IsOutageOfOperatorsPage(Problem problem, PathString path)
     {
         var isOutage = problem.Code is "storage.unavailable" or "service.unavailable";
-        return isOutage && path == DeskLinks.Operation;
+        return isOutage && path == OperatorsPage;
     }
 
     private static string LinksHtml(Problem problem, Words words, PathString path)
     {
         if (IsOutageOfOperatorsPage(problem, path))
         {
-            var runbook = OperationPaths.ManualFor(TroubleKind.DatabaseUnavailable);
-            return $"""<p><a class="more" href="{runbook}" hreflang="en">{words.Runbook}</a></p>""";
+            return $"""<p><a class="more" href="{OutageRunbook}" hreflang="en">{words.Runbook}</a></p>""";
         }
 
         return $"""

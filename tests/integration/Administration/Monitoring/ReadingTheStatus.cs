@@ -9,6 +9,7 @@ using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
 using Orleans.Metadata;
+using NetworkBackend.Web.Desk.Operation;
 
 namespace NetworkBackend.Tests.Monitoring;
 
@@ -171,14 +172,17 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             visitor.Shows("Databasen svarer ikke.");
             visitor.Shows("I drift");
 
-            using var ofStranger = await gateway.Public.Http.GetAsync("/drift");
+            using HttpRequestMessage request = new(HttpMethod.Get, "/drift") { Headers = { { "Accept", "text/html" } } };
+            using var ofStranger = await gateway.Public.Http.SendAsync(request);
             Assert.Equal(503, (int)ofStranger.StatusCode);
+            var page = await ofStranger.Content.ReadAsStringAsync();
+            var runbook = OperationPaths.ManualFor(TroubleKind.DatabaseUnavailable);
+            Assert.Contains("Serveren får ikke kontakt med databasen", page, StringComparison.Ordinal);
+            Assert.DoesNotContain("Silo", page, StringComparison.Ordinal);
+            Assert.Contains(runbook, page, StringComparison.Ordinal);
 
             using Visitor stranger = new(gateway.Public.Http.BaseAddress!);
-            await stranger.Open("/drift");
-            stranger.Shows("Serveren får ikke kontakt med databasen");
-            stranger.ShowsNo("Silo");
-            await stranger.Follow("Se løsning i driftshåndboka (på engelsk)");
+            await stranger.Open(runbook);
             Assert.NotNull(stranger.Page.GetElementById("the-database-is-down"));
         }
         finally

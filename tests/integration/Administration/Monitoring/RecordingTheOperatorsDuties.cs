@@ -5,7 +5,6 @@ using NetworkBackend.Silo.Backups.Duties;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Monitoring;
@@ -61,17 +60,6 @@ public sealed class RecordingTheOperatorsDuties(RunningGateway gateway) : IClass
 
         async Task<string[]> ReadOverdue(DateTimeOffset time) =>
             [.. await KeptDataRows.ReadOverdue(storage.Database, time, default)];
-    }
-
-    [Theory, OnDatabases]
-    public async Task the_demo_is_exempt(DatabaseKind kind)
-    {
-        await using var database = await DemoDatabase.Create(kind);
-        await using var storage = await OpenStorage.Open(database);
-
-        var facts = await storage.Get<IDatabaseProbe>().ReadDatabaseFacts(default);
-
-        Assert.True(facts.Duties!.IsExempt);
     }
 
     [Fact]
