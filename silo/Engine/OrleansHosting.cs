@@ -143,8 +143,8 @@ internal static class OrleansHosting
     }
 
     /// <summary>
-    /// Configures failure detection. A silo with closed connections is declared dead after about two seconds, and one
-    /// that hangs after about nine, because Orleans casts no vote against a silo that sent a message within eight
+    /// Configures failure detection. A silo with closed connections is declared dead after about a second, and one
+    /// that hangs after about eight, because Orleans casts no vote against a silo that sent a message within eight
     /// seconds. Two votes are needed, so that an isolated silo cannot declare others dead; with only two silos left,
     /// one vote is enough. A wrong decision costs time but no data, because the database enforces each grain's rules.
     /// After a crash of all silos, those without a heartbeat for nine seconds are considered dead, and a joining silo
