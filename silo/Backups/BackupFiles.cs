@@ -16,6 +16,9 @@ internal static class BackupFiles
     /// <summary>The temporary folder of a trial restore.</summary>
     public const string Trial = ".restore-trial";
 
+    /// <summary>Where <c>deploy/debian/admin.sh</c> puts the backup that undoes an earlier restore.</summary>
+    private const string SetAside = ".set-aside";
+
     private static readonly ImmutableArray<string> harmless =
     [
         DataFiles.Anchors,
@@ -29,6 +32,7 @@ internal static class BackupFiles
         DataFiles.RestoreDue,
         Scratch,
         Trial,
+        SetAside,
     ];
 
     /// <summary>Every file that a backup can contain besides the manifest.</summary>
