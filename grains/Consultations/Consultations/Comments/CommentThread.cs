@@ -69,6 +69,7 @@ internal sealed record CommentThread(
         var hearsAll = Authors.Contains(party) || IsNewToWriter(party);
         return Comments
             .Skip(lastHandled + 1)
+            .Where(it => !Response.Redacted.Contains(it.Stored))
             .Where(it => hearsAll || IsAddressedTo(party, it))
             .Where(it => !IsAnsweredByDecision(party, it));
     }

@@ -26,6 +26,24 @@ public class AddressingAComment
     }
 
     [Fact]
+    public void an_erased_comment_waits_for_nobody()
+    {
+        CommentRow first = new(Id: 1, Section: 1, Thread: 1, Stored: "first", Author: Varres, Version: 5);
+        var second = first with { Id = 2, Stored = "second", Version = 6 };
+
+        Assert.Equal([1, 2], WaitingAfterErasing());
+        Assert.Equal([2], WaitingAfterErasing("first"));
+        Assert.Empty(WaitingAfterErasing("first", "second"));
+
+        int[] WaitingAfterErasing(params ImmutableArray<string> hashes)
+        {
+            ResponseRedacted erasure = new(ResponsePart.Comment, 1, Version: null, Centre: null, hashes, "Et navn");
+            var thread = CommentThread.Of(draft.With(erasure).Response, [first, second]);
+            return [.. thread.FindAwaitedParties().Select(it => it.Key)];
+        }
+    }
+
+    [Fact]
     public void a_comment_is_refused_if_a_shown_recipient_has_left()
     {
         CommentThread thread = new(draft.Response, Section: 1, new() { Amendment = 1, Author = Varres }, Comments: []);
