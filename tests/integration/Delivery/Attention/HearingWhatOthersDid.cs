@@ -65,7 +65,7 @@ public sealed class HearingWhatOthersDid(RunningGateway gateway) : IClassFixture
         // This button still belongs to the notice about the correction.
         await partner.Press("Greit");
         partner.Shows(notice);
-        await partner.Follow("Les hvorfor");
+        await partner.Follow("Se hva som står igjen");
         partner.Shows("Gunnvor vil ikke på nett.");
         partner.Shows(erases ? "Teksten og bildene er slettet" : "Ny lov");
         await partner.Open($"/desk/{_varden.Id}");

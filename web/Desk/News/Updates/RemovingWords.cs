@@ -27,7 +27,6 @@ internal static class RemovingWords
         public string TakenBackOn => words[
             "Saken ble trukket tilbake", "Saka vart trekt tilbake", "This update was withdrawn on"];
         public string SeeWhatRemains => words["Se hva som står igjen", "Sjå kva som står att", "See what remains"];
-        public string ReadWhyWithdrawn => words["Les hvorfor", "Les kvifor", "Read why"];
         public string WasPublishedBy(string owner, string day) => words[
             $"{owner} publiserte den {day}.", $"{owner} publiserte henne {day}.", $"{owner} published it on {day}."];
         public string ErasedUpdateHeading => words["Slettet sak", "Sletta sak", "Erased update"];
@@ -51,9 +50,17 @@ internal static class RemovingWords
         public string DeletedAsDraft => words[
             "Slettet før den ble publisert.", "Sletta før ho vart publisert.", "Deleted before it was published."];
         public string TakingBackMeans => words[
-            "Saken forsvinner fra nettstedet, og de som følger nyhetene, får vite at den er trukket. Dere kan lage en ny sak av den etterpå.",
-            "Saka forsvinn frå nettstaden, og dei som følgjer nyheitene, får vite at ho er trekt. De kan lage ei ny sak av den etterpå.",
-            "The update will be removed from the site, and followers will be notified that it was withdrawn. You can copy it to a new update afterwards."];
+            "Saken forsvinner fra nettstedet, og programmer som følger endringene, får beskjed. Dere kan lage en ny sak av den etterpå.",
+            "Saka forsvinn frå nettstaden, og program som følgjer endringane, får melding. De kan lage ei ny sak av den etterpå.",
+            "The update will be removed from the site, and programs that follow changes will be notified. You can copy it to a new update afterwards."];
+        public string FeedReadersKeepCopies => words[
+            "De fleste nyhetslesere beholder det de har hentet. Vet dere om noen som følger nyhetene, så be dem slette kopien.",
+            "Dei fleste nyheitslesarar tek vare på det dei har henta. Veit de om nokon som følgjer nyheitene, så be dei slette kopien.",
+            "Most feed readers keep what they have already fetched. Ask any subscribers you know of to delete their copy."];
+        public string CorrectBeforeWithdrawing => words[
+            "Må et navn eller bilde bort, så rett saken nå, og trekk den tilbake om noen dager. Mange nyhetslesere henter rettelser.",
+            "Må eit namn eller bilde bort, så rett saka no, og trekk ho tilbake om nokre dagar. Mange nyheitslesarar hentar rettingar.",
+            "To remove a name or photo, edit the update now and withdraw it in a few days. Many feed readers pick up corrections."];
         public string WhyTakenBack => words[
             "Hvorfor? Alle kan lese dette. Du kan la det stå tomt.",
             "Kvifor? Alle kan lese dette. Du kan la det stå tomt.",

@@ -82,9 +82,11 @@ internal static class UpdateHelp
                 words.EditingHidesText),
             new(words["Ta bort en sak", "Ta bort ei sak", "Remove an update"],
                 words[
-                    $"**{words.TakeBack}** fjerner den fra nettstedet. Andre nettsteder kan vise den i opptil ett døgn.",
-                    $"**{words.TakeBack}** fjernar ho frå nettstaden. Andre nettstader kan vise ho i opptil eitt døgn.",
-                    $"**{words.TakeBack}** removes it from the site. Other websites may still show it for up to a day."],
+                    $"**{words.TakeBack}** fjerner den fra nettstedet. Nettsteder som viser lista deres, kan vise den i opptil ett døgn.",
+                    $"**{words.TakeBack}** fjernar ho frå nettstaden. Nettstader som viser lista dykkar, kan vise ho i opptil eitt døgn.",
+                    $"**{words.TakeBack}** removes it from the site. Websites that embed your list may still show it for up to a day."],
+                words.FeedReadersKeepCopies,
+                words.CorrectBeforeWithdrawing,
                 words[
                     $"**{words.DeleteDraft}** sletter et utkast. I 30 dager kan dere bruke **{words.Restore}**.",
                     $"**{words.DeleteDraft}** slettar eit utkast. I 30 dagar kan de bruke **{words.Restore}**.",

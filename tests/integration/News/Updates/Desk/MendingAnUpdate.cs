@@ -24,11 +24,13 @@ public class MendingAnUpdate(RunningGateway gateway)
             .IsStatus(200);
         await kari.Follow("Trekk saken tilbake");
         Assert.Null(kari.Page.QuerySelector("[required]"));
+        kari.Shows("De fleste nyhetslesere beholder det de har hentet.");
 
         await kari.Press("Trekk saken tilbake", ("grunn", reason), ("slett", erases));
 
         using var ola = await Visitor.SignInAt(gateway, partner);
-        await ola.Follow("Les hvorfor");
+        ola.ShowsNo("Les hvorfor");
+        await ola.Follow("Se hva som står igjen");
         ola.Shows("Saken er ikke lenger tilgjengelig.");
     }
 
