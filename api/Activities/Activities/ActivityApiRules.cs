@@ -211,7 +211,8 @@ internal static class ActivityApiRules
             **Earlier texts.** To erase a text, first remove it from the activity with `PATCH`. Then `POST …/redactions`
             `{ reason }` permanently erases its earlier descriptions, programmes and reasons for changes, the messages that
             were sent to participants, and earlier versions of its announcement. `PATCH` with `eraseEarlier: true` does both
-            in one request, and works even after the activity was held.
+            in one request, and works even after the activity was held. Both also erase its earlier pictures, unless they
+            are used elsewhere.
             """
         );
 

@@ -126,8 +126,8 @@ internal sealed partial record ActivityPatch : IMergePatch
     public string? Welcome { get; init; }
 
     /// <summary>
-    /// True to erase all earlier texts permanently, as a redaction does. Texts can then be corrected after it was held,
-    /// too.
+    /// True to erase all earlier texts and pictures permanently, as a redaction does. Texts can then be corrected after
+    /// it was held, too.
     /// </summary>
     public bool? EraseEarlier { get; init; }
 

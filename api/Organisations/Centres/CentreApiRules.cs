@@ -45,8 +45,8 @@ internal static class CentreApiRules
         new(
             [CentreOperations.RedactCentre],
             """
-            This permanently erases the texts of all earlier versions of the centre's profile. It keeps the current version,
-            so first remove the unwanted text there with `PATCH`.
+            This permanently erases the texts of all earlier versions of the centre's profile, and their pictures and logos
+            unless they are used elsewhere. It keeps the current version, so first correct that with `PATCH`.
             """
         );
 

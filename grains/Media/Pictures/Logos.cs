@@ -41,9 +41,12 @@ internal static class Logos
         PictureId? after
     ) =>
         PictureUses.StatementsFor(
-            $"{kind}-logo",
+            UseKindOf(kind),
             id,
             (before, PictureAudience.Everybody),
             (after, PictureAudience.Everybody)
         );
+
+    /// <summary>The kind in <see cref="PictureUses"/> for the logo of an item of this grain type.</summary>
+    public static string UseKindOf(string kind) => $"{kind}-logo";
 }

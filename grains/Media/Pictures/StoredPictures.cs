@@ -79,27 +79,24 @@ internal static class StoredPictures
         DateTimeOffset now
     ) =>
         [
-            Statement.OfErasure(
-                $"""
-                DELETE FROM picture WHERE id = {id.Value} AND NOT EXISTS (
-                  SELECT 1 FROM picture_use WHERE picture = {id.Value} AND audience > 0 AND NOT (kind = 'update' AND id = {update.Value}))
-                """
-            ),
-            Statement.OfErasure(
-                $"""
-                DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}
-                  AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
-                """
-            ),
-            Statement.Of(
-                $"""
-                INSERT INTO untold (stream, version, message, at)
-                SELECT stream, {now.UtcTicks}, {"{}"}, {now} FROM journal
-                WHERE stream = {$"picture/b:{id}"} AND version = 2 AND type = 'picture.described'
-                  AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
-                ON CONFLICT DO NOTHING
-                """
-            ),
+            .. EraseUnlessOthersShowStatements(id, kind: "update", update.Value),
+            AnnounceErasureStatement(id, eventVersion: 2, eventType: "picture.described", now),
+        ];
+
+    /// <summary>Erases a former picture or logo of an activity or a profile, unless something else shows it.</summary>
+    /// <remarks>
+    /// These items give programs only the picture's id, so programs keep its description until its removal is announced.
+    /// </remarks>
+    /// <param name="kind">The item's grain type.</param>
+    public static ImmutableArray<Statement> EraseReplacedStatements(
+        PictureId id,
+        string kind,
+        string item,
+        DateTimeOffset now
+    ) =>
+        [
+            .. EraseUnlessOthersShowStatements(id, kind, item),
+            AnnounceErasureStatement(id, eventVersion: 1, eventType: "picture.stored", now),
         ];
 
     /// <summary>Erases pictures that no item, draft or earlier version has ever had.</summary>
@@ -132,6 +129,40 @@ internal static class StoredPictures
             (int)row.Long("picture_height")
         );
     }
+
+    private static ImmutableArray<Statement> EraseUnlessOthersShowStatements(PictureId id, string kind, string item) =>
+        [
+            Statement.OfErasure(
+                $"""
+                DELETE FROM picture WHERE id = {id.Value} AND NOT EXISTS (
+                  SELECT 1 FROM picture_use WHERE picture = {id.Value} AND audience > 0
+                    AND NOT (kind IN ({kind}, {Logos.UseKindOf(kind)}) AND id = {item}))
+                """
+            ),
+            Statement.OfErasure(
+                $"""
+                DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}
+                  AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
+                """
+            ),
+        ];
+
+    /// <summary>Has the outbox record the removal, if the picture is gone and its history has this event.</summary>
+    private static Statement AnnounceErasureStatement(
+        PictureId id,
+        long eventVersion,
+        string eventType,
+        DateTimeOffset now
+    ) =>
+        Statement.Of(
+            $"""
+            INSERT INTO untold (stream, version, message, at)
+            SELECT stream, {now.UtcTicks}, {"{}"}, {now} FROM journal
+            WHERE stream = {$"picture/b:{id}"} AND version = {eventVersion} AND type = {eventType}
+              AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
+            ON CONFLICT DO NOTHING
+            """
+        );
 
     private static IEnumerable<int> ParseNumbers(string list) =>
         list.Split(' ', StringSplitOptions.RemoveEmptyEntries)

@@ -203,7 +203,7 @@ internal sealed class CentreGrain(
         return new(expectsPeople, hasSources, isSuccessorOpen);
     }
 
-    /// <summary>Records a decision, and erases the texts of all earlier profiles in the same transaction.</summary>
+    /// <summary>Records a decision, and erases the texts and pictures of all earlier profiles in the same transaction.</summary>
     private Task<Outcome<Versioned<Centre>>> RecordAndEraseEarlierProfiles(
         Command command,
         Func<Centre, Decision<CentreEvent>> decide,
@@ -221,10 +221,16 @@ internal sealed class CentreGrain(
                 it => it is CentreCreated or CentreChanged,
                 cancellation
             );
-            return new(
-                before.Redact(command.By, Id, replaced, reason),
-                ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced)
+            var pictures = await ReplacedPictures.PlanErasure(
+                Journal,
+                events.Aggregate(before, (centre, change) => centre.With(change)),
+                it => [it.Profile?.Picture, it.Profile?.Logo],
+                clock.Now(),
+                cancellation
             );
+            var extras = ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced);
+            extras = extras with { ExtraStatements = [.. extras.ExtraStatements, .. pictures] };
+            return new(before.Redact(command.By, Id, replaced, reason), extras);
         }
     }
 

@@ -7,7 +7,7 @@ namespace NetworkBackend.Members;
 /// <summary>Holds the profile of an organisation that is not a centre, such as a municipality.</summary>
 /// <remarks>The rules are in <see cref="Member"/>.</remarks>
 [GrainType("member")]
-internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, NetworkNames names)
+internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, NetworkNames names, TimeProvider clock)
     : EventSourcedGrain<Member, MemberEvent>(journal),
         IMemberGrain
 {
@@ -25,18 +25,32 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         var isNameTaken = needsUnusedName && await names.IsTaken(profile.Name, cancellation);
         MemberContext context = new(isNameTaken, isLogoForeign);
 
-        var outcome = await RecordAndErase(
-            command,
-            Decide,
-            (_, events) => PlanErasureOfReplacedTexts(events, cancellation),
-            revisionOf: it => it,
-            cancellation
-        );
+        var outcome = await RecordAndErase(command, Decide, PlanErasure, revisionOf: it => it, cancellation);
 
         // If the transaction finds the name taken, answer with the same text as the decision.
         return outcome.Refusal?.Code == MemberRefusals.NameTaken.Code
             ? MemberRefusals.NameTaken
             : outcome.Select(ToView);
+
+        // The desk promises to erase all that is removed. A program may want to use its former logo again.
+        async Task<ErasurePlan<MemberEvent>> PlanErasure(Member before, ImmutableArray<MemberEvent> events)
+        {
+            var plan = await PlanErasureOfReplacedTexts(events, cancellation);
+            if (!command.IsFromDesk || events.IsEmpty)
+            {
+                return plan;
+            }
+
+            var logos = await ReplacedPictures.PlanErasure(
+                Journal,
+                events.Aggregate(before, (member, change) => member.With(change)),
+                it => [it.Profile?.Logo],
+                clock.Now(),
+                cancellation
+            );
+            var extras = plan.Extras with { ExtraStatements = [.. plan.Extras.ExtraStatements, .. logos] };
+            return plan with { Extras = extras };
+        }
 
         Decision<MemberEvent> Decide(Member member)
         {

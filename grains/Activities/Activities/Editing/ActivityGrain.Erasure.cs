@@ -1,8 +1,9 @@
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>The erasure of an activity's earlier texts.</summary>
+/// <summary>The erasure of an activity's earlier texts and pictures.</summary>
 internal sealed partial class ActivityGrain : IActivityErasure
 {
     public async Task<Outcome<ActivityView>> RedactEarlierTexts(
@@ -48,17 +49,24 @@ internal sealed partial class ActivityGrain : IActivityErasure
                 ? replaced
                 : [.. replaced.Union(await RemovalReasonHashes(network: null, cancellation))];
             var (reasons, messages) = await ReasonAndMessageHashes(cancellation);
-            var currentReason = before.With(events).ReasonHash;
-            var earlier = reasons.Union(messages).Where(it => it != currentReason);
+            var after = before.With(events);
+            var earlier = reasons.Union(messages).Where(it => it != after.ReasonHash);
             var loose = await store.ReadTexts(Journal.Stream, [.. earlier], cancellation);
             var extras = ErasedTexts.ErasureAppendExtras(Journal.Stream, replaced) with { Texts = newTexts };
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
             var hasNothingToErase =
                 replaced.IsEmpty && loose.IsEmpty && !await outbox.HasOutdatedAnnouncementTexts(Id, before);
+            var pictures = await ReplacedPictures.PlanErasure(
+                Journal,
+                after,
+                it => [it.Facts?.Profile.Picture],
+                Clock.Now(),
+                cancellation
+            );
             extras = extras with
             {
-                ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued)],
+                ExtraStatements = [.. extras.ExtraStatements, .. loose.Keys.Select(DeleteUnlessQueued), .. pictures],
             };
             return new(hasNothingToErase ? Decision.AlreadySo : new ActivityRedacted(replaced, reason), extras);
         }

@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Pictures;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
@@ -119,6 +120,56 @@ public class RestoringWhatWasErased
                     default
                 )
                 .Succeeds();
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_restore_does_not_bring_back_an_activitys_erased_photo(DatabaseKind kind)
+    {
+        PictureId photo = new("pic-eeeeeeeeeeee");
+        await using var database = await DemoDatabase.Create(kind);
+        await using (var silo = await SiloHost.Start(database))
+        {
+            await Write(silo.Grains);
+            Command upload = new(Editor(Sagatun), "upload", "");
+            await silo
+                .Grains.Picture(photo)
+                .Store(upload, Sagatun, new("Holberg maler"), [new(480, 360, [1, 2, 3])], default)
+                .Succeeds();
+            await SetPicture(silo, photo, erasesEarlier: false);
+        }
+
+        var restore = await Copy(database);
+        await using (var silo = await SiloHost.Start(database))
+        {
+            await SetPicture(silo, new PictureId(""), erasesEarlier: true);
+            await silo.Get<ErasureLog>().WriteMissingEntries(default);
+        }
+
+        await restore();
+        await using (var silo = await StartRestored(database))
+        {
+            Assert.Null(await silo.Grains.PictureQueries.File(photo, width: 480, default));
+            Assert.Empty(await EveryTable.FindContaining(silo.Get<IDatabase>(), "Holberg"));
+            Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
+        }
+
+        static async Task SetPicture(SiloHost silo, PictureId picture, bool erasesEarlier)
+        {
+            var profile = Conference.Profile with { Picture = picture };
+            ActivityChange change = new(
+                profile,
+                Time: null,
+                Programme: null,
+                Organisers: null,
+                Pools: null,
+                Rules: null
+            )
+            {
+                ErasesEarlier = erasesEarlier,
+            };
+            Command command = new(Editor(Sagatun), $"picture-{picture}", "");
+            await silo.Grains.Activity(Course).Edit(command, basedOn: null, change, default).Succeeds();
+        }
     }
 
     private static string[] Lines(FreshDatabase database) =>

@@ -27,9 +27,9 @@ internal static class ActivityWords
             $"Skriv når første gongen byrjar og sluttar, innanfor eitt døgn. Dei andre datoane må kome etter. Høgst {CourseDates.MaxWeeks} gonger.",
             $"Enter a start and end time for the first session, no more than 24 hours apart. Any other dates must come after it. You can have up to {CourseDates.MaxWeeks} sessions."];
         public string HeldCorrectionErases => words[
-            "En aktivitet som er holdt, kan bare rettes hvis de tidligere versjonene av teksten slettes. Ingen kan hente dem fram igjen.",
-            "Ein aktivitet som er halden, kan berre rettast om dei tidlegare versjonane av teksten blir sletta. Ingen kan hente dei fram att.",
-            "An activity that has taken place can only be corrected if the earlier versions of its text are erased. This cannot be undone."];
+            "En aktivitet som er holdt, kan bare rettes hvis tidligere tekster og bilder slettes. Ingen kan hente dem fram igjen.",
+            "Ein aktivitet som er halden, kan berre rettast om tidlegare tekstar og bilde blir sletta. Ingen kan hente dei fram att.",
+            "An activity that has taken place can only be corrected if its earlier text and photos are erased. This cannot be undone."];
         public string CorrectActivity => words["Rett aktiviteten", "Rett aktiviteten", "Edit activity"];
         public string NewActivity => words["Ny aktivitet", "Ny aktivitet", "New activity"];
         public string When => words["Når", "Når", "When"];

@@ -57,6 +57,22 @@ internal static class ErasingWords
             "Då blir alle tidlegare versjonar av denne teksten borte, òg for dykk, og ingen kan hente dei fram att.",
             "All earlier versions of this text will be erased for everyone, including you. This cannot be undone."];
 
+        /// <summary>What it does to an activity or a centre's profile.</summary>
+        public string EraseOldWithPictures => words[
+            $"Da blir alle tidligere tekster og bilder borte, også for dere. {words.SharedPicturesStay}",
+            $"Då blir alle tidlegare tekstar og bilde borte, òg for dykk. {words.SharedPicturesStay}",
+            $"All earlier text and photos will be erased for everyone, including you. {words.SharedPicturesStay}"];
+        public string SharedPicturesStay => words[
+            "Bilder som også brukes andre steder, for eksempel i en kopi, blir stående der.",
+            "Bilde som òg er i bruk andre stader, til dømes i ein kopi, blir ståande der.",
+            "Photos that are also used elsewhere, such as in a copy, stay there."];
+
+        /// <summary>Follows the success message of a form in which the checkbox was ticked.</summary>
+        public string EarlierContentIsErased => words[
+            $"Det som sto før, er slettet for godt. {words.SharedPicturesStay}",
+            $"Det som stod før, er sletta for godt. {words.SharedPicturesStay}",
+            $"Earlier versions were permanently erased. {words.SharedPicturesStay}"];
+
         public string EarlierVersionsLead => words[
             "Alle kan lese versjoner som er merket «Offentlig», og alle filene en offentlig sak har hatt. Åpne en versjon for å ta den tilbake eller slette den.",
             "Alle kan lese versjonar som er merkte «Offentleg», og alle filene ei offentleg sak har hatt. Opne ein versjon for å ta han tilbake eller slette han.",

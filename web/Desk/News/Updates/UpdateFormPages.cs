@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -41,6 +42,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 {
     /// <summary>The query parameter after a form that asked other centres.</summary>
     private const string Asked = "spurt";
+
+    /// <summary>The query parameter after a form that erased the earlier versions.</summary>
+    private const string Erased = "slettet";
 
     public ImmutableArray<DeskPage> Pages =>
         [
@@ -121,7 +125,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
         await MarkAnswersAsRead(request, found.Value, cancellation);
         return await renderer.RenderDeskPage<UpdateFormPage>(
-            WithAskedCentresMessage(request, found.Value),
+            WithAskedCentresMessage(WithErasureMessage(request), found.Value),
             await LoadFormModel(request, cancellation)
         );
     }
@@ -148,6 +152,17 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 request.Context.WithError(published.Refusal),
                 announcement
             );
+    }
+
+    private static DeskRequest WithErasureMessage(DeskRequest request)
+    {
+        if (request.Context.SuccessMessage is not { } done || !request.Query.ContainsKey(Erased))
+        {
+            return request;
+        }
+
+        var message = $"{done} {request.Context.Words.EarlierContentIsErased}";
+        return request with { Context = request.Context with { SuccessMessage = message } };
     }
 
     /// <summary>Adds to the success message which centres are asked now.</summary>
@@ -294,6 +309,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
                 ? $"{request.Path}?{Asked}=ja"
                 : request.Path;
         address = UnchangedTranslations.AddToUrl(address, model.StoredUpdate?.Content.Texts ?? [], content.Texts);
+        if (change.ErasesEarlier)
+        {
+            address = QueryHelpers.AddQueryString(address, Erased, "ja");
+        }
+
         if (saved.Succeeded)
         {
             await model.Gallery.EraseDiscardedUploads(edit, cancellation);

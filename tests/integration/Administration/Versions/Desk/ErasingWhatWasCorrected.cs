@@ -19,6 +19,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
         {
             await writer.Press("Lagre endringen", ("tekst-nb", "En deltaker fortalte."));
 
+            writer.ShowsNo("er slettet for godt");
             Assert.Contains(Named, await Earlier(update, 1), StringComparison.Ordinal);
         }
     }
@@ -41,7 +42,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
 
             await writer.Press("Lagre endringen", ("tekst-nb", "En deltaker fortalte."), ("slett-gammelt", "on"));
 
-            writer.Shows("Endringen er publisert.");
+            writer.Shows("Endringen er publisert. Det som sto før, er slettet for godt.");
             Assert.DoesNotContain(
                 "Navngitt",
                 await Earlier(update, 1) + await Earlier(update, 2),

@@ -65,10 +65,6 @@ internal static class FormatChangeWords
             "Du har ikkje angra enno.",
             "The activity has not been reinstated yet."];
         public string OnlySave => words["Bare lagre endringene", "Berre lagre endringane", "Just save my edits"];
-        public string EarlierTextsAreErased => words[
-            "Det som sto før, er slettet for godt.",
-            "Det som stod før, er sletta for godt.",
-            "Earlier versions were permanently erased."];
         public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "will need to confirm or change their choice by"];
         public string IsPostponed => words[
             "Den blir utsatt, uten ny dato ennå",

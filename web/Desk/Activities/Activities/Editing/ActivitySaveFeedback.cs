@@ -4,6 +4,7 @@ using NetworkBackend.Web.Desk.Activities.Changes;
 using NetworkBackend.Web.Desk.Activities.Schedules;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities.Editing;
@@ -65,7 +66,7 @@ internal static class ActivitySaveFeedback
         }
 
         var words = request.Context.Words;
-        var erased = request.Query.ContainsKey(Erased) ? words.EarlierTextsAreErased : "";
+        var erased = request.Query.ContainsKey(Erased) ? words.EarlierContentIsErased : "";
         var heading = request.Query.ContainsKey(HeadingLeftOut) ? words.ProgrammeHeadingLeftOut : "";
         string[] sentences = [done, words.MailAndCallCountsText(Number(Mails), Number(Calls)), erased, heading];
         return request with
