@@ -9,7 +9,9 @@
 # deploy/test.sh --long. Then run deploy/run.sh, deploy/test.sh and dotnet build with only the oldest supported SDK
 # installed, which global.json names. That SDK's compiler rejects some code that later compilers accept.
 #
-# Write the release notes in releases.md. Say what is new, and what users must do when they upgrade.
+# Write the release notes in docs/releases.md. Say what is new, and what users must do when they upgrade. Begin them with
+# the line "This version is not released yet.", which this script removes. The page keeps two versions: move the upgrade
+# steps of the one before them to docs/earlier-releases.md, with one line about what was new.
 #
 # If the pages have changed, retake the README's pictures with bash deploy/pictures.sh.
 #
@@ -19,15 +21,19 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-# Prints the part of a page about a version: notes_in docs/releases.md 0.4.0
-notes_in() { awk -v heading="## $2" '/^## / { in_part = $0 == heading; next } in_part' "$1"; }
+unreleased='^This version is not released yet\.'
+
+# Prints the notes of a version, from the page that has them: notes_of 0.4.0
+notes_of() {
+  awk -v heading="## $1" '/^## / || FNR == 1 { in_part = $0 == heading; next } in_part' docs/releases.md docs/earlier-releases.md
+}
 
 # Sets an annotated tag at a commit: tag 0.4.0 COMMIT
 tag() {
   local notes
   if git rev-parse -q --verify "refs/tags/v$1" >/dev/null; then return; fi
-  notes=$(notes_in docs/releases.md "$1")
-  [ -n "$notes" ] || { echo "docs/releases.md has no notes for $1: write them under \"## $1\"." >&2; exit 1; }
+  notes=$(notes_of "$1")
+  [ -n "$notes" ] || { echo "$1 has no notes: write them in docs/earlier-releases.md under \"## $1\"." >&2; exit 1; }
   printf '%s\n\n%s\n' "$1" "$notes" | git tag -a "v$1" --cleanup=whitespace -F - "$2"
   echo "v$1 is set at $2"
 }
@@ -52,7 +58,7 @@ if [ "$next" = "$version" ] || [ "$(printf '%s\n' "$version" "$next" | sort -V |
   exit 2
 fi
 [ -z "$(git status --porcelain -- ':!tests/Releases')" ] || { echo "Commit or undo your changes first: git status" >&2; exit 1; }
-[ -n "$(notes_in docs/releases.md "$version")" ] || { echo "Write the notes first, in docs/releases.md under \"## $version\"." >&2; exit 1; }
+[ -n "$(notes_of "$version" | sed "/$unreleased/d")" ] || { echo "Write the notes first, in docs/releases.md under \"## $version\"." >&2; exit 1; }
 
 # ApiCompat compares the C# client, grains.interfaces and lib with those of the release before.
 dotnet test tests/system --nologo --filter 'FullyQualifiedName~CompilingEarlierSource'
@@ -61,7 +67,7 @@ dotnet test tests/system --nologo --filter 'FullyQualifiedName~CompilingEarlierS
 golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long')
 NETWORK_TEST_WRITE=1 "${golden[@]}"
 "${golden[@]}" --no-build
-sed -i '/^This version is not released yet\./,+1d' docs/releases.md
+sed -i "/$unreleased/,+1d" docs/releases.md
 git add "tests/Releases/$version" docs/releases.md
 git diff --cached --quiet || git commit -q -m "Release $version"
 commit=$(git rev-parse HEAD)

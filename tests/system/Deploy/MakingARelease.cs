@@ -45,6 +45,7 @@ public sealed class MakingARelease
                 ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"),
                 ("clients/typescript/package.json", """{ "version": "0.2.0" }"""),
                 ("docs/releases.md", notes),
+                ("docs/earlier-releases.md", "# Earlier releases\n\nOld data.\n\n## 0.1.0\n\n- Feeds.\n"),
                 ("tests/Releases/0.1.0/data", "then"),
                 ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
                 ("deploy/release.sh", await File.ReadAllTextAsync(Path.Combine(DeploymentFile.Root, "release.sh"))),
@@ -109,9 +110,9 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task the_release_script_also_tags_earlier_untagged_releases()
+    public async Task the_release_script_also_tags_earlier_untagged_releases_with_the_notes_of_their_page()
     {
-        await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n\n## 0.1.0\n\n- Updates.\n");
+        await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "tests/Releases/0.1.0/commit"),
             (await Run("git", "rev-parse", "HEAD"))[2..]
@@ -120,6 +121,8 @@ public sealed class MakingARelease
         await Run("bash", "deploy/release.sh", "0.3.0");
 
         Assert.Equal("0 v0.1.0\nv0.2.0", await Run("git", "tag"));
+        Assert.Equal("0 0.1.0\n\n- Feeds.", await Run("git", "tag", "-l", "v0.1.0", "--format=%(contents)"));
+        Assert.Equal("0 0.2.0\n\n- Courses.", await Run("git", "tag", "-l", "v0.2.0", "--format=%(contents)"));
     }
 
     [ProgramFact("/usr/bin/dpkg-deb")]
@@ -272,10 +275,12 @@ public sealed class MakingARelease
         Assert.True(File.Exists(Path.Combine(_folder, "PdfPig/Apache-2.0.txt")));
     }
 
-    [Fact]
-    public async Task a_release_without_notes_or_with_a_lower_next_version_changes_nothing()
+    [Theory]
+    [InlineData("# Releases\n")]
+    [InlineData("# Releases\n\n## 0.2.0\n\nThis version is not released yet.\n\n")]
+    public async Task a_release_without_notes_or_with_a_lower_next_version_changes_nothing(string page)
     {
-        await Prepare("# Releases\n");
+        await Prepare(page);
 
         Assert.Contains(
             "Write the notes first",

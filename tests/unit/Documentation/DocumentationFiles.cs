@@ -70,6 +70,7 @@ public partial class DocumentationFiles
     [InlineData("docs/operate/runbook.md", "no-silo-is-ready")]
     [InlineData("docs/operate/runbook.md", "an-instance-is-not-ready")]
     [InlineData("docs/operate/runbook.md", "a-silo-is-lost")]
+    [InlineData("docs/releases.md", "rollback-to-a-release-before-060")]
     [InlineData("docs/privacy/requests.md", "erase-a-name-in-a-joint-text")]
     public void a_moved_section_keeps_its_anchor_in_the_served_manual(string page, string anchor) =>
         Assert.Contains($"id=\"{anchor}\"", Manual.PagesByFileName[page].Html, StringComparison.Ordinal);
