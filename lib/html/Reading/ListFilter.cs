@@ -29,6 +29,11 @@ internal sealed partial class ListFilter(string source)
                 ConvertAmbiguousListsToLines(inner);
             }
 
+            if (block is ListBlock numbered && DetachLeadingDates(numbered) is { } dates)
+            {
+                WriteItemsAsLines(dates, read);
+            }
+
             if (block is ListBlock list && !IsUnambiguousList(list))
             {
                 WriteItemsAsLines(list, read);
@@ -51,15 +56,51 @@ internal sealed partial class ListFilter(string source)
         var items = list.OfType<ListItemBlock>().ToArray();
         if (list.IsOrdered)
         {
-            return items.Length > 1
-                && !items.Any(it => DatePattern().IsMatch(source, it.Span.Start))
-                && AreNumberedConsecutively(items);
+            return IsNumberedList(items);
         }
 
         var isSum = list.BulletType == '+' && items.Any(it => PlusNumberPattern().IsMatch(source, it.Span.Start));
         var isFootnote = list.BulletType == '*' && items.Length == 1 && HasFootnoteMarkBefore(list.Span.Start);
         return !isSum && !isFootnote;
     }
+
+    /// <summary>
+    /// Markdown joins lines that begin with a date to the numbered list below them. Takes them out of that list.
+    /// </summary>
+    /// <returns>Those lines; null unless a list from 1 follows them.</returns>
+    private ListBlock? DetachLeadingDates(ListBlock list)
+    {
+        var items = list.OfType<ListItemBlock>().ToArray();
+        var dated = items.TakeWhile(IsDate).ToArray();
+        var rest = items[dated.Length..];
+        if (dated.Length == 0 || rest is not [{ Order: 1 }, ..] || !IsNumberedList(rest))
+        {
+            return null;
+        }
+
+        ListBlock dates = new(list.Parser!) { Span = list.Span, IsLoose = HasBlankLineWithin(dated) };
+        foreach (var item in dated)
+        {
+            list.Remove(item);
+            dates.Add(item);
+        }
+
+        list.OrderedStart = "1";
+        list.IsLoose = HasBlankLineWithin(rest);
+        return dates;
+    }
+
+    private bool HasBlankLineWithin(ListItemBlock[] items)
+    {
+        var end = Math.Min(items[^1].Span.End + 1, source.Length);
+        var typed = source.AsSpan()[items[0].Span.Start..end];
+        return BlankLinePattern().IsMatch(typed.TrimEnd());
+    }
+
+    private bool IsDate(ListItemBlock item) => DatePattern().IsMatch(source, item.Span.Start);
+
+    private bool IsNumberedList(ListItemBlock[] items) =>
+        items.Length > 1 && !items.Any(IsDate) && AreNumberedConsecutively(items);
 
     private bool AreNumberedConsecutively(ListItemBlock[] items)
     {
@@ -133,6 +174,9 @@ internal sealed partial class ListFilter(string source)
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex DatePattern();
+
+    [GeneratedRegex(@"\n[ \t\r>]*\n")]
+    private static partial Regex BlankLinePattern();
 
     [GeneratedRegex(@"\G\+\s+[0-9]")]
     private static partial Regex PlusNumberPattern();

@@ -48,6 +48,13 @@ public class SayingWhatWasTyped
     )]
     [InlineData("1. - 3. mai er det stengt", "<p>1. - 3. mai er det stengt</p>")]
     [InlineData("1. Kaffe\n2. Te", "<ol><li>Kaffe</li><li>Te</li></ol>")]
+    [InlineData("18. september:\n1. Kaffe\n2. Te", "<p>18. september:</p><ol><li>Kaffe</li><li>Te</li></ol>")]
+    [InlineData(
+        "18. september: tur\n2. oktober: kafé\n\n1. Kaffe\n2. Te\n\nVel møtt",
+        "<p>18. september: tur<br>2. oktober: kafé</p><ol><li>Kaffe</li><li>Te</li></ol><p>Vel møtt</p>"
+    )]
+    [InlineData("18. september:\n1. Kaffe", "<p>18. september:<br>1. Kaffe</p>")]
+    [InlineData("1. mai\n2. Kaffe\n3. Te", "<p>1. mai<br>2. Kaffe<br>3. Te</p>")]
     [InlineData("1. Kaffe\n1. Te", "<p>1. Kaffe<br>1. Te</p>")]
     [InlineData("01. Kaffe\n02. Te", "<p>01. Kaffe<br>02. Te</p>")]
     [InlineData("1. Kaffe\n3. Te", "<p>1. Kaffe<br>3. Te</p>")]
