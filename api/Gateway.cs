@@ -129,6 +129,7 @@ internal static class Gateway
         app.UseRouting();
         app.UseMiddleware<PathCaseValidationMiddleware>();
         app.UseMiddleware<DeprecationMiddleware>();
+        app.UseMiddleware<DemoLoadingMiddleware>();
         app.UseMiddleware<OutageMiddleware>();
         app.UseMiddleware<DeskSessionMiddleware>();
         app.UseMiddleware<AdmissionMiddleware>();

@@ -5,6 +5,9 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Api.Site;
 
+/// <summary>Marks the routes of the site's pages, but not those of its files.</summary>
+internal sealed class SitePageMarker;
+
 /// <summary>Maps the paths of the public site. The web project decides what is there.</summary>
 internal static class SiteEndpoints
 {
@@ -15,11 +18,11 @@ internal static class SiteEndpoints
         var site = routes.ServiceProvider.GetRequiredService<Web.Site>();
         foreach (var prefix in SiteWords.All.Select(it => it.Prefix))
         {
-            routes.MapMethods(prefix.Length == 0 ? "/" : prefix, read, ServePage).ExcludeFromDescription();
+            MapPage(routes, prefix.Length == 0 ? "/" : prefix);
             foreach (var root in site.RootSegments)
             {
-                routes.MapMethods($"{prefix}/{root}", read, ServePage).ExcludeFromDescription();
-                routes.MapMethods($"{prefix}/{root}/{{page}}", read, ServePage).ExcludeFromDescription();
+                MapPage(routes, $"{prefix}/{root}");
+                MapPage(routes, $"{prefix}/{root}/{{page}}");
             }
         }
 
@@ -30,6 +33,9 @@ internal static class SiteEndpoints
 
         routes.MapMethods("/site/{file}", read, ServeStaticFile).ExcludeFromDescription();
     }
+
+    private static void MapPage(IEndpointRouteBuilder routes, string pattern) =>
+        routes.MapMethods(pattern, read, ServePage).WithMetadata(new SitePageMarker()).ExcludeFromDescription();
 
     private static Task ServePage(HttpContext http, SitePages pages) => pages.Serve(http);
 

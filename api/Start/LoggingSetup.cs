@@ -42,6 +42,18 @@ internal static class LoggingSetup
     /// </summary>
     private static readonly string[] untilStopping = ["Orleans", "Polly"];
 
+    /// <summary>Categories whose warnings are about a busy machine: slow turns, late timers and stalls.</summary>
+    private static readonly string[] aboutSlowness =
+    [
+        "Orleans.Runtime.Scheduler.WorkItemGroup",
+        "Orleans.Runtime.AsyncTimer",
+        "Orleans.Runtime.MembershipService.LocalSiloHealthMonitor",
+        "Orleans.Runtime.Watchdog",
+    ];
+
+    /// <summary>Orleans' monitors report a stall at their next check, which can come after the start.</summary>
+    private static readonly TimeSpan quietAfterDemoStart = TimeSpan.FromMinutes(1);
+
     /// <summary>How long silos may need when a whole cluster starts at once.</summary>
     private static readonly TimeSpan usualStartOfSilos = TimeSpan.FromMinutes(1);
 
@@ -73,6 +85,15 @@ internal static class LoggingSetup
                 .Services.AddOptions<LoggerFilterOptions>()
                 .Configure<TimeProvider>(
                     (filters, clock) => HideFirstConnectionAttempts(filters, lifecycle, options.LogLevel, clock)
+                );
+        }
+
+        if (options is { HasSilo: true, Empty: false, LogLevel: LogLevel.Information or LogLevel.Warning })
+        {
+            builder
+                .Services.AddOptions<LoggerFilterOptions>()
+                .Configure<TimeProvider>(
+                    (filters, clock) => HideSlownessOfDemoStart(filters, lifecycle, options.LogLevel, clock)
                 );
         }
 
@@ -115,6 +136,31 @@ internal static class LoggingSetup
             return expectsSilos && !lifecycle.IsStopping && level >= lowest;
         });
     }
+
+    /// <summary>A demo often starts beside a build or the tests, where a slow start needs nobody's attention.</summary>
+    private static void HideSlownessOfDemoStart(
+        LoggerFilterOptions filters,
+        ServerLifecycleState lifecycle,
+        LogLevel lowest,
+        TimeProvider clock
+    )
+    {
+        foreach (var category in aboutSlowness)
+        {
+            filters.AddFilter(category, level =>
+            {
+                var isQuiet = lifecycle.StartedAt is not { } at || clock.GetElapsedTime(at) < quietAfterDemoStart;
+                if (isQuiet && level == LogLevel.Warning)
+                {
+                    return false;
+                }
+
+                // Only one filter applies to a category, so this one repeats the rule that it replaces.
+                var isAudible = whileServing.Contains(category) ? lifecycle.IsServing : !lifecycle.IsStopping;
+                return isAudible && level >= lowest;
+            });
+        }
+    }
 }
 
 /// <summary>How far the server is between its start and its stop.</summary>
@@ -122,12 +168,20 @@ internal sealed class ServerLifecycleState
 {
     private volatile bool _hasStarted;
     private volatile bool _isStopping;
+    private long _startedAt;
+
+    /// <summary>The clock's timestamp at the end of the start; null until then.</summary>
+    public long? StartedAt => _hasStarted ? _startedAt : null;
 
     public bool IsServing => _hasStarted && !_isStopping;
 
     public bool IsStopping => _isStopping;
 
-    public void MarkStarted() => _hasStarted = true;
+    public void MarkStarted(long timestamp)
+    {
+        _startedAt = timestamp;
+        _hasStarted = true;
+    }
 
     public void MarkStopping() => _isStopping = true;
 }

@@ -20,6 +20,7 @@ internal sealed partial class StartupBanner(
     IHostApplicationLifetime lifetime,
     ServerLifecycleState lifecycle,
     Readiness readiness,
+    TimeProvider clock,
     ILogger<StartupBanner> log
 ) : IHostedLifecycleService
 {
@@ -51,6 +52,7 @@ internal sealed partial class StartupBanner(
     {
         if (readiness.IsLoadingDemo)
         {
+            Console.WriteLine("Loading the demo network. Its links follow when it is ready.");
             _started = await NetworkSilo.FinishStart(services, loadDemo: true, cancellationToken);
             readiness.IsLoadingDemo = false;
         }
@@ -64,7 +66,7 @@ internal sealed partial class StartupBanner(
 
     private void MarkStartedAndPrintBanner(SiloStartSummary? started)
     {
-        lifecycle.MarkStarted();
+        lifecycle.MarkStarted(clock.GetTimestamp());
         if (options.Engine is not null || options.EngineReason is not null)
         {
             LogEngineIgnored();
@@ -81,8 +83,6 @@ internal sealed partial class StartupBanner(
             return;
         }
 
-        var loading = started.HasLoadedDemo ? "loaded" : "not loaded: the database is not new";
-        var demo = options.Empty ? "left out (--empty)" : loading;
         var isEnglishFirst = options is { Empty: false, DemoLanguage: "en" };
         var site = isEnglishFirst
             ? $"{BrowserUrl()}/en  (in Norwegian: {BrowserUrl()}/)"
@@ -93,7 +93,7 @@ internal sealed partial class StartupBanner(
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
             Database          {options.Silo.DatabaseDescription}
             Operator's key    {DescribeOperatorKeyLocation(started.OperatorKeyFile)}
-            Demo network      {demo}
+            Demo network      {DescribeDemo(started)}
 
             Site              {site}
             Joint feed        {BrowserUrl()}/feeds/joint.rss{feedQuery}
@@ -118,17 +118,22 @@ internal sealed partial class StartupBanner(
 
         if (started.OperatorSignInSecret is { } key)
         {
-            if (isEnglishFirst)
-            {
-                Console.WriteLine($"Operator's pages  {BrowserUrl()}{DeskLinks.SignIn}?sprak=en&kode={key}");
-                Console.WriteLine("                  The same link opens in Norwegian like this:");
-            }
-
             // Scripts read this line.
             Console.WriteLine($"Sign in           {BrowserUrl()}{DeskLinks.SignIn}?kode={key}");
-            Console.WriteLine("                  This link works once, within a day.");
+            var languageHint = isEnglishFirst ? " Its page has a link to English." : "";
+            Console.WriteLine($"                  This link works once, within a day.{languageHint}");
         }
     }
+
+    /// <summary>Scripts wait for this line, so every start prints it.</summary>
+    private string DescribeDemo(SiloStartSummary started) =>
+        started switch
+        {
+            { HasLoadedDemo: true } => "loaded",
+            { BeganAsDemo: true } => "kept from an earlier start",
+            _ when options.Empty => "left out (--empty)",
+            _ => "left out: the database has other data",
+        };
 
     private string DescribeOperatorKeyLocation(string file)
     {

@@ -34,6 +34,7 @@ internal sealed class DemoNetwork(
     DemoConsultations consultations,
     DemoActivities activities,
     DemoOfferings offerings,
+    IReadModel readModel,
     SiloSettings settings,
     TimeProvider clock
 )
@@ -55,6 +56,18 @@ internal sealed class DemoNetwork(
             offerings.CreateOfferings(demo, cancellation),
             leader.RegisterAndGrantRoles(demo, cancellation)
         );
+    }
+
+    /// <summary>The demo is loaded only into a new database, so the first event says whether it was.</summary>
+    public async Task<bool> WasLoaded(CancellationToken cancellation)
+    {
+        var demoCommand = $"{DemoSteps.CommandPrefix}%";
+        var matches = await readModel.Query(
+            $"SELECT command FROM journal WHERE position = 1 AND command LIKE {demoCommand}",
+            row => row.Text("command"),
+            cancellation
+        );
+        return matches.Any();
     }
 
     private async Task CreateAndPublishFeedItems(DemoFile demo, string folder, CancellationToken cancellation)

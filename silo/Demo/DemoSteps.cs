@@ -11,10 +11,12 @@ namespace NetworkBackend.Silo.Demo;
 /// </summary>
 internal static class DemoSteps
 {
+    public const string CommandPrefix = "demo:";
+
     private const int Attempts = 10;
     private static readonly TimeSpan between = TimeSpan.FromSeconds(1);
 
-    public static Command CommandFor(string step, string id) => new(Caller.System, $"demo:{step}:{id}", "");
+    public static Command CommandFor(string step, string id) => new(Caller.System, $"{CommandPrefix}{step}:{id}", "");
 
     public static ImmutableArray<OrganisationId> ToOrganisationIds(IEnumerable<string>? ids) =>
         [.. (ids ?? []).Select(it => new OrganisationId(it))];

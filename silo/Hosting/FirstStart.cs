@@ -70,7 +70,8 @@ internal sealed class FirstStart(
                 : null,
             DemoLinkSecret: settings is { CreatesSignInLink: true, DemoFile: not null }
                 ? await retry.RunWithRetry(demoLeader.IssueSignInLink, cancellation)
-                : null
+                : null,
+            BeganAsDemo: await retry.RunWithRetry(demo.WasLoaded, cancellation)
         );
     }
 

@@ -118,11 +118,13 @@ public sealed record SiloSettings
 /// <param name="DemoLinkSecret">
 /// The secret of the link to the example centres; null if none was requested, or the demo created none.
 /// </param>
+/// <param name="BeganAsDemo">True if this or an earlier start loaded the demo network.</param>
 public sealed record SiloStartSummary(
     string OperatorKeyFile,
     bool HasLoadedDemo,
     string? OperatorSignInSecret = null,
-    string? DemoLinkSecret = null
+    string? DemoLinkSecret = null,
+    bool BeganAsDemo = false
 );
 
 /// <summary>The server cannot start. The message is one sentence for the person who starts it.</summary>

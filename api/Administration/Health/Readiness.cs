@@ -22,7 +22,7 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
         set => _isLeaving = value;
     }
 
-    /// <summary>True while the demo network is being loaded. Requests are served, but with incomplete data.</summary>
+    /// <summary>True while the demo network is being loaded. Pages say so, and the API has incomplete data.</summary>
     public bool IsLoadingDemo
     {
         get => _isBeingFilled;

@@ -54,7 +54,7 @@ public sealed class RunningTheClusterScript : IDisposable
         }
 
         await using var second = await Running();
-        Assert.Equal((key, "not loaded: the database is not new"), (second.OperatorKey, second.Line("Demo network")));
+        Assert.Equal((key, "kept from an earlier start"), (second.OperatorKey, second.Line("Demo network")));
         await Shows(second, "active", "active", "active");
         Assert.NotEmpty(
             (await _http.GetFromJsonAsync<JsonElement>($"{AddressOf(second, "gateway-2")}/v1/centres"))

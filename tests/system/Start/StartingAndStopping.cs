@@ -42,6 +42,7 @@ public class StartingAndStopping
         await using (var first = await Server.StartOn(database, "--demo-network"))
         {
             await Tests.Waiting.Until(() => first.Output.Contains("API reference", StringComparison.Ordinal));
+            Assert.StartsWith("Loading the demo network", first.Output, StringComparison.Ordinal);
             Assert.Equal("loaded", first.Line("Demo network"));
             Assert.EndsWith("/en", first.Line("Site").Split(' ')[0], StringComparison.Ordinal);
             Assert.Contains(
@@ -56,10 +57,8 @@ public class StartingAndStopping
         await using var second = await Server.StartOn(database, "--demo-network", "--sign-in-link");
 
         await Tests.Waiting.Until(() => second.Output.Contains("This link works once", StringComparison.Ordinal));
-        Assert.Matches(
-            "(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Operator's pages .*sprak=en",
-            second.Output
-        );
+        Assert.Matches("(?s)^Answers on .*In English .*sprak=en.*In Norwegian .*sprak=nb", second.Output);
+        Assert.Single(second.Output.Split('\n'), it => it.Contains("kode=", StringComparison.Ordinal));
         Assert.Contains("/logg-inn?kode=", second.Line("Sign in"), StringComparison.Ordinal);
         Assert.EndsWith("?lang=en", second.Line("Joint feed"), StringComparison.Ordinal);
         var link = new Uri(second.Line("In English")).PathAndQuery;
@@ -72,7 +71,7 @@ public class StartingAndStopping
             Assert.Equal(HttpStatusCode.OK, (await second.Client.GetAsync(address.PathAndQuery)).StatusCode);
         }
 
-        Assert.StartsWith("not loaded", second.Line("Demo network"), StringComparison.Ordinal);
+        Assert.Equal("kept from an earlier start", second.Line("Demo network"));
         Assert.Contains(
             "\"kbt\"",
             await second.Client.GetStringAsync("/v1/centres?limit=100"),
@@ -88,6 +87,8 @@ public class StartingAndStopping
 
         using var centres = JsonDocument.Parse(await server.Client.GetStringAsync("/v1/centres"));
         Assert.Equal(0, centres.RootElement.GetProperty("items").GetArrayLength());
+        Assert.DoesNotContain("Loading the demo", server.Output, StringComparison.Ordinal);
+        Assert.Equal("left out (--empty)", server.Line("Demo network"));
     }
 
     [Theory, OnDatabases]
@@ -102,8 +103,9 @@ public class StartingAndStopping
             Assert.Equal(0, await first.Stop());
         }
 
-        await using var second = await Server.StartOn(database);
+        await using var second = await Server.StartOn(database, "--demo-network");
 
+        Assert.Equal("left out: the database has other data", second.Line("Demo network"));
         Assert.Equal(key, second.OperatorKey);
         Assert.Equal(HttpStatusCode.OK, (await second.Client.GetAsync("/v1/centres/kbt")).StatusCode);
     }

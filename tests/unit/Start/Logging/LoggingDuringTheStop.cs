@@ -28,7 +28,7 @@ public class LoggingDuringTheStop
         var log = services.GetRequiredService<ILoggerFactory>().CreateLogger(category);
         var lifecycle = services.GetRequiredService<ServerLifecycleState>();
         Assert.True(log.IsEnabled(LogLevel.Error));
-        lifecycle.MarkStarted();
+        lifecycle.MarkStarted(TestClock.Provider.GetTimestamp());
         Assert.True(log.IsEnabled(LogLevel.Error));
 
         lifecycle.MarkStopping();

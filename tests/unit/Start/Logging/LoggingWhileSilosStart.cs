@@ -30,7 +30,7 @@ public class LoggingWhileSilosStart
         clock.Step(TimeSpan.FromSeconds(seconds));
         if (hasConnected)
         {
-            services.GetRequiredService<ServerLifecycleState>().MarkStarted();
+            services.GetRequiredService<ServerLifecycleState>().MarkStarted(clock.GetTimestamp());
         }
 
         Assert.Equal(isLogged, log.IsEnabled(LogLevel.Warning));
