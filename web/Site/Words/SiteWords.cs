@@ -35,8 +35,8 @@ public sealed class SiteWords(string language) : InterfaceWords(language)
 
     public string DemoIsLoading => this["Demoen lastes inn", "Demoen blir lasta inn", "The demo is loading"];
     public string PageOpensWhenReady => this[
-        "Siden åpner seg selv når alt er klart.",
-        "Sida opnar seg sjølv når alt er klart.",
+        "Siden kommer opp av seg selv når alt er klart.",
+        "Sida kjem opp av seg sjølv når alt er klart.",
         "This page will open automatically when everything is ready."];
     public string Examples => this[
         "Eksempelsentrene finnes ikke, og alt de tilbyr, er funnet på.",
