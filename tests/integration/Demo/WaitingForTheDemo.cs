@@ -14,7 +14,7 @@ public sealed class WaitingForTheDemo(RunningGateway gateway) : IClassFixture<Ru
     [Theory]
     [InlineData("/", "Demoen lastes inn")]
     [InlineData("/nn/sentre", "Demoen blir lasta inn")]
-    [InlineData("/en/sentre/kbt", "The demo is loading")]
+    [InlineData("/en/nyheter", "The demo is loading")]
     [InlineData("/logg-inn?sprak=en", "The demo is loading")]
     public async Task a_page_says_that_the_demo_is_loading_only_until_it_is_loaded(string path, string heading)
     {
