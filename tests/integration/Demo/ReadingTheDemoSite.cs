@@ -1,6 +1,7 @@
 using AngleSharp.Dom;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Agendas;
 using NetworkBackend.Tests.Desk;
@@ -24,6 +25,14 @@ public sealed class ReadingTheDemoSite(ReadingTheDemoSite.EnglishDemo gateway)
         Assert.Equal(5, front.QuerySelectorAll(".doors li").Length);
         Assert.Null(front.QuerySelector(Bikuben));
         Assert.NotNull((await _site.ReadPage("/en/sentre")).QuerySelector(Bikuben));
+    }
+
+    [Fact]
+    public async Task the_demo_is_exempt_from_the_operators_duties()
+    {
+        var facts = await gateway.Services.GetRequiredService<IDatabaseProbe>().ReadDatabaseFacts(default);
+
+        Assert.True(facts.Duties!.IsExempt);
     }
 
     [Fact]
