@@ -44,6 +44,17 @@ internal sealed partial class SentenceDifference
     /// <summary>The slots whose sentence was not deleted, but moved or joined with another one.</summary>
     public HashSet<int> MovedSlots { get; } = [];
 
+    private HashSet<string> OriginalTexts => field ??= [.. _before.Select(it => it.Text)];
+
+    public static bool IsBetweenSegments(int slot) => slot % 2 == 0;
+
+    /// <summary>The text of a slot before the edit.</summary>
+    public string OriginalAt(int slot) => IsBetweenSegments(slot) ? "" : _before[slot / 2].Text;
+
+    /// <summary>True if the edit has moved one of the old sentences into an empty slot.</summary>
+    public bool HasMovedSentenceAt(int slot) =>
+        SegmentsBySlot[slot].Exists(it => !it.IsLineBreak && OriginalTexts.Contains(it.Text));
+
     private static int SlotIndexOfSegment(int segment) => (2 * segment) + 1;
 
     /// <summary>The positions of the sentences that both texts have, in order.</summary>

@@ -55,10 +55,16 @@ internal sealed record ThreeWayComparison(ImmutableArray<MergePart> Parts)
         }
     }
 
-    /// <summary>Marks changes as conflicts if together they would make a sentence or list that nobody wrote.</summary>
+    /// <summary>
+    /// Marks changes as conflicts if together they would make a sentence or list that nobody wrote, or take an added
+    /// sentence from its neighbour.
+    /// </summary>
     public ThreeWayComparison WithSentenceConflicts()
     {
         var written = SentencesOf(it => it.Mine).Concat(SentencesOf(it => it.Theirs)).Select(it => it.Text).ToHashSet();
+        written.ExceptWith(
+            FindDetachedAdditions(TextOf(it => it.Base), TextOf(it => it.Mine), TextOf(it => it.Theirs))
+        );
         var sentences = SentencesOf(Result).Where(it => !written.Contains(it.Text));
         var lists = IntroducedList.FindWithMismatchedIntroduction(
             TextOf(Result),
@@ -90,6 +96,19 @@ internal sealed record ThreeWayComparison(ImmutableArray<MergePart> Parts)
 
         IEnumerable<SentenceOrLineBreak> SentencesOf(Func<MergePart, string> side) =>
             SentenceSplitter.Split(TextOf(side), endsWithLine: true).Where(it => !it.IsLineBreak);
+    }
+
+    private static IEnumerable<string> FindDetachedAdditions(string basedOn, string mine, string theirs)
+    {
+        var original = SentenceSplitter.Split(basedOn, endsWithLine: true);
+        SentenceDifference myEdit = new(original, SentenceSplitter.Split(mine, endsWithLine: true));
+        SentenceDifference theirEdit = new(original, SentenceSplitter.Split(theirs, endsWithLine: true));
+        return FindDetached(myEdit, theirEdit).Concat(FindDetached(theirEdit, myEdit));
+
+        static IEnumerable<string> FindDetached(SentenceDifference own, SentenceDifference other) =>
+            from added in AddedSentence.FindAllIn(own, endsWithLine: true)
+            where added.FindLostNeighbour(own, other) is not null
+            select added.Text;
     }
 
     /// <summary>Groups the changes that conflict with each other. Adjacent changes stay separate.</summary>

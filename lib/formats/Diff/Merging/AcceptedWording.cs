@@ -11,12 +11,14 @@ internal sealed class AcceptedWording(AmendmentMerger merger)
     private Dictionary<string, WordSet> WordsBySentence =>
         field ??= Current.PositionsBySentence.ToDictionary(it => it.Key, it => WordSet.Of(it.Key));
 
-    /// <summary>True if what it wrote is changed or gone, what it removed is back, or its move is undone.</summary>
+    /// <summary>
+    /// True if what it wrote is changed, gone or follows other words, what it removed is back, or its move is undone.
+    /// </summary>
     public bool HasChanged(AmendedExcerpt accepted)
     {
         if (accepted.SentenceGains.Count > 0)
         {
-            return FindUndoneSentences(accepted).Any();
+            return FindUndoneSentences(accepted).Any() || QuoteDetachedAdditions(accepted).Any();
         }
 
         var merged = merger.Merge(accepted);
@@ -32,8 +34,29 @@ internal sealed class AcceptedWording(AmendmentMerger merger)
             return "";
         }
 
-        return string.Join(' ', undone.SelectMany(it => FindSuccessors(it, accepted).Take(1)).Distinct());
+        var successors = undone.SelectMany(it => FindSuccessors(it, accepted).Take(1));
+        return string.Join(' ', successors.Union(QuoteDetachedAdditions(accepted).Take(MaxQuotedSentences)));
     }
+
+    /// <summary>The added sentences that have lost the one they followed, each after the one it now follows.</summary>
+    private IEnumerable<string> QuoteDetachedAdditions(AmendedExcerpt accepted) =>
+        from addition in FindAdditions(accepted)
+        where Current.CountOf(addition.Previous) == 0
+        from position in Current.PositionsBySentence[addition.Text].Take(1)
+        let preceding = Current.SentencesAt(position).TakeWhile(it => it != addition.Text).ToList()
+        where !preceding.Exists(it => AddedSentence.HaveSameWords(it, addition.Previous))
+        from sentence in preceding.TakeLast(1).Append(addition.Text)
+        select sentence;
+
+    private static IEnumerable<(string Text, string Previous)> FindAdditions(AmendedExcerpt accepted) =>
+        from pair in accepted.Before.All.Positions.Select(accepted.Alignment.PairOfOld).OfType<BlockPair>().Distinct()
+        where accepted.Alignment.IsEdited(pair)
+        let before = SentenceSplitter.Split(BlockText.JoinWithoutMarker(accepted.Before[pair.Old]))
+        let after = SentenceSplitter.Split(BlockText.JoinWithoutMarker(accepted.After[pair.New]))
+        let edit = new SentenceDifference(before, after)
+        from added in AddedSentence.FindAllIn(edit)
+        where added.PreviousSlot is not null
+        select (added.Text, edit.SegmentsBySlot[added.PreviousSlot!.Value][0].Text);
 
     /// <summary>The most similar first. A sentence that stood elsewhere all along is no successor.</summary>
     private IEnumerable<string> FindSuccessors(string sentence, AmendedExcerpt accepted)

@@ -2,7 +2,7 @@ namespace NetworkBackend.Shared.Texts.Merging;
 
 /// <summary>Where the blocks that an amendment adds belong in the current text.</summary>
 /// <param name="EarlierAdditions">What others have added at the same place. The new blocks follow it.</param>
-/// <param name="IsCertain">False if the paragraph that they belong to is gone, so that a person must choose.</param>
+/// <param name="IsCertain">False if what they continue is gone, so that a person must choose.</param>
 internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain)
 {
     /// <param name="baseToCurrent">The amendment's base and the current text.</param>
@@ -30,7 +30,14 @@ internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain
         // What is added in or after a list belongs to the list, and not to the item above it.
         var staysInList =
             (joinsList || followsItem) && baseToCurrent.Before.ParagraphAt(previous).Positions.Any(IsRemainingItem);
-        return new(new BlockRange(start, end), IsCertain: anchor == previous || staysInList || added[0].IsHeading);
+        var isCertain = baseToCurrent.Before.Blocks.ElementAtOrDefault(previous) switch
+        {
+            null => true,
+            var block when !Continues(added[0], block) => staysInList || anchor == previous || added[0].IsHeading,
+            var block => baseToCurrent.PairOfOld(previous) is { } pair
+                && KeepsEnding(block, baseToCurrent.After[pair.New]),
+        };
+        return new(new BlockRange(start, end), isCertain);
 
         bool IsRemainingItem(int position) =>
             baseToCurrent.Before.Blocks[position].IsItem && baseToCurrent.PairOfOld(position) is not null;
@@ -48,6 +55,24 @@ internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain
             var beginsOtherChapter = block.IsHeading && !added[0].IsHeading && position > 0;
             return wouldSplitList || (isAdded && !beginsOtherChapter);
         }
+    }
+
+    /// <summary>True if a block can refer to the one above it. Headings and items of one list stand alone.</summary>
+    public static bool Continues(MarkdownBlock added, MarkdownBlock previous) =>
+        !added.IsHeading && (!previous.IsInList || added.Indent > previous.Indent);
+
+    /// <summary>False if a change removes or rewrites the last sentence of a block, or removes a heading.</summary>
+    public static bool KeepsEnding(MarkdownBlock original, List<MarkdownBlock> changed)
+    {
+        if (original.IsHeading)
+        {
+            return changed is not [];
+        }
+
+        var ending = SentenceSplitter.SentencesOf(original.Body).LastOrDefault("");
+        var words = WordSet.Of(ending);
+        var sentences = changed.SelectMany(it => SentenceSplitter.SentencesOf(it.Body));
+        return sentences.Any(it => it == ending || words.Resembles(WordSet.Of(it)));
     }
 
     /// <summary>The current position after a block of the base, or after the nearest remaining one above it.</summary>

@@ -80,6 +80,16 @@ internal sealed class BlockMerge
         }
 
         var wholePair = pairs[0] with { Old = original, New = pairs[0].New.Including(pairs[^1].New) };
+        if (LeavesAdditionBehind(wholePair, proposed, move))
+        {
+            Report(ConflictCause.ChangedPassage, wholePair);
+            Edits.Include(wholePair.New.End);
+            if (!_policy.PrefersAmendment)
+            {
+                return;
+            }
+        }
+
         var merged = MergeSentences(wholePair, proposed);
         Edits.Replace(wholePair.New, merged);
         if (move is not null)
@@ -103,6 +113,28 @@ internal sealed class BlockMerge
         var changesOnlyMarker = move is null && wanted == BlockText.JoinWithoutMarker(_mine.BasedOn[pairs[0].Old]);
         var meetsOtherText = pairs.Exists(it => it.IsRewritten) && !isAlreadySo && !changesOnlyMarker;
         return meetsOtherText ? ConflictCause.ChangedPassage : null;
+    }
+
+    /// <summary>True if somebody has continued the blocks, and the amendment moves them or removes their end.</summary>
+    private bool LeavesAdditionBehind(BlockPair pair, List<MarkdownBlock> proposed, BlockPair? move)
+    {
+        var next = Current.Blocks.ElementAtOrDefault(pair.New.End);
+        if (next is null || _baseToCurrent.PairOfNew(pair.New.End) is not null)
+        {
+            return false;
+        }
+
+        var last = Current.Blocks[pair.New.End - 1];
+        var isProposedToo = _mine.After.Blocks.Exists(it => it.Body == next.Body);
+        if (isProposedToo || !AdditionPlace.Continues(next, last))
+        {
+            return false;
+        }
+
+        var original = _mine.BasedOn.Blocks[pair.Old.End - 1];
+        var removesEnding =
+            AdditionPlace.KeepsEnding(original, Current[pair.New]) && !AdditionPlace.KeepsEnding(original, proposed);
+        return removesEnding || (move is not null && !pair.IsMoved);
     }
 
     private List<MarkdownBlock> MergeSentences(BlockPair pair, List<MarkdownBlock> proposed)

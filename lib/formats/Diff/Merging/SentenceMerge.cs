@@ -28,6 +28,7 @@ internal static class SentenceMerge
         SentenceDifference mine = new(baseSegments, mySegments);
         SentenceDifference theirs = new(baseSegments, theirSegments);
 
+        var separations = FindSeparations(mine, theirs);
         List<SentenceOrLineBreak> merged = [];
         AmendmentConflict? conflict = null;
         var end = 0;
@@ -45,10 +46,58 @@ internal static class SentenceMerge
                 conflict ??= new(JoinSegments(original), current[start..end], start);
             }
 
+            if (separations.TryGetValue(slot, out var otherSlot))
+            {
+                var slots = Math.Min(slot, otherSlot)..(Math.Max(slot, otherSlot) + 1);
+                conflict ??= ConflictIn(slots, unedited, theirs, current);
+                result = policy.PrefersAmendment ? result : null;
+            }
+
             merged.AddRange(result ?? (policy.PrefersAmendment ? wantedSegments : amendedSlot));
         }
 
         return (JoinSegments(merged), conflict);
+    }
+
+    /// <summary>
+    /// Finds where one side adds a sentence and the other takes its neighbour away. It maps the slot that the amendment
+    /// changes to the one that the others have changed.
+    /// </summary>
+    private static Dictionary<int, int> FindSeparations(SentenceDifference mine, SentenceDifference theirs)
+    {
+        Dictionary<int, int> separations = [];
+        foreach (var added in AddedSentence.FindAllIn(mine))
+        {
+            if (added.FindLostNeighbour(mine, theirs) is { } neighbour)
+            {
+                separations.TryAdd(added.Slot, neighbour);
+            }
+        }
+
+        foreach (var added in AddedSentence.FindAllIn(theirs))
+        {
+            if (added.FindLostNeighbour(theirs, mine) is { } neighbour)
+            {
+                separations.TryAdd(neighbour, added.Slot);
+            }
+        }
+
+        return separations;
+    }
+
+    private static AmendmentConflict ConflictIn(
+        Range slots,
+        SentenceDifference unedited,
+        SentenceDifference theirs,
+        string current
+    )
+    {
+        var expected = unedited.SegmentsBySlot[slots].SelectMany(it => it).ToList();
+        var present = theirs.SegmentsBySlot[slots].SelectMany(it => it).ToList();
+        var previous = theirs.SegmentsBySlot[..slots.Start].SelectMany(it => it).LastOrDefault();
+        var start = present.FirstOrDefault()?.From ?? previous?.To ?? 0;
+        var end = present.LastOrDefault()?.To ?? start;
+        return new(JoinSegments(expected), current[start..end], start);
     }
 
     private static List<SentenceOrLineBreak> WithoutExcludedSentences(

@@ -26,7 +26,7 @@ public class MergingByParagraph
     [InlineData($"{A} {B} {C}", $"{A} {B} {C2}", $"{A}§{B}§{C}", $"{A}§{B}§{C2}")]
     [InlineData($"{A}§{B}§{C}§{D}", $"{A}§{B}§{C2}§{D}", $"{A} {B} {C}§{D}", $"{A} {B} {C2}§{D}")]
     [InlineData($"## En§{C}§## To§{C}", $"## En§{C}§## To§{C2}", $"## To§{C}§## En§{C}", $"## To§{C2}§## En§{C}")]
-    [InlineData($"{A}§{B}§{C}", $"{A}§{C}", $"{A}§{B}§{X}§{C2}", $"{A}§{X}§{C2}")]
+    [InlineData($"{A}§{B}§{C}", $"{A}§{C}", $"{A}§{X}§{B}§{C2}", $"{A}§{X}§{C2}")]
     [InlineData($"{A} {B} {C}", $"{A} {B} {C} {X}", $"{A} {B}§## Tall§{C}", $"{A} {B}§## Tall§{C} {X}")]
     public void a_change_follows_its_paragraph(string basedOn, string proposed, string current, string expected) =>
         AssertMerged(basedOn, proposed, current, expected);

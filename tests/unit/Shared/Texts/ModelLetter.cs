@@ -93,6 +93,14 @@ internal sealed record SentenceChange(ModelLetter BasedOn, ModelBlock Block, str
             return ModelOutcome.Conflict;
         }
 
+        var ending = Block.Sentences[^1];
+        var followsChangedEnding = Old is null && !block.Sentences.Contains(ending);
+        var changesContinuedEnding = Old == ending && block.Sentences[^1] != ending;
+        if (followsChangedEnding || changesContinuedEnding)
+        {
+            return ModelOutcome.Conflict;
+        }
+
         var sentences = Old is null ? block.Sentences.Add(New) : block.Sentences.Replace(Old, New);
         return new([current.With(block with { Sentences = sentences })]);
     }
@@ -107,17 +115,16 @@ internal sealed record BlockDeletion(ModelLetter BasedOn, ModelBlock Block) : Mo
             return new([current], MayConflict: HasNewBlocks(current));
         }
 
-        if (Block.Sentences.Except(block.Sentences).Any())
+        if (!Block.Sentences.SequenceEqual(block.Sentences))
         {
             return ModelOutcome.Conflict;
         }
 
         // Of two paragraphs that have changed places, either can be the one that was moved.
         var mayHaveMoved = !IdsAbove(BasedOn, current).SetEquals(IdsAbove(current, BasedOn));
-        return new(
-            [current.With(block with { Sentences = block.Sentences.RemoveRange(Block.Sentences) })],
-            mayHaveMoved
-        );
+        var next = current.Blocks.ElementAtOrDefault(current.IndexOf(block) + 1);
+        var mayBeContinued = !block.IsItem && next is not null && BasedOn.Find(next.Id) is null;
+        return new([current.With(block with { Sentences = [] })], mayHaveMoved || mayBeContinued);
     }
 
     private HashSet<int> IdsAbove(ModelLetter letter, ModelLetter other) =>

@@ -114,8 +114,7 @@ public class SettlingRandomSuggestions
             Assert.True(result is not null && predicted == merged.Text, story);
             AssertFootnotes(result, merged.Text);
 
-            var leavesOnlyAdditions = change is BlockDeletion && result.Find(change.Block.Id) is not null;
-            if (!leavesOnlyAdditions && _random.Next(8) > 0)
+            if (_random.Next(8) > 0)
             {
                 _letter = result;
                 Accepted++;
@@ -162,7 +161,7 @@ public class SettlingRandomSuggestions
                 1 when isProse => new SentenceChange(_letter, block, Old: null, CreateSentence()),
                 2 or 3 when block.IsItem => new BlockAddition(_letter, block, CreateBlock(block.Kind, block.Unit)),
                 3 or 4 => new BlockAddition(_letter, unit[^1], CreateBlock(ModelKind.Paragraph)),
-                _ => new SentenceChange(_letter, block, sentence, $"Sak{_nextId++} {sentence.Split(' ', 2)[1]}"),
+                _ => new SentenceChange(_letter, block, sentence, $"{CreateUniqueWord()} {sentence.Split(' ', 2)[1]}"),
             };
         }
 
@@ -200,6 +199,8 @@ public class SettlingRandomSuggestions
             };
             return $"Vi {CreateWords(3)} og {CreateWords(_random.Next(3, 7))}{end}";
         }
+
+        private string CreateUniqueWord() => $"Sak{string.Concat($"{_nextId++}".Select(it => (char)(it - '0' + 'a')))}";
 
         private string CreateWords(int count)
         {

@@ -1,0 +1,135 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Shared.Texts.Merging;
+
+namespace NetworkBackend.Tests.Texts;
+
+/// <summary>In the examples, "§" stands for the empty line between two paragraphs.</summary>
+public class AddingBesideAChange
+{
+    private const string Demand = "Flertallet i styret bør ha egenerfaring.";
+    private const string Risk = "Uten et slikt krav kan 20 millioner bli spredt tynt.";
+    private const string Hope = "Med et slikt krav kan 20 millioner bli brukt godt.";
+    private const string OtherFigure = "Uten et slikt krav kan 30 millioner bli spredt tynt.";
+    private const string Thanks = "Takk til departementet.";
+    private const string Added = "Det må ikke skje.";
+    private const string Note = "^[Se rapporten. Side 4.]";
+
+    [Theory]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk} {Added}", Demand)]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk} {Added}", $"{Demand} {Hope}")]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk} {Added}", $"{Demand} ~~{Risk}~~")]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk} {Added}", $"{Risk} {Demand}")]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Added} {Risk}", Demand)]
+    [InlineData($"{Demand} {Risk}", $"{Added} {Demand} {Risk}", Risk)]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk}{Note}", Demand)]
+    [InlineData($"{Demand} {Risk} {Thanks}", $"{Demand} {Risk} {Added} {Thanks}", $"{Demand} {Thanks}")]
+    [InlineData($"{Demand}\n{Risk}", $"{Demand}\n{Risk}\n{Added}", Demand)]
+    [InlineData($"{Demand}§{Risk}", $"{Demand}§{Risk} {Added}", Demand)]
+    [InlineData($"- {Demand}\n- {Risk}", $"- {Demand}\n- {Risk} {Added}", $"- {Demand}")]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk}§{Added}", Demand)]
+    [InlineData($"{Demand}§{Risk}§{Thanks}", $"{Demand}§{Risk}§{Added}§{Thanks}", $"{Demand}§{Thanks}")]
+    [InlineData($"{Demand}§{Risk}§{Thanks}", $"{Demand}§{Risk}§{Added}§{Thanks}", $"{Demand}§Vi lykkes.§{Thanks}")]
+    [InlineData($"- {Demand}\n- {Risk}", $"- {Demand}\n- {Risk}\n  - {Added}", $"- {Demand}")]
+    [InlineData($"- {Demand}\n- {Risk}", $"- {Demand}\n- {Risk}§  {Added}", $"- {Demand}")]
+    [InlineData($"- {Demand}\n- {Risk}\n  - Nå.", $"- {Demand}\n- {Risk}\n  - Nå.\n  - {Added}", $"- {Demand}")]
+    public void an_addition_and_the_loss_of_its_neighbour_conflict_in_either_order(
+        string basedOn,
+        string addition,
+        string change
+    )
+    {
+        Assert.NotNull(Merge(basedOn, addition, change).Conflict);
+        Assert.NotNull(Merge(basedOn, change, addition).Conflict);
+    }
+
+    [Theory]
+    [InlineData($"{Demand} {Risk} {Added}", Demand, Risk, "")]
+    [InlineData($"{Demand} {Risk} {Added}", $"{Demand} {Hope}", Risk, Hope)]
+    [InlineData(Demand, $"{Demand} {Risk} {Added}", Risk, $"{Risk} {Added}")]
+    [InlineData(Demand, $"{Demand} {Risk}§{Added}", $"{Demand} {Risk}", $"{Demand} {Risk}")]
+    public void the_conflict_quotes_the_neighbour_and_its_draft_is_the_current_text(
+        string proposed,
+        string current,
+        string expected,
+        string present
+    )
+    {
+        var merged = MergedLetter.Merge(Text($"{Demand} {Risk}"), Text(proposed), Text(current));
+
+        Assert.Equal(ConflictCause.ChangedPassage, merged.Conflict?.Cause);
+        Assert.Equal((expected, present), (merged.Conflict!.ExpectedText, merged.Conflict.CurrentText));
+        Assert.Equal(Text(current).TrimEnd(), Assert.Single(merged.Drafts).Text);
+    }
+
+    [Fact]
+    public void a_move_conflicts_with_a_paragraph_that_was_added_after_the_moved_one() =>
+        Assert.NotNull(
+            Merge(
+                $"{Demand}§{Thanks}§{Risk}",
+                $"{Risk}§{Demand}§{Thanks}",
+                $"{Demand}§{Thanks}§{Risk}§{Added}"
+            ).Conflict
+        );
+
+    [Theory]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk} {Added}", Risk, $"{Risk} {Added}")]
+    [InlineData(Risk, $"{Risk} {Added}", OtherFigure, $"{OtherFigure} {Added}")]
+    [InlineData(Risk, $"{Risk} {Added}", $"{Risk}{Note}", $"{Risk}{Note} {Added}")]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Added} {Risk}", $"{Demand} {Hope}", $"{Demand} {Added} {Hope}")]
+    [InlineData($"{Demand}§{Risk}", $"{Demand}§{Added}§{Risk}", Demand, $"{Demand}§{Added}")]
+    [InlineData($"- {Demand}\n- {Risk}", $"- {Demand}\n- {Risk}\n- {Thanks}", $"- {Demand}", $"- {Demand}\n- {Thanks}")]
+    [InlineData("|a|\n|-|\n|b|", "|a|\n|-|\n|b|\n|d|", "|a|\n|-|\n|c|", "|a|\n|-|\n|c|\n|d|")]
+    [InlineData(
+        "Ja. Vi ber om tid, og de må gi oss mer penger.",
+        "Ja. Vi ber om tid. De må gi oss mer penger.",
+        "Nei. Vi ber om tid, og de må gi oss mer penger.",
+        "Nei. Vi ber om tid. De må gi oss mer penger."
+    )]
+    public void an_addition_that_keeps_its_meaning_is_merged_in_either_order(
+        string basedOn,
+        string addition,
+        string change,
+        string expected
+    )
+    {
+        Assert.Equal(new(Text(expected), Conflict: null), Merge(basedOn, addition, change));
+        Assert.Equal(new(Text(expected), Conflict: null), Merge(basedOn, change, addition));
+    }
+
+    [Theory]
+    [InlineData($"{Demand} {Added}", $"{Demand} {Added}")]
+    [InlineData($"{Demand} {Hope} {Added}", $"{Hope} {Added}")]
+    [InlineData($"{Demand} {OtherFigure} {Added}", "")]
+    [InlineData($"{Risk} {Thanks} {Added}", "")]
+    public void an_accepted_addition_has_changed_when_its_previous_sentence_is_lost(string current, string quote)
+    {
+        var basedOn = BlockText.Of(Text($"{Demand} {Risk}"));
+        AmendedExcerpt accepted = new(basedOn, new Replacement(0, basedOn.Text.Length, $"{Demand} {Risk} {Added}"));
+        AcceptedWording wording = new(new AmendmentMerger(BlockText.Of(Text(current))));
+
+        Assert.Equal(quote.Length > 0, wording.HasChanged(accepted));
+        Assert.Equal(quote, wording.QuoteCurrentSentences(accepted));
+    }
+
+    [Theory]
+    [InlineData(Demand, true), InlineData($"{Demand} {Hope}", true), InlineData($"{Demand} {OtherFigure}", false)]
+    public void two_saved_edits_conflict_when_an_addition_loses_its_neighbour(string change, bool conflicts)
+    {
+        const string Addition = $"{Demand} {Risk} {Added}";
+
+        Assert.Equal((conflicts, conflicts), (HasConflict(Addition, change), HasConflict(change, Addition)));
+
+        static bool HasConflict(string mine, string theirs) =>
+            ThreeWayComparison
+                .Of(Text($"{Demand} {Risk}"), Text(mine), Text(theirs))
+                .WithSentenceConflicts()
+                .Parts.Any(it => it.Kind == MergePartKind.Conflict);
+    }
+
+    private static MergedLetter Merge(string basedOn, string proposed, string current) =>
+        MergedLetter.Of(Text(basedOn), Text(proposed), Text(current));
+
+    private static string Text(string paragraphs) =>
+        NormalisedText.Normalise(paragraphs.Replace("§", "\n\n", StringComparison.Ordinal)).Text!.Text;
+}
