@@ -37,6 +37,30 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_sentence_added_after_a_deleted_one_is_a_conflict_and_its_author_reads_what_it_now_follows()
+    {
+        using var draft = await SharedDraft.Begin(gateway, "Styret må ha erfaring. Ellers spres midlene.");
+        await draft.Suggest(draft.West, "Styret må ha erfaring.");
+        await draft.Suggest(draft.South, "Styret må ha erfaring. Ellers spres midlene. Det må ikke skje.");
+        await draft.OpenAs(draft.Lead);
+
+        await draft.Lead.Press("Godta");
+
+        draft.Lead.Shows("teksten er oppdatert. Det som står under, venter fortsatt på dere.");
+        draft.Lead.Shows("Dette stedet er endret etter at forslaget ble skrevet");
+        Assert.Equal("Styret må ha erfaring.", WordingOf(draft.Lead).Value);
+
+        await AcceptWith(draft.Lead, "Styret må ha erfaring. Det må ikke skje.");
+
+        draft.Lead.ShowsNo("venter fortsatt på dere");
+        await draft.OpenAs(draft.South);
+        Assert.Matches(
+            "(?s)Godtatt, men endret siden.*Nå står det: Styret må ha erfaring. Det må ikke skje.",
+            draft.South.Page.QuerySelector(".outcomes")!.TextContent
+        );
+    }
+
+    [Fact]
     public async Task a_wording_that_equals_the_current_text_accepts_nothing()
     {
         using var draft = await BeginWithConflict();
@@ -49,7 +73,7 @@ public sealed class ResolvingConflicts(RunningGateway gateway)
 
     [Theory]
     [InlineData("Vi takker.\n\nGi oss tre år. Det haster.", "Gi oss fire år.")]
-    [InlineData($"{Start}Gi oss tre år. Det haster. Takk.", "Gi oss tre år. Det brenner. Takk.")]
+    [InlineData($"{Start}Takk. Gi oss tre år. Det haster.", "Takk. Gi oss tre år. Det brenner.")]
     public async Task a_stale_form_keeps_her_words_and_never_puts_them_over_a_newer_paragraph(
         string newer,
         string field

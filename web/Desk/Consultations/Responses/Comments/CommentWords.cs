@@ -90,6 +90,10 @@ internal static class CommentWords
         public string YourCentresAnswer => words["Svaret deres", "Svaret dykkar", "Your answer"];
         public string WaitingCountLabel(int count) => words[$"{count} venter", $"{count} ventar", $"{count} waiting"];
         public string NextCard => words["Neste", "Neste", "Next"];
+        public string CardBelowWaits => words[
+            "Det som står under, venter fortsatt på dere.",
+            "Det som står under, ventar framleis på dykk.",
+            "The item below is still waiting for you."];
         public string ParagraphSignMeans => words[
             "Trykk på dette tegnet ved et avsnitt for å kommentere eller endre det.",
             "Trykk på dette teiknet ved eit avsnitt for å kommentere eller endre det.",
