@@ -169,7 +169,7 @@ internal sealed record SignedSectionResponse(int Number, string Title, string Ha
 /// <param name="Sha256">SHA-256 of the file.</param>
 /// <param name="Bytes">The size of the file in bytes.</param>
 /// <param name="At">The time of the submission.</param>
-/// <param name="Channel">How it was sent.</param>
+/// <param name="Channel">How it was sent; empty if the lead has not said so.</param>
 /// <param name="Receipt">The issuer's confirmation of receipt.</param>
 /// <param name="Reference">The issuer's reference for the response.</param>
 /// <param name="PublishedUrl">The URL where the issuer publishes it.</param>

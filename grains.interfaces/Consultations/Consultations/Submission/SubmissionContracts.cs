@@ -72,7 +72,9 @@ public sealed partial record FoundPart(bool IsTitle, int From, int To, string Ex
 
 /// <summary>The request to submit a response.</summary>
 /// <param name="Format">The file format.</param>
-/// <param name="Channel">How it is sent, e.g. the authority's form or an e-mail address.</param>
+/// <param name="Channel">
+/// How it is sent, e.g. the authority's form or an e-mail address. With <see cref="OnlyFixesFile"/>, it can be empty.
+/// </param>
 /// <param name="Receipt">The authority's receipt, if there is one yet.</param>
 /// <param name="Reference">The authority's reference for the response, if there is one yet.</param>
 /// <param name="PublishedUrl">Where the authority publishes it, if it does yet.</param>

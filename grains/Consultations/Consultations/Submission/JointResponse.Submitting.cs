@@ -257,7 +257,8 @@ internal sealed partial record JointResponse
 
     private Refusal? CheckInput(NewSubmission request)
     {
-        SubmissionChange details = new(request.Channel, request.Receipt, request.Reference, request.PublishedUrl);
+        var channel = request is { OnlyFixesFile: true, Channel: "" } ? null : request.Channel;
+        SubmissionChange details = new(channel, request.Receipt, request.Reference, request.PublishedUrl);
         return CheckInput(details) switch
         {
             { } invalid => invalid,

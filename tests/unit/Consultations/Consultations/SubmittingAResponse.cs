@@ -101,6 +101,7 @@ public class SubmittingAResponse
     [Theory]
     [InlineData("To\nlinjer", null, "submission.not_one_line")]
     [InlineData(" ", null, "submission.not_one_line")]
+    [InlineData("", null, "submission.not_one_line")]
     [InlineData("E-post", "regjeringen.no", "submission.published_url")]
     [InlineData("E-post", "javascript:alert(1)", "submission.published_url")]
     [InlineData("E-post", "https://regjeringen.no/svar", "yes")]

@@ -358,8 +358,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     return found.Refusal;
                 }
 
-                var isLetter = profile.Kind == JointTextKind.Response;
-                var channel = isLetter ? request.ReadLine("kanal") : profile.Issuer;
+                // The lead says how a letter was sent when it has sent it.
+                var channel = profile.Kind == JointTextKind.Response ? "" : profile.Issuer;
                 ResponseContact contact = new(
                     request.ReadLineOrNull("kontakt"),
                     request.ReadLineOrNull("telefon"),
@@ -404,10 +404,10 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                         request.ReadTextOrNull($"merknad-{number}", OutcomePointLimits.Note)
                     );
 
-                // The form that says that it was sent has no fields, and must clear none.
+                // The form that says that it was sent lacks most fields, and must clear none.
                 var address = request.HasField("adresse") ? request.ReadUrl("adresse") ?? "" : null;
                 SubmissionChange change = new(
-                    request.ReadLineOrNull("kanal"),
+                    request.ReadLineOrNull("kanal", SubmissionChangeLimits.Channel),
                     request.ReadLineOrNull("kvittering", SubmissionChangeLimits.Receipt),
                     Reference: null,
                     address

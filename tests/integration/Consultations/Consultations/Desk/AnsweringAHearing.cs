@@ -114,7 +114,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         }
 
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        await lead.Press("Lag det ferdige svaret", ("kanal", "E-post"));
+        await lead.Press("Lag det ferdige svaret");
 
         Assert.Contains("Svaret er ferdig. Send det", await Waiting(lead), StringComparison.Ordinal);
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
@@ -190,7 +190,7 @@ public class AnsweringAHearing(RunningGateway gateway)
 
         Assert.Contains("Lag det ferdige svaret", await Waiting(lead), StringComparison.Ordinal);
         await lead.Open($"/desk/{lead.CurrentOrganisation}{path}");
-        await lead.Press("Lag det ferdige svaret", ("kanal", "E-post"));
+        await lead.Press("Lag det ferdige svaret");
         await lead.Press("Vi har sendt svaret");
         await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
         Assert.Equal(3, lead.Page.QuerySelectorAll(".signatures li").Length);
@@ -363,12 +363,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         }
 
         await lead.Open(itemPath);
-        await lead.Press(
-            "Lag det ferdige svaret",
-            ("kanal", "E-post"),
-            ("kontakt", "Ola Nordmann"),
-            ("telefon", "73 00 00 00")
-        );
+        await lead.Press("Lag det ferdige svaret", ("kontakt", "Ola Nordmann"), ("telefon", "73 00 00 00"));
         await lead.Open($"{itemPath}/brev");
 
         Assert.StartsWith("Høringssvar: ", lead.Page.QuerySelector("h1")!.TextContent, StringComparison.Ordinal);

@@ -47,6 +47,20 @@ public class SendingAFinishedText(RunningGateway gateway)
         Assert.Equal(file, (await gateway.Public.Get($"{text.Api}/submission/file")).Body);
     }
 
+    [Theory, InlineData(""), InlineData("Skjema på regjeringen.no")]
+    public async Task the_submission_has_only_the_channel_that_the_lead_gave(string channel)
+    {
+        var text = await Staged.On(gateway, TextStage.WithSignature);
+        using var lead = await text.Open(text.Lead);
+        await lead.Press(Finish);
+
+        await lead.Press(Sent, ("kanal", channel));
+
+        var submission = await gateway.Public.Get($"{text.Api}/submission");
+        Assert.Equal(channel, submission.Text("channel"));
+        Assert.Equal(channel, lead.Page.QuerySelector("[name=kanal]")!.GetAttribute("value") ?? "");
+    }
+
     [Theory, InlineData(false), InlineData(true)]
     public async Task only_a_party_that_did_not_sign_reads_that_it_is_left_out(bool isSent)
     {
