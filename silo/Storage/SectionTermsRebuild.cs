@@ -3,7 +3,7 @@ using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Computes the search terms of the sections of joint texts. Earlier releases stored none.</summary>
+/// <summary>Computes the search terms of joint texts. Earlier releases stored none.</summary>
 internal static class SectionTermsRebuild
 {
     /// <summary>The row of the table <c>installation</c> with which a migration asks for it.</summary>
@@ -41,18 +41,46 @@ internal static class SectionTermsRebuild
                     Hash: JournalJson.Read<Section>(row.Text("section")).Stored
                 )
         );
-        foreach (var (stream, hash) in sections)
+        var texts = sections.AddRange(await FindStatementsAndOutcomes(session));
+        foreach (var (stream, hash) in texts)
         {
             var bodies = await session.Query(
                 $"SELECT body FROM content WHERE hash = {hash} AND stream = {stream}",
                 row => row.Text("body")
             );
-            var terms = ConsultationSearch.TermsOfSection(bodies.SingleOrDefault(""));
+            var terms = ConsultationSearch.TermsOf(bodies.SingleOrDefault(""));
             await session.Execute(
                 $"UPDATE content SET terms = {terms} WHERE hash = {hash} AND stream = {stream} AND NOT redacted"
             );
         }
 
-        return sections.Length;
+        return texts.Length;
     }
+
+    /// <summary>No table lists these. The condition on feeds lets the query use the index of types.</summary>
+    private static async ValueTask<IEnumerable<(string Stream, string Hash)>> FindStatementsAndOutcomes(
+        ISession session
+    )
+    {
+        var events = await session.Query(
+            $"""
+            SELECT stream, type, payload FROM journal
+            WHERE type IN ('consultation.verdict_given', 'consultation.outcome_recorded') AND type NOT LIKE 'feed.%'
+            """,
+            row =>
+                (
+                    Stream: row.Text("stream"),
+                    Change: EventJson<ConsultationEvent>.Read(row.Text("type"), row.Text("payload"))
+                )
+        );
+        return events.SelectMany(it => TextHashesOf(it.Change), (it, hash) => (it.Stream, hash)).Distinct();
+    }
+
+    private static IEnumerable<string> TextHashesOf(ConsultationEvent change) =>
+        change switch
+        {
+            VerdictGiven { Verdict.TextHash: { } statement } => [statement],
+            OutcomeRecorded recorded => recorded.Points.SelectMany(it => it.TextHashes()),
+            _ => [],
+        };
 }

@@ -267,7 +267,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             Dated = consultation.Deadline,
             Texts = [new(Language: null, Hash: null, consultation.Profile!.Title, string.Join(" · ", searched))],
             Keywords = ConsultationSearch.KeywordsOf(consultation),
-            Sections = ConsultationSearch.SectionHashesOf(consultation),
+            Sections = ConsultationSearch.PublicTextHashesOf(consultation),
             Centres = [consultation.Owner],
             Networks = consultation.Profile.Network is { } network ? [network] : [],
             Topics = consultation.Profile.Topics,

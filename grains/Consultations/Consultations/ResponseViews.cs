@@ -221,18 +221,16 @@ internal sealed class ResponseViews(ResponseTexts texts, IReadModel readModel, T
             response.IsLeadPrintedAsSender
         );
 
-    /// <summary>
-    /// An op-ed prints reservations, but no reasons for excepting a section. Erased statements are left out.
-    /// </summary>
+    /// <summary>Erased statements are left out.</summary>
     private async Task<Dictionary<OrganisationId, string>> PrintedStatements(
         Consultation consultation,
         CancellationToken cancellation
     )
     {
-        var printed = consultation
-            .Response.Named.Where(it => it.TextHash is not null)
-            .Where(it => it.HasReservation || !consultation.IsOpEd)
-            .ToDictionary(it => it.Centre, it => it.TextHash!);
+        var printed = consultation.Response.VerdictsWithPrintedStatement.ToDictionary(
+            it => it.Centre,
+            it => it.TextHash!
+        );
         var bodies = await texts.ReadTexts([.. printed.Values.Distinct()], cancellation);
         return printed.Where(it => bodies[it.Value].Length > 0).ToDictionary(it => it.Key, it => bodies[it.Value]);
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Html.Footnotes;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Texts;
 using TextsByHash = System.Collections.Generic.Dictionary<(string Stream, string Hash), (string Title, string Text)>;
@@ -76,7 +77,7 @@ internal sealed class SearchResultReader(IReadModel readModel, IEnumerable<IConc
             .Select(it => storedTexts.GetValueOrDefault((stream, it)).Text ?? "")
             .Select(it => (Text: it, Count: snippets.CountTermsIn(it)))
             .MaxBy(it => it.Count);
-        return best.Count == 0 ? null : StoredTextFactory.ToExcerptText(best.Text).Trim();
+        return best.Count == 0 ? null : StoredTextFactory.ToExcerptText(FootnoteSyntax.SpellOut(best.Text)).Trim();
     }
 
     private string StreamOf(FoundRow row) =>

@@ -60,8 +60,11 @@ internal static partial class FootnoteSyntax
 
     /// <summary>Turns each note into ordinary words in brackets, for a passage that has no list of notes.</summary>
     /// <remarks>The invisible tag keeps the bracket out of a web address that ends the note.</remarks>
-    public static string SpellOut(string markdown, string label) =>
-        Replace(markdown, it => $@" \[{label}: {it.Replace("<br>", " / ", StringComparison.Ordinal)}<wbr>\]");
+    public static string SpellOut(string markdown, string? label = null)
+    {
+        var prefix = label is null ? "" : $"{label}: ";
+        return Replace(markdown, it => $@" \[{prefix}{it.Replace("<br>", " / ", StringComparison.Ordinal)}<wbr>\]");
+    }
 
     private static bool IsNote(ReadOnlySpan<char> opened) =>
         opened.StartsWith(Opening) && !opened[Opening.Length..].IsWhiteSpace();

@@ -60,6 +60,8 @@ internal static class FindWords
             _ => null,
         };
 
+        public string DeadlineOfHit(string date) => words[$"frist {date}", $"frist {date}", $"deadline {date}"];
+
         public string LabelOf(ThingKind kind) => kind switch
         {
             ThingKind.Update => words["Nyhet", "Nyheit", "News"],

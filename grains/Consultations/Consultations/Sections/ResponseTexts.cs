@@ -34,8 +34,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             return (null, null, refusedTitle);
         }
 
-        var terms = ConsultationSearch.TermsOfSection(text.Text);
-        var storedText = StoredTextFactory.ToSalted(text.Text) with { SearchIndexTerms = terms };
+        var storedText = ConsultationSearch.WithTerms(StoredTextFactory.ToSalted(text.Text));
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
         var line = title.Text.Trim();
         return (
@@ -119,7 +118,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             point.Note.Stored.FirstOrDefault()?.Hash
         ));
         var storedTexts = words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored));
-        return ([.. hashed], [.. storedTexts], null);
+        return ([.. hashed], [.. storedTexts.Select(ConsultationSearch.WithTerms)], null);
     }
 
     /// <inheritdoc cref="TextCache.AddToCache"/>

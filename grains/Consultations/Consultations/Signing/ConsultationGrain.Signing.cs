@@ -110,7 +110,7 @@ internal sealed partial class ConsultationGrain : IConsultationSigning
                     givenVerdict,
                     words
                 ),
-            ExtrasWithTexts(storedTexts),
+            ExtrasWithTexts([.. storedTexts.Select(ConsultationSearch.WithTerms)]),
             cancellation
         );
     }

@@ -34,6 +34,11 @@ internal sealed partial record JointResponse
             .OfType<CentreVerdict>()
             .Where(it => it.IsSignature ? LapsedSectionsOf(it).IsEmpty : !NamesSignersOnly);
 
+    /// <summary>An op-ed prints reservations, but no reasons for excepting a section.</summary>
+    [JsonIgnore]
+    public IEnumerable<CentreVerdict> VerdictsWithPrintedStatement =>
+        Named.Where(it => it.TextHash is not null && (it.HasReservation || Kind != JointTextKind.OpEd));
+
     [JsonIgnore]
     public bool NamesSignersOnly =>
         Rules.NamesNonSigners switch

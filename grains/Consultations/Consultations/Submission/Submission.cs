@@ -34,7 +34,7 @@ internal sealed record Submission(
     /// <summary>The hashes of the texts that can change after the submission.</summary>
     public IEnumerable<string> ChangeableTextHashes() =>
         Outcome
-            .SelectMany(it => new[] { it.Asked, it.Note })
+            .SelectMany(it => it.TextHashes())
             .Concat([Facts.Channel, Facts.Receipt, Facts.Reference])
             .OfType<string>()
             .Distinct();
@@ -86,4 +86,7 @@ internal sealed record SubmissionDetailHashes(
 }
 
 /// <summary>A request made in the response, and its outcome. Texts are given as hashes.</summary>
-internal sealed record StoredOutcomePoint(string Asked, OutcomeOfPoint Outcome, string? Note);
+internal sealed record StoredOutcomePoint(string Asked, OutcomeOfPoint Outcome, string? Note)
+{
+    public IEnumerable<string> TextHashes() => Note is null ? [Asked] : [Asked, Note];
+}

@@ -9,7 +9,9 @@ namespace NetworkBackend.Tests.SiteSearch;
 [Trait("Size", "rest")]
 public class FindingAResponsesText
 {
-    private const string Text = "Ingen bør miste husleiegarantien.";
+    private const int Sections = 3;
+    private const string Text = "Ingen bør miste husleiegarantien.^[Se *Bolig i praksis*.]";
+    private const string Excerpt = "Ingen bør miste husleiegarantien. [Se Bolig i praksis.]";
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_section_is_found_from_submission_to_erasure_also_across_an_upgrade_and_a_restore(
@@ -44,7 +46,67 @@ public class FindingAResponsesText
         await AssertNotFound(server);
     }
 
-    private static async Task<string> WriteAndSign(RestartedServer server)
+    [Fact]
+    public async Task only_printed_statements_and_the_current_outcome_are_found_until_they_are_erased()
+    {
+        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        var reserving = await server.Gateway.CreateCentre();
+        var dissenting = await server.Gateway.CreateCentre();
+        var response = await WriteAndSign(server, reserving, dissenting);
+        await GiveVerdict(server, response, reserving, "sign-except", "Vi savner kantine.");
+        await GiveVerdict(server, response, reserving, "sign-except", "Vi savner ferjerabatt.");
+        await GiveVerdict(server, response, dissenting, "dissent", "Vi frykter skjemavelde.");
+        Assert.Empty(await FindWords(server));
+
+        await server.Do("POST", $"{response}/submit", new { channel = "post", format = "html" });
+        await RecordOutcome(server, response, "Gratis parkering");
+        await RecordOutcome(server, response, "Gratis tannlege");
+        Assert.Equal(["ferjerabatt", "skjemavelde", "tannlege"], await FindWords(server));
+
+        await RemoveTermsAndMigrate(server);
+        await server.BackUp();
+        Assert.Equal(["ferjerabatt", "skjemavelde", "tannlege"], await FindWords(server));
+
+        var redaction = new
+        {
+            part = "verdict",
+            centre = dissenting,
+            reason = "Navn",
+        };
+        await server.Do("POST", $"{response}/redactions", redaction);
+        Assert.Equal(["ferjerabatt", "tannlege"], await FindWords(server));
+    }
+
+    /// <summary>The words that the public finds, and sees in an excerpt.</summary>
+    private static async Task<List<string>> FindWords(RestartedServer server)
+    {
+        string[] words = ["kantine", "ferjerabatt", "skjemavelde", "parkering", "tannlege"];
+        List<string> found = [];
+        foreach (var word in words)
+        {
+            var hits = await server.Gateway.Public.Get($"/v1/search?q={word}");
+            foreach (var hit in hits.Items)
+            {
+                Assert.Contains(
+                    word,
+                    hit.GetProperty("snippet").GetProperty("text").GetString(),
+                    StringComparison.Ordinal
+                );
+                found.Add(word);
+            }
+        }
+
+        return found;
+    }
+
+    private static async Task RecordOutcome(RestartedServer server, string response, string asked)
+    {
+        var submission = response.Replace("/response", "/submission", StringComparison.Ordinal);
+        var points = new[] { new { asked, outcome = "adopted" } };
+        await server.Do("PUT", $"{submission}/outcome", new { points });
+    }
+
+    private static async Task<string> WriteAndSign(RestartedServer server, params string[] parties)
     {
         var lead = await server.Gateway.CreateCentre();
         var consultation = await server.Make(
@@ -64,21 +126,41 @@ public class FindingAResponsesText
             new
             {
                 lead,
-                centres = new[] { lead },
+                centres = parties.Prepend(lead),
                 leadFinishes = true,
                 sections,
             }
         );
         await AmendLaterSections(server, response);
+        await GiveVerdict(server, response, lead, "sign", text: null);
+        return response;
+    }
+
+    private static async Task GiveVerdict(
+        RestartedServer server,
+        string response,
+        string centre,
+        string verdict,
+        string? text
+    )
+    {
         List<object> read = [];
-        for (var number = 1; number <= sections.Length; number++)
+        for (var number = 1; number <= Sections; number++)
         {
             var section = await server.Gateway.Operator.Get($"{response}/sections/{number}");
             read.Add(new { section = number, hash = section.Text("hash") });
         }
 
-        await server.Do("PUT", $"{response}/verdicts/{lead}", new { verdict = "sign", read });
-        return response;
+        await server.Do(
+            "PUT",
+            $"{response}/verdicts/{centre}",
+            new
+            {
+                verdict,
+                text,
+                read,
+            }
+        );
     }
 
     private static async Task AmendLaterSections(RestartedServer server, string response)
@@ -115,7 +197,9 @@ public class FindingAResponsesText
     private static async Task AssertFound(RestartedServer server)
     {
         var page = await new AgendaOutputs(server.Gateway).ReadPage("/sok?q=høringssvar om husleiegaranti i Alta");
-        Assert.Contains(Text, Assert.Single(page.QuerySelectorAll(".found li")).TextContent, StringComparison.Ordinal);
+        var hit = Assert.Single(page.QuerySelectorAll(".found li")).TextContent;
+        Assert.Contains(Excerpt, hit, StringComparison.Ordinal);
+        Assert.Contains("Høring, frist 1. mars 2099", hit, StringComparison.Ordinal);
         Assert.NotNull(page.QuerySelector("main .sheet a[href='tel:113']"));
         Assert.Single((await server.Gateway.Public.Get("/v1/responses?q=husleiegaranti utskriving")).Items);
         Assert.Single((await server.Gateway.Public.Get("/v1/responses?q=skolemat busskort")).Items);
