@@ -103,7 +103,7 @@ is_set_aside() { [ -d "$1" ] && [[ $(realpath "$1") = "$(realpath "${data%/*}")/
 # Makes a set-aside backup readable for the service, outside the folder in which backups are chosen: stage_backup ASIDE
 stage_backup() {
   local files
-  [ -e "$1/manifest.json" ] || fail "'$1' has no backup, only the replaced files. See $manual/backup.md#undo-a-restore"
+  [ -e "$1/manifest.json" ] || fail "'$1' has no backup, only the replaced files. To put them back by hand, see $manual/backup.md#other-backup-tools"
   mapfile -t files < <(find "$1/" -maxdepth 1 -type f)
   mkdir -m 700 "$staged"
 
@@ -179,6 +179,7 @@ has_room_for_way_back() {
 # Makes the set-aside folder a backup of the present SQLite data. If it fails, the folder stays empty: back_up_into ASIDE
 back_up_into() {
   local made=$data/before-restore status=0
+  rm -rf "$made" "$made".*
   as_service --backup-to "$made" >/dev/null && mv -t "$1" "$made"/* || status=$?
   rm -rf "$made" "$made".*
   [ "$status" = 0 ] || find "$1" -mindepth 1 -delete
@@ -258,9 +259,10 @@ restore() {
   if ! replace_data "$aside/files" "$backup" "${@:2}"; then
     find "$aside/files" -mindepth 1 -maxdepth 1 -exec mv -t "$data" {} +
     rmdir "$aside/files"
-    rm -r "$aside"
+    rmdir --ignore-fail-on-non-empty "$aside"
     for unit in "${running[@]}"; do systemctl start "$unit" || true; done
     echo "The restore failed, and the data is back in place." >&2
+    [ ! -d "$aside" ] || echo "A backup of it stays in $aside. Delete that folder within 30 days." >&2
     if $is_move || [ ! -e "$data/anchors.log" ]; then
       echo "A backup of another machine needs its journal.key, keys.secret and newest erased.log: $manual/backup.md#restore-on-another-machine" >&2
     fi

@@ -17,7 +17,13 @@ backup_files=(manifest.json order before-upgrade network.db database.dump files.
 
 fail() { echo "$1" >&2; exit 1; }
 
-as_service() { sh /opt/network-backend/as-service.sh "$@"; }
+# The command is a unit of its own, so its output is repeated for this unit's log.
+as_service() {
+  local output status=0
+  output=$(sh /opt/network-backend/as-service.sh "$@" 2>&1) || status=$?
+  [ -z "$output" ] || echo "$output"
+  return "$status"
+}
 
 # Runs rsync, and gives up on a silent receiver. What it creates there, only the receiving user can read.
 transfer() {
@@ -35,7 +41,7 @@ own_subfolder() {
   anchor=$(awk 'NR == 1 || $4 == "restored" { last = $0 } END { print last }' "$data/anchors.log")
   began=$(cut -d ' ' -f 3 <<<"$anchor")
   digest=$(cat /etc/machine-id - <<<"$anchor" | sha256sum)
-  echo "$(date -d "$began" +%FT%H-%M)-$(uname -n | tr -cd 'A-Za-z0-9.-')-${digest:0:8}"
+  echo "$(date -d "$began" +%FT%H-%M-%S)-$(uname -n | tr -cd 'A-Za-z0-9.-')-${digest:0:8}"
 }
 
 # Creates the target if it is missing. Prints "SIZE DATE TIME PATH" for the logs in its subfolders, whose names begin
@@ -61,7 +67,7 @@ find_other_subfolders() {
 # Prints "SECONDS<tab>PATH" for the folders in which restores and the manual's commands leave data.
 find_set_aside_data() {
   local folder
-  for folder in "$data"-before-restore-* "$data/.set-aside" /root/data-[0-9]* /root/sqlite /root/drill; do
+  for folder in "$data"-before-restore-* "$data"/{.set-aside,before-restore} /root/data-[0-9]* /root/sqlite /root/drill; do
     if [[ $folder = "$data"-before-restore-* ]] || [ -e "$folder/network.db" ]; then stat --printf '%Y\t%n\n' "$folder"; fi
   done
 }
@@ -79,18 +85,40 @@ refuse_shorter_erasure_log() {
 has_centre() {
   local centres
   if grep -qF " $subfolder/" <<<"$listing"; then return 0; fi
-  centres=$(as_service --count-centres) || exit
-  [ "$centres" != 0 ]
+  centres=$(as_service --count-centres) || fail "$centres"
+  ! grep -qx 0 <<<"$centres"
 }
 
-# Deletes last, so that a full receiver keeps what it has. An interrupted file is completed by the next run.
-mirror_backups() {
+# Deletes last, so that a full receiver keeps what it has. The next run completes an interrupted file: mirror [OPTION …]
+mirror() {
   local status=0
-  transfer --recursive --times --partial --prune-empty-dirs --delete-after --delete-excluded --exclude='*.part-*/' \
+  transfer "$@" --recursive --times --partial --prune-empty-dirs --delete-after --delete-excluded --exclude='*.part-*/' \
     --include='*/' "${backup_files[@]/#/--include=}" --exclude='*' "$backups/" "$target/$subfolder/backups/" || status=$?
 
-  # The nightly job has deleted an old backup meanwhile.
+  # With 24, the nightly job has deleted an old backup meanwhile.
   [ "$status" = 0 ] || [ "$status" = 24 ]
+}
+
+# Succeeds if a backup's files, except its secrets, match its manifest: is_intact FOLDER
+is_intact() (
+  cd "$1" && sed -nE 's/^ *"([a-z.]+[.](db|dump|copy|log))": "([0-9a-f]{64})",?$/\3  \1/p' manifest.json | sha256sum --check --status
+)
+
+# Prints the folders whose copy would change.
+list_changed_folders() { mirror --dry-run -8 --out-format='%o %n' | sed -nE 's|^[^ ]+ (.*)/[^/]+$|\1|p' | sort -u; }
+
+# A backup that is damaged here must not replace its whole copy.
+mirror_intact_backups() {
+  local changed name pattern filters=()
+  changed=$(list_changed_folders) || return
+  while IFS= read -r name; do
+    if [ -z "$name" ] || [ ! -e "$backups/$name/manifest.json" ] || is_intact "$backups/$name"; then continue; fi
+    echo "$backups/$name is damaged, and is not copied."
+    # shellcheck disable=SC2001 # The replacement uses the match.
+    pattern=$(sed 's/[][*?\\]/\\&/g' <<<"$name")
+    filters+=(--filter="protect /$pattern/***" --filter="hide /$pattern/***")
+  done <<<"$changed"
+  mirror "${filters[@]}"
 }
 
 copy() {
@@ -109,7 +137,7 @@ copy() {
     echo "Copied erased.log to $target/$subfolder. There is no backup to copy yet."
     return
   fi
-  mirror_backups || fail "The backups could not be copied to $target. Check the free space there."
+  mirror_intact_backups || fail "The backups could not be copied to $target. Check the free space there."
   echo "Copied the backups and erased.log to $target/$subfolder"
   as_service --record-copy
 }
@@ -123,7 +151,7 @@ elif ! is_ssh_target; then
 elif listing=$(list_target); then
   find_other_subfolders >"$known_subfolders"
 else
-  problem="$target cannot be reached or written. Root must be able to log in there without a password, and it needs rsync."
+  problem="$target cannot be reached or written. Root must log in there without a password, rsync must be installed, and the folder above must exist."
 fi
 
 # A database that is down must not stop the copy.

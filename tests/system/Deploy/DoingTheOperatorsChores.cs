@@ -124,16 +124,20 @@ public sealed class DoingTheOperatorsChores : DebianPackageTest
     }
 
     [DebianFact]
-    public async Task a_lost_backup_folder_a_shorter_erasure_log_and_a_local_target_change_no_copy()
+    public async Task damaged_or_lost_backups_a_shorter_erasure_log_and_a_local_target_change_no_copy()
     {
         await InstallWithCopy();
         var subfolder = Assert.Single(await ListSubfolders());
         var files = await HashFiles(subfolder);
 
-        await Machine.Do($"rm -r {Backups}/*Z\n{CopyNow}");
-        Assert.Equal(files, await HashFiles(subfolder));
+        string[] faults = [$"truncate -s 4096 {Backups}/*Z/network.db", $"rm {Backups}/*Z/network.db", $"rm -r {Backups}/*Z"];
+        foreach (var fault in faults)
+        {
+            await Machine.Do($"{fault}\n{CopyNow}");
+            Assert.Equal(files, await HashFiles(subfolder));
+        }
 
-        await Fail($"echo later >>{Received}/{subfolder}/erased.log\n{CopyNow}", "failed");
+        await Fail($"systemctl reset-failed\necho later >>{Received}/{subfolder}/erased.log\n{CopyNow}", "failed");
         await Machine.Do($"grep later {Received}/{subfolder}/erased.log");
 
         foreach (var target in new[] { "/srv/copy", "rsync://localhost/copy", "localhost::copy", "localhost:" })
@@ -164,6 +168,7 @@ public sealed class DoingTheOperatorsChores : DebianPackageTest
 
         await Machine.Do($"touch -d '31 days ago' {Data}-before-restore-*\n{CopyNow}");
         Assert.Equal(["data-kept-too-long"], await ReadTroubles());
+        await Machine.Do("journalctl -u network-backend-copy | grep 'more than 30 days old'");
         await Machine.Do($"rm -r {Data}-before-restore-*\n{CopyNow}");
         Assert.Empty(await ReadTroubles());
 

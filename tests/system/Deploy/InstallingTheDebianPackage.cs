@@ -217,6 +217,7 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         await Fail($"systemctl is-active {Units}", "inactive");
         Assert.Equal(backups, await Machine.Do($"ls {Backups}/"));
 
+        await Machine.Do($"rm -r {Data}-before-restore-*");
         await Machine.Do($"backup={backup}\n{steps[1]}");
         await Machine.Do($"test -s {Data}-before-restore-*/network.db");
     }

@@ -19,7 +19,7 @@ internal static class DutyWords
                 + "Kommandoen sier hva som er galt.",
             "Den siste prøva på å gjenopprette mislukkast. Ta ein ny tryggingskopi, og køyr --try-restore på mappa med kopiane. "
                 + "Kommandoen seier kva som er gale.",
-            "The last test could not restore the newest backup. Make a new backup, and run --try-restore on the backup folder. "
+            "The last trial could not restore the newest backup. Make a new backup, and run --try-restore on the backup folder. "
                 + "The command tells you what is wrong."];
         public string DataIsKeptTooLong => words[
             "Mappene under er over 30 dager gamle, og kan ha personer som siden er slettet. Sjekk at dere har en nyere kopi, og slett dem. "
@@ -35,24 +35,24 @@ internal static class DutyWords
         public string TryARestoreEachMonth => words[
             "Debian-pakken prøver en kopi hver tirsdag. Ellers kjører du --try-restore én gang i måneden.",
             "Debian-pakken prøver ein kopi kvar tysdag. Elles køyrer du --try-restore éin gong i månaden.",
-            "The Debian package tests a backup every Tuesday. Otherwise, run --try-restore once a month."];
+            "The Debian package tries a restore every Tuesday. Otherwise, run --try-restore once a month."];
         public string TrialLackedBackup => words[
             "Den ukentlige prøven ble hoppet over, fordi det ikke fantes noen sikkerhetskopi.",
             "Den vekevise prøva vart hoppa over, fordi det ikkje fanst nokon tryggingskopi.",
-            "The weekly test restore was skipped, because there was no backup."];
+            "The weekly trial restore was skipped, because there was no backup."];
         public string TrialLackedRoom => words[
             "Den ukentlige prøven ble hoppet over, fordi den trenger ledig plass til to kopier. "
                 + "Skaff mer plass, eller prøv en kopi på en annen maskin én gang i måneden.",
             "Den vekevise prøva vart hoppa over, fordi ho treng ledig plass til to kopiar. "
                 + "Skaff meir plass, eller prøv ein kopi på ei anna maskin éin gong i månaden.",
-            "The weekly test restore was skipped, because it needs free space for two backups. "
+            "The weekly trial restore was skipped, because it needs free space for two backups. "
                 + "Free up space, or test a backup on another machine once a month."];
         public string TrialLackedScratchDatabase => words[
             "Den ukentlige prøven ble hoppet over, fordi den trenger en tom database. "
                 + "Sett NETWORK_SCRATCH_DATABASE, eller kjør --try-restore med --scratch-database én gang i måneden.",
             "Den vekevise prøva vart hoppa over, fordi ho treng ein tom database. "
                 + "Set NETWORK_SCRATCH_DATABASE, eller køyr --try-restore med --scratch-database éin gong i månaden.",
-            "The weekly test restore was skipped, because it needs an empty database. "
+            "The weekly trial restore was skipped, because it needs an empty database. "
                 + "Set NETWORK_SCRATCH_DATABASE, or run --try-restore with --scratch-database once a month."];
         public string CopyTheBackups => words[
             "Kopier til en annen maskin",

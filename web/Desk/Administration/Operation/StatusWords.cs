@@ -38,7 +38,7 @@ internal static class StatusWords
             TroubleKind.BackupCopyMissing => words[
                 "Ingen kopi på en annen maskin", "Ingen kopi på ei anna maskin", "There is no off-site copy"],
             TroubleKind.TrialRestoreFailed => words[
-                "Kopien kunne ikke gjenopprettes", "Kopien kunne ikkje gjenopprettast", "The test restore failed"],
+                "Kopien kunne ikke gjenopprettes", "Kopien kunne ikkje gjenopprettast", "The trial restore failed"],
             TroubleKind.DataKeptTooLong => words[
                 "Gamle data må slettes", "Gamle data må slettast", "Old data must be deleted"],
             TroubleKind.BackupsLackRoom => words[
@@ -106,7 +106,7 @@ internal static class StatusWords
         public string LastBackupCopy => words["Til annen maskin", "Til anna maskin", "Last off-site copy"];
         public string NoBackupCopy => words[
             "Ingen kopiering er registrert.", "Inga kopiering er registrert.", "None recorded."];
-        public string LastTrialRestore => words["Siste vellykkede prøve", "Siste vellukka prøve", "Last successful test restore"];
+        public string LastTrialRestore => words["Siste vellykkede prøve", "Siste vellukka prøve", "Last successful trial restore"];
         public string NoTrialRestore => words[
             "Ingen kopi er gjenopprettet på prøve.", "Ingen kopi er gjenoppretta på prøve.", "None yet."];
         public string ErasedData => words["Sletting", "Sletting", "Erasure"];
