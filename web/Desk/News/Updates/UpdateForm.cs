@@ -44,6 +44,7 @@ internal static class UpdateForm
             IsPublic = isOut || savedUpdate?.PublishAt is not null,
             IsScheduled = !isOut && savedUpdate?.PublishAt is not null,
             IsPublishRequest = it => it.PressedButton is UpdateButtons.Publish or UpdateButtons.PublishNow,
+            HasInputThatDraftsLack = it => it.ReadText("nar").Length > 0,
             IsPublicAfterRequest = it =>
                 !IsNonSavingButton(it)
                 && (isOut || ReadPublicationSchedule(it, savedUpdate) is { IsNow: true } or { At: not null }),

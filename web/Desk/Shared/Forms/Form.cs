@@ -80,6 +80,9 @@ public abstract class Form
     /// <summary>True for a request whose sender means to publish a draft; null if the form has no such button.</summary>
     internal Func<DeskRequest, bool>? IsPublishRequest { get; init; }
 
+    /// <summary>True for a request with input that only publishing saves; null if the form has no such field.</summary>
+    internal Func<DeskRequest, bool>? HasInputThatDraftsLack { get; init; }
+
     /// <summary>
     /// Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.
     /// </summary>

@@ -78,13 +78,22 @@ internal sealed class FormEditor(
                     MergeText(request, form, field, digest, cancellation)
                 );
                 var hasConflicts = !merged.Context.MergeConflicts.IsEmpty;
+
+                // Also with conflicts: a form that is sent twice conflicts with itself, and gets its first answer.
+                var isHeld = HeldPublication.IsNeeded(request, form);
+                if (isHeld)
+                {
+                    merged = merged.WithFields(("knapp", DeskButtons.Save));
+                }
+
                 var error = request.Context.ErrorMessage
                     ?? DescribeUnexpectedPublication(request, form)
                     ?? FileUploads.DescribeUploadError(request)
                     ?? form.TooLongError(merged);
-                if (error is not null || request.HasField(PersonalDataQuestion.Correct))
+                var wouldLoseInput = isHeld && form.HasInputThatDraftsLack?.Invoke(merged) == true;
+                if (error is not null || wouldLoseInput || request.HasField(PersonalDataQuestion.Correct))
                 {
-                    return await renderer.RenderDeskPage<TPage>(merged.Context.WithError(error), model) with
+                    return await RenderUnsaved(merged.Context.WithError(error)) with
                     {
                         StatusCode = StatusCodes.Status422UnprocessableEntity,
                     };
@@ -97,6 +106,7 @@ internal sealed class FormEditor(
                 );
                 if (
                     !hasConflicts
+                    && !isHeld
                     && (form.IsPublicAfterRequest?.Invoke(merged) ?? form.IsPublic)
                     && await AskAboutPersonalData(request, form, edit, cancellation) is { } question
                 )
@@ -108,7 +118,7 @@ internal sealed class FormEditor(
                 var outcome = undescribed ?? await write(edit, model, cancellation);
                 if (outcome.Succeeded)
                 {
-                    return outcome.Value;
+                    return isHeld ? HeldPublication.WithNotice(outcome.Value) : outcome.Value;
                 }
 
                 if (hasConflicts || outcome.Refusal.Kind != RefusalKind.Stale || attempt == Attempts)
@@ -117,8 +127,14 @@ internal sealed class FormEditor(
                     var at = isConflict
                         ? merged.Context.WithError(await LastEditorName(request, form, cancellation))
                         : merged.Context.WithError(outcome.Refusal);
-                    return await renderer.RenderDeskPage<TPage>(at, model);
+                    return await RenderUnsaved(at);
                 }
+
+                async Task<DeskResponse> RenderUnsaved(DeskContext context) =>
+                    await renderer.RenderDeskPage<TPage>(
+                        isHeld && !hasConflicts ? HeldPublication.WithNotice(context) : context,
+                        model
+                    );
             }
 
             return request.RedirectToSectionList();

@@ -29,6 +29,23 @@ internal static class FormMerge
     public static bool DiscardsOtherEditorsText(DeskRequest merged, string field) =>
         merged.HasField($"{Mine}-{field}") && merged.ReadText($"{Mine}-{field}") == merged.ReadText(field);
 
+    /// <summary>True if the stored form has a value that the sender's page did not have.</summary>
+    /// <remarks>Scripts that send no digests were shown no page.</remarks>
+    public static bool HasUnseenChanges(DeskRequest request, Form storedForm)
+    {
+        if (!request.HasField(Base) || IsBasedOnStoredVersion(request, storedForm))
+        {
+            return false;
+        }
+
+        var bases = ReadBaseDigests(request);
+        return storedForm.Fields.Any(field =>
+            field.DisplayValue.Length > 0
+            && !field.MatchesDigest(bases[field.Name].FirstOrDefault())
+            && field.IsChangedIn(request)
+        );
+    }
+
     /// <summary>Returns the request with the merged form and its conflicts.</summary>
     /// <param name="request">The request as it was sent.</param>
     /// <param name="storedForm">What is stored now.</param>
@@ -41,8 +58,8 @@ internal static class FormMerge
         Func<Field, string?, Task<MergedText>> mergeText
     )
     {
-        var bases = request.ReadText(Base).Split(' ').Select(it => it.Split(':')).ToLookup(it => it[0], it => it[^1]);
-        var isCurrent = (request.ReadNumber(storedForm.VersionFieldName) ?? 0) == storedForm.StoredVersion;
+        var bases = ReadBaseDigests(request);
+        var isCurrent = IsBasedOnStoredVersion(request, storedForm);
         List<(string, StringValues)> merged =
         [
             (Base, BaseDigestsOf(storedForm.Fields)),
@@ -83,6 +100,12 @@ internal static class FormMerge
 
         return (request with { Context = request.Context with { MergeConflicts = [.. conflicts] } }).WithFields(merged);
     }
+
+    private static ILookup<string, string> ReadBaseDigests(DeskRequest request) =>
+        request.ReadText(Base).Split(' ').Select(it => it.Split(':')).ToLookup(it => it[0], it => it[^1]);
+
+    private static bool IsBasedOnStoredVersion(DeskRequest request, Form storedForm) =>
+        (request.ReadNumber(storedForm.VersionFieldName) ?? 0) == storedForm.StoredVersion;
 
     /// <summary>Returns the chosen side of a conflict, with any later edits of the text that had both sides.</summary>
     private static string ApplyChoice(DeskRequest request, string field, string side, bool isEdited)

@@ -9,6 +9,10 @@ internal static class ProceedingsWords
     extension(DeskWords words)
     {
         public string AfterTheActivity => words["Etter aktiviteten", "Etter aktiviteten", "After the activity"];
+        public string GroupWorkChangedMeanwhile => words[
+            "Ingenting er publisert. Noen har endret gruppearbeidet siden du åpnet siden, og det blir med i rapporten. Les det, og publiser på nytt.",
+            "Ingenting er publisert. Nokon har endra gruppearbeidet sidan du opna sida, og det blir med i rapporten. Les det, og publiser på nytt.",
+            "Nothing has been published. The report includes the group work, which has changed since you opened this page. Read it, then publish again."];
         public string ReportingMeans => words[
             "Rapporten tar med gruppearbeid, og resultatet av evalueringen når dere har avsluttet den. Bilder legger du i en sak etterpå.",
             "Rapporten tek med gruppearbeid, og resultatet av evalueringa når de har avslutta ho. Bilete legg du i ei sak etterpå.",

@@ -4,6 +4,7 @@ using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Activities.Reports;
 
@@ -12,6 +13,9 @@ internal static class ReportForm
 {
     public const string Text = "tekst-tekst";
     public const string Title = "tittel-tekst";
+
+    /// <summary>The hidden field with the <see cref="ReadGroupWorkDigest"/> of the time when the form was opened.</summary>
+    public const string ShownGroupWork = "vist-gruppearbeid";
 
     public static bool IsReportSubmittedIn(DeskRequest request) => request.HasField(Text) || EndsActivity(request);
 
@@ -60,6 +64,14 @@ internal static class ReportForm
                     FoldTitle = words.HeadingAndVersions,
                 }
             );
+    }
+
+    /// <summary>Changes whenever somebody saves group work, which is published with the report.</summary>
+    public static async Task<string> ReadGroupWorkDigest(DeskContext at, ActivityId id, CancellationToken cancellation)
+    {
+        var parts = await at.Grains.Proceedings(id).GroupWork(at.By, cancellation);
+        var versions = parts.OrEmpty().Select(it => $"{it.Id}:{it.Version}");
+        return Digests.ShortHash(string.Join(' ', versions), length: 16);
     }
 
     /// <summary>The group work, which has pages of its own.</summary>

@@ -39,6 +39,11 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
             return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
         }
 
+        if (await WouldPublishUnseenGroupWork(request, activity, cancellation))
+        {
+            return DeskWords.InvalidInputRefusal(request.Context.Words.GroupWorkChangedMeanwhile);
+        }
+
         // A refused form returns with its old version, so a draft's count is decided before its minutes are saved.
         var isRunningDraft = !activity.IsOver(request.Context.Site.Now) && !ReportForm.EndsActivity(request);
         var refusal = isRunningDraft
@@ -53,6 +58,23 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         var links = request.Context.Links.Activity(activity.Id);
         var page = model is ProceedingsFormModel ? links.Minutes : links.Path;
         return DeskResponse.Redirect(page, SuccessMessageFor(request, activity));
+    }
+
+    private static async Task<bool> WouldPublishUnseenGroupWork(
+        DeskRequest request,
+        ActivityView activity,
+        CancellationToken cancellation
+    )
+    {
+        var publishes =
+            request.PressedButton == ActivityButtons.PublishReport && activity.State != ActivityState.Reported;
+        if (!publishes || !request.HasField(ReportForm.ShownGroupWork))
+        {
+            return false;
+        }
+
+        var digest = await ReportForm.ReadGroupWorkDigest(request.Context, activity.Id, cancellation);
+        return request.ReadText(ReportForm.ShownGroupWork) != digest;
     }
 
     private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView before) =>
