@@ -45,6 +45,23 @@ public class ConfirmingAStep(AgeingSessions gateway)
         Assert.Equal("Olai har plass.", ConfirmationOf(trip.Owner));
     }
 
+    [Theory]
+    [InlineData("merknad", "Bruker rullestol", true), InlineData("mat", "Nøtter", true), InlineData("mat", "", false)]
+    public async Task cancelling_warns_that_stated_needs_are_erased(string field, string needs, bool warns)
+    {
+        using var trip = await JointTrip.Create(gateway);
+        string[] questions = ["food"];
+        await gateway.Operator.Patch(trip.ApiPath, new { asks = questions }, IfMatch.Any).IsStatus(200);
+        using Visitor vera = new(gateway.Public.Http.BaseAddress!);
+        await vera.Open($"/pamelding/{trip.Id}");
+        await vera.Press("Meld meg på", ("navn", "Vera"), ("kontakt", "912 34 567"), (field, needs));
+        await trip.Open(trip.Owner, "/folk");
+
+        await trip.Owner.Follow("Meld av");
+
+        Assert.Equal(warns, trip.Owner.Text.Contains("om behov, blir slettet med en gang", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task a_centre_that_joined_later_reads_no_earlier_name()
     {

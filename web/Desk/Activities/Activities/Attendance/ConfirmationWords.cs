@@ -21,6 +21,10 @@ internal static class ConfirmationWords
             $"Vil du melde av {name}? Det kan ikke angres: en ny påmelding havner bakerst hvis det er venteliste.",
             $"Vil du melde av {name}? Det kan ikkje angrast: ei ny påmelding hamnar bakarst om det er venteliste.",
             $"Cancel the sign-up of {name}? You cannot undo this: if they sign up again, they go to the back of any waiting list."];
+        public string CancellingErasesNeeds => words[
+            "Det personen har oppgitt om behov, blir slettet med en gang. Ved en ny påmelding må dere spørre på nytt.",
+            "Det personen har gitt opp om behov, blir sletta med ein gong. Ved ei ny påmelding må de spørje på nytt.",
+            "Their note and answers about their needs are erased immediately. If they sign up again, you will need to ask again."];
 
         public string DescribeSeatOf(string name, RegistrationState state) => state switch
         {
