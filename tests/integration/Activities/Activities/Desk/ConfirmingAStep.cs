@@ -63,6 +63,22 @@ public class ConfirmingAStep(AgeingSessions gateway)
     }
 
     [Fact]
+    public async Task the_preview_of_a_move_promises_a_seat_only_to_those_who_have_one()
+    {
+        using var trip = await CreateTripWithSeatOfferAndWaiter();
+        await trip.Open(trip.Owner);
+
+        await trip.PreviewMove(gateway);
+
+        string[] lines = [.. trip.Owner.Page.QuerySelectorAll("main li").Select(it => it.TextContent)];
+        Assert.Single(lines, it =>
+            it is ['1', ' ', ..] && it.EndsWith("beholder de plassen.", StringComparison.Ordinal)
+        );
+        Assert.Single(lines, it => it is ['1', ' ', ..] && it.EndsWith("på ventelista.", StringComparison.Ordinal));
+        trip.Owner.Shows("1 har bare tilbud om plass. Tilbudet har sin egen frist, og faller bort uten svar.");
+    }
+
+    [Fact]
     public async Task a_centre_that_joined_later_reads_no_earlier_name()
     {
         using var trip = await JointTrip.Create(gateway);
@@ -112,4 +128,18 @@ public class ConfirmingAStep(AgeingSessions gateway)
     }
 
     private static string? ConfirmationOf(Visitor staff) => staff.Page.QuerySelector(".done")?.TextContent;
+
+    private async Task<JointTrip> CreateTripWithSeatOfferAndWaiter()
+    {
+        var trip = await JointTrip.Create(gateway);
+        var first = await trip.Add("Anton");
+        foreach (var name in (string[])["Birk", "Vera", "Olai"])
+        {
+            await trip.Add(name);
+        }
+
+        await trip.Open(trip.Owner, $"/folk?hvem={first}");
+        await trip.Owner.Press("Meld av");
+        return trip;
+    }
 }

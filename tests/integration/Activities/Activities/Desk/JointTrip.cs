@@ -52,6 +52,17 @@ internal sealed record JointTrip(string Id, Visitor Owner, Visitor Partner) : ID
         return Owner.Page.QuerySelector($"li[data-name='{name.ToLowerInvariant()}']")!.Id!;
     }
 
+    /// <summary>The owner moves the trip by two days in its open form, and gets to the preview.</summary>
+    public async Task PreviewMove(AgeingSessions gateway)
+    {
+        var day = TypedTime.Of(gateway.Clock.Now.AddDays(7))[..10];
+        await Owner.Press("Lagre", ("fra", $"{day}T11:00"), ("til", $"{day}T15:00"));
+        if (Owner.Page.QuerySelector("button[name=stemmer]") is { } onAHoliday)
+        {
+            await Owner.Press(onAHoliday.TextContent);
+        }
+    }
+
     public void Dispose()
     {
         Owner.Dispose();

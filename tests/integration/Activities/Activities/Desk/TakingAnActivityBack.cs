@@ -105,7 +105,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
 
         AffectedPeople unnamed = new(outcome.Activity, outcome.Affected, ToEmail: [], ToCall: [], CanSendMail: true);
         ChangePreview preview = new(outcome.Activity, outcome, unnamed, TypedReason: "");
-        Assert.Equal((2, 0), (preview.SeatLosses.Length, preview.MustChooseAgainCount));
+        Assert.Equal((2, 0), (preview.SeatLosses.Length, preview.MustChooseAgainCountByState.Count()));
         Assert.Single(outcome.Affected, it => it.HasEmail);
     }
 

@@ -26,8 +26,12 @@ public sealed record ChangePreview(
             (_, registration) => registration
         );
 
-    /// <summary>How many of the others have to choose again.</summary>
-    public int MustChooseAgainCount => DryRunOutcome.Consequences.Count(it => it.HasToChoose && !LosesSeat(it));
+    /// <summary>How many of the others have to choose again. Their state decides what no answer leads to.</summary>
+    public IEnumerable<KeyValuePair<RegistrationState, int>> MustChooseAgainCountByState =>
+        DryRunOutcome
+            .Consequences.Where(it => it.HasToChoose && !LosesSeat(it))
+            .CountBy(it => it.State)
+            .OrderBy(it => it.Key);
 
     /// <summary>How many of the rest get each state.</summary>
     public IEnumerable<KeyValuePair<RegistrationState, int>> RemainingPeopleCountByState =>

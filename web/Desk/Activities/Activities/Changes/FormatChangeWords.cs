@@ -89,6 +89,14 @@ internal static class FormatChangeWords
             "Uten svar beholder de plassen.",
             "Utan svar beheld dei plassen.",
             "If they do not reply, they will keep their place."];
+        public string OtherwiseTheyKeepWaiting => words[
+            "Uten svar blir de stående på ventelista.",
+            "Utan svar blir dei ståande på ventelista.",
+            "If they do not reply, they will stay on the waiting list."];
+        public string HaveOffersThatLapse => words[
+            "har bare tilbud om plass. Tilbudet har sin egen frist, og faller bort uten svar.",
+            "har berre tilbod om plass. Tilbodet har sin eigen frist, og fell bort utan svar.",
+            "will still need to accept the place they were offered. Each offer has its own deadline, and expires without a reply."];
         public string RingThese => words[
             "Disse får ikke e-post. Dem må dere gi beskjed selv:",
             "Desse får ikkje e-post. Dei må de gi beskjed sjølve:",
