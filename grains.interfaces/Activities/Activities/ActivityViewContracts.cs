@@ -195,6 +195,10 @@ public sealed partial record ActivityView(
     [Id(47)]
     public ImmutableArray<DateOnly> CancellableDays { get; init; } = [];
 
+    /// <summary>What <see cref="Reason"/> explains; null if nothing has changed since publication, and in lists.</summary>
+    [Id(48)]
+    public LastShapeChange? LastShapeChange { get; init; }
+
     /// <summary>True if <see cref="Actions"/> has the action.</summary>
     public bool Allows(ActivityAction action) => Actions.Contains(action);
 

@@ -632,6 +632,12 @@ internal sealed record PastFormatChange(ActivityShape To, DateTimeOffset At, str
 /// <param name="HasOtherPlace">The place changed.</param>
 internal sealed record ReshapeEffects(bool IsResumed, bool HasOtherFormat, bool IsMoved, bool HasOtherPlace = false)
 {
+    /// <inheritdoc cref="LastShapeChange.MovesStart"/>
+    public bool MovesStart { get; init; }
+
+    /// <inheritdoc cref="LastShapeChange.DropsDay"/>
+    public bool DropsDay { get; init; }
+
     public static ReshapeEffects Of(Activity before, ActivityReshaped change) =>
         new(
             IsResumed: before.Halt != ActivityHaltState.None,
@@ -641,5 +647,26 @@ internal sealed record ReshapeEffects(bool IsResumed, bool HasOtherFormat, bool 
                     .Programme.Select(it => it.Starts)
                     .SequenceEqual(before.Facts!.Programme.Select(it => it.Starts)),
             change.HasOtherPlace
+        )
+        {
+            MovesStart = SetsMovedFrom(before, change),
+            DropsDay = AddsDroppedDay(before, change),
+        };
+
+    private static bool SetsMovedFrom(Activity before, ActivityReshaped change)
+    {
+        var movedFrom = before.Schedule.OriginalStartAfterMove(change.Times, change.Programme);
+        return movedFrom is not null && movedFrom != before.Facts!.MovedFrom;
+    }
+
+    private static bool AddsDroppedDay(Activity before, ActivityReshaped change)
+    {
+        var history = before.Schedule.CourseHistoryAfterChange(
+            change.Times,
+            change.Programme,
+            before.Format,
+            change.At
         );
+        return history is not null && history.Dropped.Except(before.History?.Dropped ?? []).Any();
+    }
 }

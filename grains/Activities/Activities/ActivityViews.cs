@@ -51,6 +51,7 @@ internal static class ActivityViews
             Doubts = activity.Doubts,
             Declined = activity.Mentions.Declined,
             UnseenEvents = activity.Notices.UnseenBy(by.Organisation),
+            LastShapeChange = LastShapeChangeOf(activity),
         };
 
     public static RegistrationView Of(
@@ -89,4 +90,15 @@ internal static class ActivityViews
                 ? activity.State.Facts?.Meeting
                 : null,
         };
+
+    private static LastShapeChange? LastShapeChangeOf(Activity activity)
+    {
+        if (activity is not { Reshaping: { } effects, Shapes: [.., var last] })
+        {
+            return null;
+        }
+
+        var resumes = effects.IsResumed && activity.Halt == ActivityHaltState.None;
+        return new(last.At, effects.MovesStart, effects.DropsDay, resumes);
+    }
 }

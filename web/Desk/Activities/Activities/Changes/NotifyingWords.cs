@@ -88,6 +88,12 @@ internal static class NotifyingWords
             return $"{(mails > 0 ? byMail : "")} {(calls > 0 ? byStaff : "")}".Trim();
         }
 
+        /// <summary>Null unless a participant's last change was that the activity is on again.</summary>
+        public string? ResumedNotice(ActivityView activity, ParticipantChanges? changes) =>
+            activity.LastShapeChange is { Resumes: true } last && last.IsLastOf(changes)
+                ? $"{words.TakesPlaceAfterAll}."
+                : null;
+
         /// <summary>What has changed, e.g. "tid, sted".</summary>
         public string DescribeAspects(ScheduleAspects aspects) => ScheduleAspectWords.Of(aspects, words.Language);
     }
