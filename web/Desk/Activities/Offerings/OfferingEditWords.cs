@@ -107,6 +107,10 @@ internal static class OfferingEditWords
             "Adressen får folk når de tar kontakt",
             "Adressa får folk når dei tek kontakt",
             "Only share the address on request"];
+        public string AddressOnContactMeans => words[
+            $"Da lagrer vi ikke gateadressen, så ta vare på den selv. Alle kan fortsatt lese byen og det som står i «{words.HouseOrRoom}».",
+            $"Då lagrar vi ikkje gateadressa, så ta vare på henne sjølv. Alle kan framleis lese byen og det som står i «{words.HouseOrRoom}».",
+            $"The street address will not be saved, so keep your own note of it. The town and anything under ‘{words.HouseOrRoom}’ stay public."];
         public string EasyToUse => words["Tilgjengelighet", "Tilgjenge", "Accessibility"];
         public string SpokenThere => words["Vi snakker også", "Vi snakkar også", "Other languages spoken"];
         public string TheFirstTime => words[

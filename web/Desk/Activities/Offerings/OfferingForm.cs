@@ -143,7 +143,12 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
             .AddText(OfferingFactsFields.PlaceTown, words.TownOf, "sted")
             .AddText(OfferingFactsFields.PlaceVenue, words.HouseOrRoom, "hus")
             .AddText(OfferingFactsFields.PlaceAddress, words.StreetAddress, "adresse")
-            .Add(Field.Checkbox(words.AddressOnContact, "skjult", HidesAddress))
+            .Add(
+                Field.Checkbox(words.AddressOnContact, "skjult", HidesAddress) with
+                {
+                    OptionHints = ImmutableDictionary<string, string>.Empty.Add("on", words.AddressOnContactMeans),
+                }
+            )
             .Add(
                 Field.Checkboxes(
                     words.EasyToUse,

@@ -80,6 +80,25 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task the_box_that_hides_the_address_says_that_the_street_is_dropped_and_the_house_stays_public()
+    {
+        var centre = await Centre();
+        using var kari = await Published(centre);
+        await kari.Follow("Kafé");
+        var hintId = kari.Page.QuerySelector("[name=skjult]")!.GetAttribute("aria-describedby");
+        Assert.Matches(
+            "lagrer vi ikke gateadressen.*fortsatt lese.*Hus eller rom",
+            kari.Page.GetElementById(hintId!)!.TextContent
+        );
+
+        await kari.Press("Lagre endringen", ("adresse", "Løkkegata 9"), ("hus", "Villa Solbakken"), ("skjult", "on"));
+
+        Assert.Empty(Field(kari, "adresse"));
+        await kari.Open($"/tilbud/{kari.CurrentId}");
+        kari.Shows("Villa Solbakken");
+    }
+
+    [Fact]
     public async Task an_offering_without_a_weekday_is_refused_and_the_form_keeps_its_input()
     {
         var centre = await Centre();
