@@ -63,6 +63,10 @@ public sealed partial record SiteAnswer(
     /// <summary>With days and without words: those of the days on which anything is on or open.</summary>
     [Id(4)]
     public ImmutableArray<AnsweredDay> Agenda { get; init; } = [];
+
+    /// <summary>The words that a second try has left out.</summary>
+    [Id(5)]
+    public ImmutableArray<string> OmittedWords { get; init; } = [];
 }
 
 /// <summary>How a hit relates to the place and the days of a question, best first.</summary>

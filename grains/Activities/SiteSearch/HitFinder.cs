@@ -74,6 +74,30 @@ internal sealed class HitFinder(SearchScope scope, AgendaSources sources, SiteQu
         return new(question, criteria, local, page, next) { AreWordsMissing = !checksFirst && page.IsEmpty };
     }
 
+    /// <summary>The first question whose offerings fit its place and days best; null if none has a current one.</summary>
+    /// <remarks>Each question costs one search.</remarks>
+    public async Task<ParsedQuestion?> ChooseByOfferings(
+        ImmutableArray<ParsedQuestion> questions,
+        CancellationToken cancellation
+    )
+    {
+        var offerings = scope.Only(new Clause.Term(SearchLabelTerms.KindTerm(ThingKind.Offering)));
+        ParsedQuestion? best = null;
+        var bestFit = HitFit.Over;
+        foreach (var question in questions)
+        {
+            var rows = await offerings.FindNewest(ParsedQuestion.MatchAll(question.Words), MaxLocalHits, cancellation);
+            LocalHitSorter sorter = new(sources, question, request.Now);
+            if (sorter.Sort(rows, inTitle: [], named: []) is [var first, ..] && first.Fit < bestFit)
+            {
+                best = question;
+                bestFit = first.Fit;
+            }
+        }
+
+        return best;
+    }
+
     /// <summary>The distance to the nearest centre behind a text.</summary>
     public static int? DistanceOf(FoundRow row, AskedPlace? place, AgendaSources sources) =>
         row.Kind is ThingKind.Offering or ThingKind.Activity or ThingKind.Consultation

@@ -15,6 +15,9 @@ internal sealed record ParsedQuestion(
     /// <summary>The words without hits, which were replaced or taken for a place.</summary>
     public ImmutableArray<QuestionWord> Missed { get; init; } = [];
 
+    /// <summary>The words that were left out, because no text has them together with the rest.</summary>
+    public ImmutableArray<QuestionWord> Omitted { get; init; } = [];
+
     public bool HasFilter => Place is not null || !Days.Dates.IsEmpty;
 
     public bool IsRewritten => Typed.Except(Words).Any(it => !it.IsStopWord);
@@ -34,6 +37,13 @@ internal sealed record ParsedQuestion(
         };
 
     public ParsedQuestion WithMissed(QuestionWord word) => this with { Missed = Missed.Add(word) };
+
+    public ParsedQuestion WithOnly(QuestionWord word) =>
+        WithMissed(QuestionWord.Spanning(Words)) with
+        {
+            Words = [word],
+            Omitted = Words.RemoveAll(it => !it.IsSubject || it.Text == word.Text),
+        };
 
     public ParsedQuestion WithReplaced(QuestionWord word, string text) =>
         WithMissed(word) with

@@ -6,8 +6,8 @@ using NetworkBackend.Shared.Search.Words;
 namespace NetworkBackend.SiteSearch;
 
 /// <summary>
-/// Replaces the words of a question that have no hits. It drops no unknown word, or "lei av å leve" would be
-/// answered with a trip.
+/// Replaces the words of a question that have no hits. It drops unknown words only beside a help word, or "lei av å
+/// leve" would be answered with a trip.
 /// </summary>
 internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrainFactory grains)
 {
@@ -16,6 +16,7 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
 
     private const int MaxMissedWords = 2;
     private const int MaxCorrections = 3;
+    private const int MaxHelpWords = 3;
     private const int MinWordLength = 4;
     private const int MinLongWordLength = 10;
     private const int MaxWordLength = 40;
@@ -55,6 +56,42 @@ internal sealed class SecondTry(SearchScope scope, TitleVocabulary titles, IGrai
         }
 
         return rewritten;
+    }
+
+    /// <summary>
+    /// The question with only one of its help words, such as "angst", for each of these. They name a need, so the other
+    /// words can be spared.
+    /// </summary>
+    public async Task<ImmutableArray<ParsedQuestion>> ReduceToHelpWords(
+        ParsedQuestion question,
+        CancellationToken cancellation
+    )
+    {
+        var subjects = question.Words.RemoveAll(it => !it.IsSubject);
+        if (subjects.Length < 2)
+        {
+            return [];
+        }
+
+        var helpWords = await ReadHelpWords(cancellation);
+        var needs = subjects.Where(it =>
+            it.Key.Length > 0 && helpWords.Overlaps(WordForms.ForQueryWord(it.Key).Append(it.Key))
+        );
+        return [.. needs.DistinctBy(it => it.Key).Take(MaxHelpWords).Select(question.WithOnly)];
+    }
+
+    /// <summary>For "café" with hits only elsewhere, while the town has a "kafé". Null without such a word.</summary>
+    public static ParsedQuestion? Respell(ParsedQuestion question)
+    {
+        foreach (var word in question.Words)
+        {
+            if (WordVariants.OtherSpellingOf(word.Key) is { } spelling)
+            {
+                return question.WithReplaced(word, spelling);
+            }
+        }
+
+        return null;
     }
 
     /// <summary>

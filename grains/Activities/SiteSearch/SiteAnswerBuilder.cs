@@ -71,7 +71,10 @@ internal sealed class SiteAnswerBuilder(SearchResultReader results, AgendaRows r
             question.IsRewritten,
             MissedWords: [.. question.Missed.Select(it => it.Text)],
             NamesakeOf(hits)?.Name
-        );
+        )
+        {
+            OmittedWords = [.. question.Omitted.Select(it => it.Text).Distinct()],
+        };
     }
 
     /// <summary>Many words are nearly the name of a village, so that is offered only if nothing else was found.</summary>

@@ -53,16 +53,24 @@ internal sealed class SiteSearchQueries(
                 ?? await secondTry.Rewrite(question, cancellation)
                 ?? parser.WithCentreAsPlace(question);
             var second = rewritten is null ? first : await finder.Find(rewritten, cancellation);
-            return second.AreWordsMissing ? first : second;
+            if (!second.AreWordsMissing)
+            {
+                return second;
+            }
+
+            var candidates = await secondTry.ReduceToHelpWords(question, cancellation);
+            var reduced = await finder.ChooseByOfferings(candidates, cancellation);
+            return reduced is null ? first : await finder.Find(reduced, cancellation);
         }
 
-        if (question.HasFilter && !first.DoesAnyFit && SecondTry.SplitCompounds(question) is { } split)
+        if (!question.HasFilter || first.DoesAnyFit)
         {
-            var second = await finder.Find(split, cancellation);
-            return second.DoesAnyFit ? second : first;
+            return first;
         }
 
-        return first;
+        var variant = SecondTry.SplitCompounds(question) ?? SecondTry.Respell(question);
+        var nearer = variant is null ? first : await finder.Find(variant, cancellation);
+        return nearer.DoesAnyFit ? nearer : first;
     }
 
     /// <summary>Null unless the whole text is a postcode, or an address such as "Storgata 1, 2317 Hamar".</summary>

@@ -49,9 +49,14 @@ internal static class WordVariants
         "s",
     ];
 
-    /// <summary>The closest first: a compound's parts, its subject alone, and a prefix.</summary>
+    /// <summary>The closest first: another spelling, a compound's parts, its subject alone, and a prefix.</summary>
     public static IEnumerable<string> ListFor(string word)
     {
+        if (OtherSpellingOf(word) is { } spelling)
+        {
+            yield return spelling;
+        }
+
         var parts = SplitCompound(word);
         if (!parts.IsEmpty)
         {
@@ -69,6 +74,20 @@ internal static class WordVariants
         {
             yield return shortened;
         }
+    }
+
+    /// <summary>"Kafé" for "café" and the reverse, also in compounds; null for other words.</summary>
+    public static string? OtherSpellingOf(string word)
+    {
+        var plain = word.Replace('é', 'e');
+        if (plain.Contains("cafe", StringComparison.Ordinal))
+        {
+            return word.Replace("caf", "kaf", StringComparison.Ordinal);
+        }
+
+        return plain.Contains("kafe", StringComparison.Ordinal)
+            ? word.Replace("kaf", "caf", StringComparison.Ordinal)
+            : null;
     }
 
     /// <summary>Empty if it is no compound, or if the search would ignore a part: "ettervern" is not "vern".</summary>

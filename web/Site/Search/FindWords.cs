@@ -19,6 +19,7 @@ internal static class FindWords
         public string HitsOn => words["treff på", "treff på", "found for"];
         public string MoreThan => words["Flere enn", "Fleire enn", "More than"];
         public string WeSearchedFor => words["Vi søkte etter", "Vi søkte etter", "We searched for"];
+        public string LeavingOut => words["uten", "utan", "leaving out"];
         public string WhatIsOnThen => words["det som skjer", "det som skjer", "what’s on"];
         public string CentresToGoTo => words["sentre", "senter", "centres"];
         public string InTheEvening => words["om kvelden", "om kvelden", "in the evening"];

@@ -171,6 +171,46 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_question_without_hits_finds_the_offerings_of_its_help_word(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.AddOffering("kompasset", "Etterlatte etter overdose", "sun");
+        await site.AddOffering("kompasset", "Uten alkohol", "sun");
+
+        await site.Finds("jeg har angst og tør ikke gå ut", "Sosial angst");
+        await site.Finds("mistet sønnen min i overdose", "Etterlatte etter overdose");
+        await site.Finds("alkohol pårørende bergen", "Når noen ruser seg");
+        await site.Finds("alkohol pårørende tønsberg", "Uten alkohol");
+        await site.Finds("kokain hver eneste natt");
+        var page = await site.Ask("rolig angst hamar");
+
+        Assert.Equal(["Sosial angst"], TitlesIn(page));
+        Assert.Contains(
+            "Ingen treff på «rolig angst» nær Hamar. Vi søkte etter «angst» nær Hamar, uten «rolig».",
+            page.TextContent,
+            StringComparison.Ordinal
+        );
+        Assert.NotNull(page.QuerySelector(".sheet a[href='tel:113']"));
+        Assert.Empty(TitlesIn(await site.Open("/sok?q=rolig+angst&ordrett=ja")));
+        Assert.Empty((await site.Public.Get("/v1/search?q=rolig angst")).Items);
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task cafe_is_found_with_c_or_k(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.AddOffering("kompasset", "Mandagskafé", "sun");
+        foreach (var question in new[] { "café tønsberg", "cafe", "kafe", "mandagscafé" })
+        {
+            await site.Finds(question, "Mandagskafé");
+        }
+
+        await site.AddOffering("regnbyen", "Café Regn", "sun");
+        await site.Finds("café tønsberg", "Mandagskafé");
+        await site.Finds("kafé bergen", "Café Regn");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task corrections_come_only_from_titles_that_are_public_now(DatabaseKind kind)
     {
         var site = await sites.On(kind);
@@ -277,6 +317,7 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
             string.Concat(Enumerable.Repeat("joga ski ", 22)),
             new string('a', 200),
             "velkommen åpen gruppe sosail angts stange mandag tirsdag onsdag torsdag fredag",
+            "angst sorg pårørende svømme joga hamar",
         ];
 
         foreach (var question in questions)
