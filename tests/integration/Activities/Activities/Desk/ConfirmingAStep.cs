@@ -79,6 +79,21 @@ public class ConfirmingAStep(AgeingSessions gateway)
     }
 
     [Fact]
+    public async Task the_message_form_counts_the_same_calls_as_its_result()
+    {
+        using var trip = await CreateTripWithSeatOfferAndWaiter();
+        await trip.Open(trip.Owner);
+        await trip.PreviewMove(gateway);
+        await trip.Owner.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
+        await trip.Open(trip.Owner, "/folk");
+        trip.Owner.Shows("1 får ikke e-post, og må få beskjed på annen måte.");
+
+        await trip.Owner.Press("Send til alle", ("beskjed", "Ta med niste."));
+
+        Assert.EndsWith("1 må få beskjed på annen måte.", ConfirmationOf(trip.Owner), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task a_centre_that_joined_later_reads_no_earlier_name()
     {
         using var trip = await JointTrip.Create(gateway);

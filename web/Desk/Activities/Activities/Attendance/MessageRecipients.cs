@@ -10,8 +10,11 @@ internal sealed class MessageRecipients(AttendanceListModel list)
     private const int MaxLinkLength = 1_900;
 
     /// <summary>How many of them no e-mail reaches, except those who were erased.</summary>
+    /// <remarks>The site's own e-mail goes only to those with a seat.</remarks>
     public int CallCount =>
-        Participants.Count(it => list.LacksEmail(it) && (it.Details is not null || it.Person is not null));
+        (list.CanSendMail ? list.SeatedOrAttended : Participants).Count(it =>
+            list.LacksEmail(it) && (it.Details is not null || it.Person is not null)
+        );
 
     /// <summary>Their e-mail addresses, for organisers who write in their own mail program.</summary>
     public ImmutableArray<string> Addresses =>
