@@ -129,7 +129,7 @@ public sealed class PublishingAChangedDraft(RunningGateway gateway) : IAsyncLife
     {
         await _publisher.Open($"{_publisher.Path}/tilbud/ny");
         await _publisher.Press(
-            "Lagre som utkast",
+            "Lagre uten å publisere",
             ("tittel-nb", "Tur"),
             ("sted", "Hamar"),
             ("dag-0", "torsdag"),
@@ -138,7 +138,7 @@ public sealed class PublishingAChangedDraft(RunningGateway gateway) : IAsyncLife
         );
         await _publisher.Follow("Tur");
         await _colleague.Open(_publisher.Path);
-        await _colleague.Press("Lagre som utkast", ("om-nb", Internal));
+        await _colleague.Press("Lagre uten å publisere", ("om-nb", Internal));
 
         await _publisher.Press("Publiser", ("tittel-nb", "Lang tur"));
 

@@ -51,7 +51,7 @@ public class ConfirmingAStep(AgeingSessions gateway)
     {
         using var trip = await JointTrip.Create(gateway);
         string[] questions = ["food"];
-        await gateway.Operator.Patch(trip.ApiPath, new { asks = questions }, IfMatch.Any).IsStatus(200);
+        await gateway.Operator.Patch(trip.ApiPath, new { questions }, IfMatch.Any).IsStatus(200);
         using Visitor vera = new(gateway.Public.Http.BaseAddress!);
         await vera.Open($"/pamelding/{trip.Id}");
         await vera.Press("Meld meg på", ("navn", "Vera"), ("kontakt", "912 34 567"), (field, needs));
