@@ -130,7 +130,12 @@ public sealed class DoingTheOperatorsChores : DebianPackageTest
         var subfolder = Assert.Single(await ListSubfolders());
         var files = await HashFiles(subfolder);
 
-        string[] faults = [$"truncate -s 4096 {Backups}/*Z/network.db", $"rm {Backups}/*Z/network.db", $"rm -r {Backups}/*Z"];
+        string[] faults =
+        [
+            $"truncate -s 4096 {Backups}/*Z/network.db",
+            $"rm {Backups}/*Z/network.db",
+            $"rm -r {Backups}/*Z",
+        ];
         foreach (var fault in faults)
         {
             await Machine.Do($"{fault}\n{CopyNow}");

@@ -8,8 +8,8 @@ using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
-using Orleans.Metadata;
 using NetworkBackend.Web.Desk.Operation;
+using Orleans.Metadata;
 
 namespace NetworkBackend.Tests.Monitoring;
 
@@ -172,7 +172,10 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             visitor.Shows("Databasen svarer ikke.");
             visitor.Shows("I drift");
 
-            using HttpRequestMessage request = new(HttpMethod.Get, "/drift") { Headers = { { "Accept", "text/html" } } };
+            using HttpRequestMessage request = new(HttpMethod.Get, "/drift")
+            {
+                Headers = { { "Accept", "text/html" } },
+            };
             using var ofStranger = await gateway.Public.Http.SendAsync(request);
             Assert.Equal(503, (int)ofStranger.StatusCode);
             var page = await ofStranger.Content.ReadAsStringAsync();
