@@ -1,11 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Backups.Duties;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Monitoring;
 
