@@ -96,6 +96,30 @@ public sealed class PublishingAChangedDraft(RunningGateway gateway) : IAsyncLife
         Assert.Equal(time, Typist.ValueOf(_publisher, "nar") ?? "");
     }
 
+    [Theory, InlineData(""), InlineData("2099-01-19T18:00")]
+    public async Task a_colleagues_change_in_a_folded_field_is_unfolded(string time)
+    {
+        await OpenUpdateDraft();
+        await _colleague.Press("Lagre uten å publisere", ("skrevet-av", Internal));
+
+        await _publisher.Press("Publiser", ("nar", time));
+
+        _publisher.Shows(Notice);
+        AssertIsUnfolded("skrevet-av");
+    }
+
+    [Fact]
+    public async Task the_conflict_page_unfolds_a_colleagues_heading()
+    {
+        await OpenReportDraft();
+        await _colleague.Press("Lagre utkastet", (Minutes, "Vi sang.\n\nVi spiste."), ("tittel-tekst", Internal));
+
+        await _publisher.Press(PublishReport, (Minutes, "Vi danset.\n\nVi spiste."));
+
+        _publisher.Shows("Det er to versjoner av dette");
+        AssertIsUnfolded("tittel-tekst");
+    }
+
     [Fact]
     public async Task an_update_is_not_published_with_a_file_that_was_attached_meanwhile()
     {
@@ -151,6 +175,13 @@ public sealed class PublishingAChangedDraft(RunningGateway gateway) : IAsyncLife
         _publisher.Shows(Internal);
         Assert.Equal("Lang tur", Typist.ValueOf(_publisher, titleField));
         await gateway.Public.Get($"/v1/{resource}/{_publisher.CurrentId}").IsStatus(404);
+    }
+
+    private void AssertIsUnfolded(string field)
+    {
+        Assert.Equal(Internal, Typist.ValueOf(_publisher, field));
+        Assert.NotNull(_publisher.Page.QuerySelector($"details [name='{field}']"));
+        Assert.Null(_publisher.Page.QuerySelector($"details:not([open]) [name='{field}']"));
     }
 
     private async Task OpenUpdateDraft()

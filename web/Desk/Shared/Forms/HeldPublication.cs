@@ -30,6 +30,15 @@ internal static class HeldPublication
             ? DeskResponse.Redirect(address.Split(['?', '#'])[0], SharedMessages.NotPublished)
             : saved;
 
+    /// <summary>True if the page has others' changes for its reader to check, so that no value may be folded away.</summary>
+    public static bool AsksForReview(DeskContext at)
+    {
+        var notice = at.Words.SuccessMessageFor(SharedMessages.NotPublished.Key)!;
+        var hasNotice =
+            at.SuccessMessage == notice || at.ErrorMessage?.StartsWith(notice, StringComparison.Ordinal) == true;
+        return hasNotice || !at.MergeConflicts.IsEmpty;
+    }
+
     private static bool HasUnseenFiles(DeskRequest request, Form form)
     {
         var shownIds = request.SubmittedFields[FileUploads.Before].ToString().Split(' ');
