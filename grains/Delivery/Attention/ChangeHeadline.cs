@@ -66,7 +66,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         {
             sentences.Add(say["Ring først", "Call first"]);
         }
-        else if (aspects == ScheduleAspects.State)
+        else if ((aspects & ~ScheduleAspects.Seat) == ScheduleAspects.State && standing.Length > 0)
         {
             sentences.Add(say["Det blir noe av", "Det blir noko av", "This will go ahead as planned"]);
         }

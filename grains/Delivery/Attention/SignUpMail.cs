@@ -106,6 +106,17 @@ internal static class SignUpMail
             (subject, lead) = headline;
         }
 
+        // A change can bring an offer, which lapses unless she answers.
+        if (type == Reshaped && registration.OfferExpires is not null && !schedule.IsCancelledOrPostponed)
+        {
+            var offer = say[
+                "Det er en ledig plass til deg, og du må svare.",
+                "Det er ein ledig plass til deg, og du må svare.",
+                "A place is available for you, and you need to reply."
+            ];
+            lead = $"{offer} {lead}";
+        }
+
         string[] text =
         [
             lead,

@@ -227,6 +227,27 @@ public class WritingMail
         Assert.DoesNotContain("rus", text, StringComparison.OrdinalIgnoreCase);
     }
 
+    [Fact]
+    public void a_mail_about_a_change_begins_with_an_open_offer()
+    {
+        var offered = registration with { State = RegistrationState.Offered, OfferExpires = Noon.AddDays(2) };
+
+        Assert.StartsWith("Det er en ledig plass", Of("activity.reshaped", offered).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("ledig plass", Of("activity.reshaped").Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void a_resumed_activity_is_said_to_go_ahead_also_if_the_seat_has_changed()
+    {
+        var schedule = On(activity, Noon);
+        var days = ScheduleDifference.None.Days with { Dates = [schedule.Occurrences[0].Day] };
+        ScheduleDifference resumed = new(ScheduleAspects.State | ScheduleAspects.Seat, days);
+
+        var headline = ChangeHeadline.Of(schedule with { UnmailedChanges = resumed }, new("nb"))!;
+
+        Assert.Contains("Det blir noe av", headline.FirstLine, StringComparison.Ordinal);
+    }
+
     [Theory, InlineData(20, "I morgen"), InlineData(2, "I dag")]
     public void a_reminders_subject_says_today_or_tomorrow_by_the_time_of_sending(int hoursBefore, string word)
     {
