@@ -109,6 +109,18 @@ public sealed class PublishingAChangedDraft(RunningGateway gateway) : IAsyncLife
     }
 
     [Fact]
+    public async Task a_reports_draft_says_that_its_head_count_is_public()
+    {
+        await OpenReportDraft();
+
+        await _publisher.Press("Lagre utkastet", ("kom", "3"));
+
+        _publisher.Shows("Tallet er offentlig når du lagrer");
+        var activity = await gateway.Public.Get($"/v1/activities/{_publisher.CurrentId}");
+        Assert.Contains("\"attended\":3", activity.Json.GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task the_conflict_page_unfolds_a_colleagues_heading()
     {
         await OpenReportDraft();

@@ -25,7 +25,10 @@ internal static class ResponseWords
             $"Reference {reference}"];
         public string AsLetter => words["Vis som brev", "Vis som brev", "Print"];
         public string AsWordFile => words["Word-fil", "Word-fil", "Word file"];
-        public string SentHow => words["Hvordan sendte dere det?", "Korleis sende de det?", "How did you send it?"];
+        public string SentHow => words[
+            "Hvordan sendte dere det? Alle kan lese dette.",
+            "Korleis sende de det? Alle kan lese dette.",
+            "How did you send it? Anyone can read this."];
         public string SendFileYourselvesNotice(string issuer) => words[
             $"Fila er ikke sendt ennå. Send den til {issuer}, og trykk når det er gjort.",
             $"Fila er ikkje send enno. Send ho til {issuer}, og trykk når det er gjort.",

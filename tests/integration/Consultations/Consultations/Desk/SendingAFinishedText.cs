@@ -54,6 +54,7 @@ public class SendingAFinishedText(RunningGateway gateway)
         using var lead = await text.Open(text.Lead);
         await lead.Press(Finish);
 
+        lead.Shows("Hvordan sendte dere det? Alle kan lese dette.");
         await lead.Press(Sent, ("kanal", channel));
 
         var submission = await gateway.Public.Get($"{text.Api}/submission");

@@ -16,7 +16,7 @@ internal static class HeadCountFields
     {
         var label = activity.Pools.Length == 1 ? words.HowManyCame : words.HeadCountLabel(mode);
         var name = mode == AttendanceMode.Physical ? Physical : Digital;
-        return Field.Number(label, name, activity.Counted?.Of(mode), min: 0, MaxPeople);
+        return Field.Number($"{label} {words.HeadCountIsPublic}", name, activity.Counted?.Of(mode), min: 0, MaxPeople);
     }
 
     public static bool AreCountsValid(DeskRequest request) =>

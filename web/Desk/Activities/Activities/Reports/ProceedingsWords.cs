@@ -26,6 +26,8 @@ internal static class ProceedingsWords
             "Du har endra talet. Lagre det før du lagar ei sak.",
             "You have changed the attendance. Save it before you create an update."];
         public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many people came?"];
+        public string HeadCountIsPublic => words[
+            "Tallet er offentlig når du lagrer.", "Talet er offentleg når du lagrar.", "The number is public once you save."];
         public string HeadCountLabel(AttendanceMode mode) => mode == AttendanceMode.Physical
             ? words["Hvor mange møtte opp?", "Kor mange møtte opp?", "How many people came in person?"]
             : words["Hvor mange var med på nett?", "Kor mange var med på nett?", "How many people joined online?"];
