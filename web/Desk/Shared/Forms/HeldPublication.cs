@@ -30,7 +30,7 @@ internal static class HeldPublication
             ? DeskResponse.Redirect(address.Split(['?', '#'])[0], SharedMessages.NotPublished)
             : saved;
 
-    /// <summary>True if the page has others' changes for its reader to check, so that no value may be folded away.</summary>
+    /// <summary>True if the page has others' changes to check, so that no value may be folded away.</summary>
     public static bool AsksForReview(DeskContext at)
     {
         var notice = at.Words.SuccessMessageFor(SharedMessages.NotPublished.Key)!;
