@@ -52,7 +52,12 @@ internal sealed partial class StartupBanner(
     {
         if (readiness.IsLoadingDemo)
         {
-            Console.WriteLine("Loading the demo network. Its links follow when it is ready.");
+            // A missing file refuses the start, with nothing on standard output.
+            if (File.Exists(options.Silo.DemoFile))
+            {
+                Console.WriteLine("Loading the demo network. Its links follow when it is ready.");
+            }
+
             _started = await NetworkSilo.FinishStart(services, loadDemo: true, cancellationToken);
             readiness.IsLoadingDemo = false;
         }

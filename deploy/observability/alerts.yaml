@@ -186,7 +186,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "A duty about the backups is undone: {{ $labels.kind }}."
-          runbook: docs/operate/monitoring.md#troubles
+          runbook: docs/operate/runbook.md#runbook
       - alert: CertificateExpires
         expr: min by (host_name) (network_certificate_remaining_seconds) < 14 * 24 * 3600
         for: 10m
