@@ -33,6 +33,8 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await ChooseMembers(admin);
         Assert.Equal("Ta den første sikkerhetskopien", NextStep(admin));
         await admin.Press("Vi tar kopier på en annen måte");
+        Assert.Equal("Ta vare på de to hemmelighetene", NextStep(admin));
+        await admin.Press("Vi har lagret dem");
         await admin.Follow("Sentre");
         admin.Shows("Mangler første innlogging, telefonnummer, adresse og åpningstider");
 
