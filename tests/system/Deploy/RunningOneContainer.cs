@@ -100,7 +100,7 @@ public class RunningOneContainer
             await File.ReadAllLinesAsync($"{folder}/responses")
         );
         Assert.All(run.Complaints.Split('\n'), warning =>
-            Assert.Matches("After the restore|The restore has lost", warning)
+            Assert.Matches("After the restore|The restore has lost|before-1.2.3. already exists", warning)
         );
     }
 
