@@ -58,15 +58,40 @@ internal sealed class AcceptedWording(AmendmentMerger merger)
         where added.PreviousSlot is not null
         select (added.Text, edit.SegmentsBySlot[added.PreviousSlot!.Value][0].Text);
 
-    /// <summary>The most similar first. A sentence that stood elsewhere all along is no successor.</summary>
+    /// <summary>The most similar first. A similar sentence elsewhere in the text is no successor.</summary>
     private IEnumerable<string> FindSuccessors(string sentence, AmendedExcerpt accepted)
     {
         var words = WordSet.Of(sentence);
         return from candidate in WordsBySentence
             where accepted.BasedOn.CountOf(candidate.Key) + accepted.SentenceGains.GetValueOrDefault(candidate.Key) == 0
             where words.Resembles(candidate.Value)
+            let positions = Current.PositionsBySentence[candidate.Key]
+            where candidate.Key == sentence || positions.Any(it => IsAtPlaceOf(accepted, it))
             orderby words.PercentSharedWith(candidate.Value) descending
             select candidate.Key;
+    }
+
+    /// <summary>True if a current block is one that the amendment changed, or a new one beside its change.</summary>
+    private bool IsAtPlaceOf(AmendedExcerpt accepted, int position)
+    {
+        var baseToCurrent = merger.AlignWith(accepted.BasedOn);
+        var changed = accepted.FindChangedRange();
+        if (OriginalOf(position) is { } original)
+        {
+            return original.Positions.Intersect(changed.Positions).Any();
+        }
+
+        var above = Current.All.Positions.Take(position).Select(OriginalOf).LastOrDefault(it => it is not null);
+        var below = Current.All.Positions.Skip(position).Select(OriginalOf).FirstOrDefault(it => it is not null);
+        return (above is null || above.Value.End <= changed.End)
+            && (below is null || below.Value.Start >= changed.Start);
+
+        // A block that resembles a deleted one is new.
+        BlockRange? OriginalOf(int current) =>
+            baseToCurrent.PairOfNew(current) is { IsRewritten: false } pair
+            && accepted.ProposedFor(pair.Old.Start) is not []
+                ? pair.Old
+                : null;
     }
 
     private IEnumerable<string> FindUndoneSentences(AmendedExcerpt accepted) =>

@@ -1,9 +1,11 @@
+using System.Text.RegularExpressions;
+
 namespace NetworkBackend.Shared.Texts.Merging;
 
 /// <summary>Where the blocks that an amendment adds belong in the current text.</summary>
 /// <param name="EarlierAdditions">What others have added at the same place. The new blocks follow it.</param>
 /// <param name="IsCertain">False if what they continue is gone, so that a person must choose.</param>
-internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain)
+internal sealed partial record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain)
 {
     /// <param name="baseToCurrent">The amendment's base and the current text.</param>
     /// <param name="previous">The position in the base of the block before the addition; -1 at the start.</param>
@@ -35,7 +37,7 @@ internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain
             null => true,
             var block when !Continues(added[0], block) => staysInList || anchor == previous || added[0].IsHeading,
             var block => baseToCurrent.PairOfOld(previous) is { } pair
-                && KeepsEnding(block, baseToCurrent.After[pair.New]),
+                && KeepsEnding(block, baseToCurrent.After[pair.New], added[0]),
         };
         return new(new BlockRange(start, end), isCertain);
 
@@ -62,7 +64,8 @@ internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain
         !added.IsHeading && (!previous.IsInList || added.Indent > previous.Indent);
 
     /// <summary>False if a change removes or rewrites the last sentence of a block, or removes a heading.</summary>
-    public static bool KeepsEnding(MarkdownBlock original, List<MarkdownBlock> changed)
+    /// <param name="next">The block that follows. If it refers back, one other word can reverse its meaning.</param>
+    public static bool KeepsEnding(MarkdownBlock original, List<MarkdownBlock> changed, MarkdownBlock next)
     {
         if (original.IsHeading)
         {
@@ -70,8 +73,14 @@ internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain
         }
 
         var ending = SentenceSplitter.SentencesOf(original.Body).LastOrDefault("");
-        var words = WordSet.Of(ending);
         var sentences = changed.SelectMany(it => SentenceSplitter.SentencesOf(it.Body));
+        var opening = SentenceSplitter.SentencesOf(next.Body).FirstOrDefault("");
+        if (BackReferencePattern().IsMatch(opening))
+        {
+            return sentences.Any(it => AddedSentence.HaveSameWords(it, ending));
+        }
+
+        var words = WordSet.Of(ending);
         return sentences.Any(it => it == ending || words.Resembles(WordSet.Of(it)));
     }
 
@@ -99,4 +108,12 @@ internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain
 
         return new(start, end);
     }
+
+    /// <summary>"Det", "den" and "de" are mostly articles, unless they begin or end the sentence.</summary>
+    [GeneratedRegex(
+        @"\b(dette|denne|disse|desse|dem|slike?|slikt|derfor|difor|dermed|this|these|such|them|therefore)\b"
+            + @"|^\W*(det|den|dei?|da|då|it|that|they)\b|\b(det|den|dei|it|that)\W*$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex BackReferencePattern();
 }

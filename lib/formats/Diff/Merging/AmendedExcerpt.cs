@@ -64,6 +64,19 @@ internal sealed class AmendedExcerpt
     public bool Affects(int position) =>
         Alignment.PairOfOld(position - Range.Start) is not { IsMoved: false } pair || Alignment.IsEdited(pair);
 
+    /// <summary>From the first changed block of the whole version to the last; empty for an addition.</summary>
+    public BlockRange FindChangedRange()
+    {
+        var before = Before.Blocks.ConvertAll(it => it.Body);
+        var after = After.Blocks.ConvertAll(it => it.Body);
+        var leading = CountEqual(before, after);
+        var trailing = CountEqual(before.Skip(leading).Reverse(), after.Skip(leading).Reverse());
+        return new(Range.Start + leading, Range.End - trailing);
+
+        static int CountEqual(IEnumerable<string> one, IEnumerable<string> other) =>
+            one.Zip(other).TakeWhile(it => it.First == it.Second).Count();
+    }
+
     /// <summary>What the amendment makes of a block of the whole version.</summary>
     public List<MarkdownBlock> ProposedFor(int position)
     {

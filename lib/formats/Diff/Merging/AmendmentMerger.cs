@@ -51,7 +51,7 @@ internal sealed class AmendmentMerger(BlockText current)
         };
     }
 
-    private BlockAlignment AlignWith(BlockText basedOn)
+    public BlockAlignment AlignWith(BlockText basedOn)
     {
         if (!_alignments.TryGetValue(basedOn, out var alignment))
         {

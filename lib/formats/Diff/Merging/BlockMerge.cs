@@ -118,12 +118,14 @@ internal sealed class BlockMerge
     /// <summary>True if somebody has continued the blocks, and the amendment moves them or removes their end.</summary>
     private bool LeavesAdditionBehind(BlockPair pair, List<MarkdownBlock> proposed, BlockPair? move)
     {
-        var next = Current.Blocks.ElementAtOrDefault(pair.New.End);
-        if (next is null || _baseToCurrent.PairOfNew(pair.New.End) is not null)
+        // Before a rewritten block, an addition can have taken that block's pair.
+        var following = new BlockRange(pair.New.End, Current.Blocks.Count).Positions.TakeWhile(IsNew);
+        if (following.All(it => _baseToCurrent.PairOfNew(it) is not null))
         {
             return false;
         }
 
+        var next = Current.Blocks[pair.New.End];
         var last = Current.Blocks[pair.New.End - 1];
         var isProposedToo = _mine.After.Blocks.Exists(it => it.Body == next.Body);
         if (isProposedToo || !AdditionPlace.Continues(next, last))
@@ -133,7 +135,8 @@ internal sealed class BlockMerge
 
         var original = _mine.BasedOn.Blocks[pair.Old.End - 1];
         var removesEnding =
-            AdditionPlace.KeepsEnding(original, Current[pair.New]) && !AdditionPlace.KeepsEnding(original, proposed);
+            AdditionPlace.KeepsEnding(original, Current[pair.New], next)
+            && !AdditionPlace.KeepsEnding(original, proposed, next);
         return removesEnding || (move is not null && !pair.IsMoved);
     }
 
@@ -241,9 +244,9 @@ internal sealed class BlockMerge
         var start = Math.Max(0, place.EarlierAdditions.Start - 1);
         var near = new BlockRange(start, Current.Blocks.Count).Positions;
         return Current.IndexSentences(near.TakeWhile(it => it < place.EarlierAdditions.End || IsNew(it)).Where(IsNew));
-
-        bool IsNew(int position) => _baseToCurrent.PairOfNew(position) is null or { IsRewritten: true };
     }
+
+    private bool IsNew(int position) => _baseToCurrent.PairOfNew(position) is null or { IsRewritten: true };
 
     /// <summary>Keeps the longer of two additions if it contains the other, and returns its position.</summary>
     private int? MergeWithEqualAddition(int position, ILookup<string, int> earlier)

@@ -28,6 +28,15 @@ public class AddingBesideAChange
     [InlineData($"{Demand}§{Risk}", $"{Demand}§{Risk} {Added}", Demand)]
     [InlineData($"- {Demand}\n- {Risk}", $"- {Demand}\n- {Risk} {Added}", $"- {Demand}")]
     [InlineData($"{Demand} {Risk}", $"{Demand} {Risk}§{Added}", Demand)]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk}§{Added}", $"{Demand} {Hope}")]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk}§{Added}", $"{Demand} ~~{Risk}~~")]
+    [InlineData("De vil stenge kaia om natta.", $"De vil stenge kaia om natta.§{Added}", "De vil åpne kaia om natta.")]
+    [InlineData("Kaia er stengt.", "Kaia er stengt.§Vi er sterkt imot dette.", "Kaia er åpen.")]
+    [InlineData("Kaia er stengd.", "Kaia er stengd.§Difor klagar vi.", "Kaia er open.")]
+    [InlineData("The quay is shut.", "The quay is shut.§We oppose it.", "The quay is open.")]
+    [InlineData("Billettene er dyre.", "Billettene er dyre.§Det rammer de fattigste.", "Billettene er gratis.")]
+    [InlineData($"Rutene er gamle.§{Thanks}", $"Rutene er gamle.§Rett dem.§{Thanks}", $"Rutene er nye.§{Thanks}")]
+    [InlineData($"- {Demand}\n- {Risk}", $"- {Demand}\n- {Risk}\n  - {Added}", $"- {Demand}\n- {Hope}")]
     [InlineData($"{Demand}§{Risk}§{Thanks}", $"{Demand}§{Risk}§{Added}§{Thanks}", $"{Demand}§{Thanks}")]
     [InlineData($"{Demand}§{Risk}§{Thanks}", $"{Demand}§{Risk}§{Added}§{Thanks}", $"{Demand}§Vi lykkes.§{Thanks}")]
     [InlineData($"- {Demand}\n- {Risk}", $"- {Demand}\n- {Risk}\n  - {Added}", $"- {Demand}")]
@@ -62,6 +71,19 @@ public class AddingBesideAChange
         Assert.Equal(Text(current).TrimEnd(), Assert.Single(merged.Drafts).Text);
     }
 
+    [Theory]
+    [InlineData("Ferjene går sjelden. Kaiene er kalde.")]
+    [InlineData("Båtene må komme hver time. Ingen kan vente ute.")]
+    [InlineData("Båtene må komme hver time.§Ingen kan vente ute.")]
+    public void a_removal_conflicts_with_a_continuation_whatever_has_become_of_the_next_paragraph(string next)
+    {
+        const string Ferries = "Ferjene må gå oftere. Kaiene er kalde.";
+
+        var merged = Merge($"{Demand}§{Risk}§{Ferries}", $"{Demand}§{Ferries}", $"{Demand}§{Risk}§{Added}§{next}");
+
+        Assert.NotNull(merged.Conflict);
+    }
+
     [Fact]
     public void a_move_conflicts_with_a_paragraph_that_was_added_after_the_moved_one() =>
         Assert.NotNull(
@@ -75,6 +97,9 @@ public class AddingBesideAChange
     [Theory]
     [InlineData($"{Demand} {Risk}", $"{Demand} {Risk} {Added}", Risk, $"{Risk} {Added}")]
     [InlineData(Risk, $"{Risk} {Added}", OtherFigure, $"{OtherFigure} {Added}")]
+    [InlineData(Risk, $"{Risk}§{Thanks}", Hope, $"{Hope}§{Thanks}")]
+    [InlineData(Risk, $"{Risk}§{Added}", OtherFigure, $"{OtherFigure}§{Added}")]
+    [InlineData($"{Risk} {Demand}", $"{Risk} {Demand}§{Added}", $"{Hope} {Demand}", $"{Hope} {Demand}§{Added}")]
     [InlineData(Risk, $"{Risk} {Added}", $"{Risk}{Note}", $"{Risk}{Note} {Added}")]
     [InlineData($"{Demand} {Risk}", $"{Demand} {Added} {Risk}", $"{Demand} {Hope}", $"{Demand} {Added} {Hope}")]
     [InlineData($"{Demand}§{Risk}", $"{Demand}§{Added}§{Risk}", Demand, $"{Demand}§{Added}")]

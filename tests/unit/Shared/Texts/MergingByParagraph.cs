@@ -141,6 +141,11 @@ public class MergingByParagraph
     [InlineData($"{C}§{A}§{B}", $"{C}§{A}§{B} {X}", false, "")]
     [InlineData($"{C}§{A}§{B}", $"{A}§{B} {X}§{C}", true, "")]
     [InlineData($"{A}§{B}", $"{A}§{B}§{C2}", true, C2)]
+    [InlineData($"{A}§{B}", $"{A} {C2}§{B}", false, "")]
+    [InlineData($"{A}§{B}", $"{A}§{C2}§{B}", false, "")]
+    [InlineData($"{A}§{B}", $"{C2}§{A}§{B}", false, "")]
+    [InlineData($"{B}§{C}", $"{B}§{C}§Vi støtter forslaget om små hus.", false, "")]
+    [InlineData($"{A}§{B}§{C2}", $"{A} {C3}§{B}", true, "")]
     public void an_accepted_amendment_has_changed_only_if_its_own_change_has(
         string accepted,
         string current,
