@@ -2,7 +2,7 @@ using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
 
-/// <summary>Other queries for a word without hits, made of its own letters. Pure.</summary>
+/// <summary>Other queries for a word without hits. Pure.</summary>
 internal static class WordVariants
 {
     private const int MinPartLength = 3;
@@ -21,6 +21,19 @@ internal static class WordVariants
     ];
 
     private static readonly string[] generalForms = [.. generalParts.SelectMany(WordForms.ForQueryWord)];
+
+    /// <summary>What titles call a need that people name otherwise, where no ending leads from one to the other.</summary>
+    private static readonly Dictionary<string, string[]> relatedWords = new(StringComparer.Ordinal)
+    {
+        ["deprimert"] = ["depresjon"],
+        ["engstelig"] = ["angst"],
+        ["engsteleg"] = ["angst"],
+        ["kaffe"] = ["kafé", "café"],
+        ["kaffi"] = ["kafé", "café"],
+        ["sørger"] = ["sorg"],
+        ["søvnløs"] = ["søvn"],
+        ["traumatisert"] = ["traume"],
+    };
 
     private static readonly string[] nounEndings = ["", "n", "r", "ne", "en", "er", "et", "ene"];
 
@@ -49,12 +62,17 @@ internal static class WordVariants
         "s",
     ];
 
-    /// <summary>The closest first: another spelling, a compound's parts, its subject alone, and a prefix.</summary>
+    /// <summary>The closest first: another spelling or word, a compound's parts, its subject alone, and a prefix.</summary>
     public static IEnumerable<string> ListFor(string word)
     {
         if (OtherSpellingOf(word) is { } spelling)
         {
             yield return spelling;
+        }
+
+        foreach (var related in relatedWords.GetValueOrDefault(word, []))
+        {
+            yield return related;
         }
 
         var parts = SplitCompound(word);

@@ -208,6 +208,18 @@ public class AskingTheSite(SearchedSites sites) : IClassFixture<SearchedSites>
         await site.AddOffering("regnbyen", "Café Regn", "sun");
         await site.Finds("café tønsberg", "Mandagskafé");
         await site.Finds("kafé bergen", "Café Regn");
+        await site.Finds("en kaffe i tønsberg", "Mandagskafé");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task a_need_is_found_by_what_titles_call_it(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.AddOffering("kompasset", "Depresjonsgruppe", "sun");
+
+        await site.Finds("deprimert", "Depresjonsgruppe");
+        await site.Finds("jeg er engstelig", "Sosial angst");
+        await site.Finds("søvnløs", "Bedre søvn");
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
