@@ -44,12 +44,13 @@ internal sealed class ActivityTasks(IReadModel readModel, IGrainFactory grains, 
                 cancellation
             )
         );
-        var ahead = allActivities.Where(it => it.Starts is null || it.Starts > now).ToArray();
+        var ahead = allActivities.Where(it => it.Starts is null || it.Starts > now || it.LastStart > now);
         return
         [
             .. from activity in ahead
             where activity.OrganisersAndMembers().Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
-            select TaskOf(WaitingTypes.Invitation, activity, activity.Starts) with
+            let deadline = activity.Starts <= now ? activity.LastStart : activity.Starts
+            select TaskOf(WaitingTypes.Invitation, activity, deadline) with
             {
                 AskedBy = activity.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
             },

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Sources;
 
 namespace NetworkBackend.Tests.Attention;
@@ -22,6 +23,37 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
 
         await Editor.Post($"/v1/updates/{update}/consents/{Centre}", new { answer = "accept" }).IsStatus(200);
         Assert.Empty(await Waiting());
+    }
+
+    [Fact]
+    public async Task an_invitation_to_a_course_that_has_begun_is_due_on_its_last_day()
+    {
+        var now = Gateway.Services.GetRequiredService<TimeProvider>().GetUtcNow();
+        string[] days = [$"{now.AddDays(-7):yyyy-MM-dd}", $"{now.AddDays(7):yyyy-MM-dd}"];
+        var course = new
+        {
+            owner = await Gateway.CreateCentre(),
+            kind = "course",
+            title = "Malekurs",
+            format = "physical",
+            place = "Biblioteket",
+            starts = $"{days[0]}T12:00",
+            ends = $"{days[1]}T14:00",
+            programme = days.Select(day => new
+            {
+                starts = $"{day}T12:00",
+                ends = $"{day}T14:00",
+                title = "Samling",
+            }),
+            pools = new { physical = new { } },
+            organisers = new[] { Centre },
+        };
+
+        await Gateway.Operator.Post("/v1/activities", course).IsStatus(201);
+
+        var task = Assert.Single(await Waiting());
+        Assert.Equal("activity.invited", task.GetProperty("type").GetString());
+        Assert.StartsWith(days[1], task.GetProperty("deadline").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
