@@ -222,8 +222,11 @@ public sealed class InstallingTheDebianPackage : DebianPackageTest
         await Machine.Do($"test -s {Data}-before-restore-*/network.db");
     }
 
-    private async Task RollBackOnPostgres(string backup) =>
-        await Machine.Do($"version=1.0.0 backup={backup}\n{SystemdManual.NewDatabase}\n{PackageManual.Rollback}");
+    private async Task RollBackOnPostgres(string backup)
+    {
+        var steps = PackageManual.Rollback.Split('\n');
+        await Machine.Do($"version=1.0.0 backup={backup}\n{steps[0]}\n{SystemdManual.NewDatabase}\n{steps[1]}");
+    }
 
     private async Task RestoreAsOnAnotherMachine()
     {
