@@ -165,15 +165,17 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
                 Sends("DELETE", $"{inviting}/consents/{other}"),
                 Sends("PATCH", inviting, new { inviteCentres = new[] { other } })
             ),
-            new(
-                "co-publisher",
-                CanAccept,
-                Sends("POST", $"{consentPath}/remove"),
-                Sends("POST", $"{consentPath}/reinvite")
-            ),
+            new("co-publisher", CanAccept, Sends("POST", $"{consentPath}/remove"), ReinviteAndAccept),
             new("schedule", Has(scheduled, "2099-12-01"), Sends("DELETE", $"{scheduled}/schedule"), schedule),
             new("page", Works(key: null, pagePath), Sends("DELETE", pagePath)),
         ];
+
+        // Removing one that has not accepted would only take its invitation back.
+        async Task ReinviteAndAccept()
+        {
+            await server.Do("POST", $"{consentPath}/reinvite");
+            await server.Do("POST", consentPath, new { answer = "accept" });
+        }
 
         async Task<bool> CanAccept()
         {

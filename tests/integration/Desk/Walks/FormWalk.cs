@@ -122,7 +122,7 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
             _history.Add($"{actor} «{button.TextContent.Trim()}»");
             _pressesByButton[KeyOf(button)] = _pressesByButton.GetValueOrDefault(KeyOf(button)) + 1;
             await visitor.Press(button, new ValidInput(gateway.Clock.Now, staff).For(button));
-            if (RefusalOn(visitor) is { } refusal)
+            if (RefusalOn(visitor) is { } refusal && !IsForetoldConflict(button, refusal))
             {
                 Refusals.Add($"{string.Join(" → ", _history)}: {refusal}");
                 return;
@@ -132,6 +132,11 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
             button = isQuestion ? ButtonsOn(visitor).FirstOrDefault(it => it.ClassList.Length == 0) : null;
         }
     }
+
+    /// <summary>A page that restores unsaved text says if saving it can ask for a choice between two versions.</summary>
+    private static bool IsForetoldConflict(IHtmlButtonElement pressed, string refusal) =>
+        refusal.Contains("lagret her", StringComparison.Ordinal)
+        && pressed.Owner!.Body!.TextContent.Contains("eller du får velge", StringComparison.Ordinal);
 
     private static string? RefusalOn(Visitor visitor)
     {
