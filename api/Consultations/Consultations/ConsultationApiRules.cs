@@ -122,8 +122,9 @@ internal static class ConsultationApiRules
 
             An amendment collides where somebody else has changed the same sentence, or where its paragraph is gone or cannot
             be told from another. So do a list and its introduction, a move and a deletion, and a sentence that would be
-            doubled. An addition collides with rewording what it follows, and with removing a neighbouring sentence.
-            `…/accept` then returns `409 amendment.collides`, and `collision` shows the first such passage.
+            doubled. An added sentence collides with rewording the one before it, and with removing a neighbour. An added
+            paragraph collides if its first sentence seems to refer to text that has changed. `…/accept` then returns
+            `409 amendment.collides`, and `collision` shows the first such passage.
 
             To resolve it, call `…/accept-reworded` with the whole section in `text`, and its version in `basedOn`. With other
             words than its own, the amendment is `accepted` and `reworded`. Its author can also renew it, even after a

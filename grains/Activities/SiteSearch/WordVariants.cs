@@ -26,11 +26,13 @@ internal static class WordVariants
     private static readonly Dictionary<string, string[]> relatedWords = new(StringComparer.Ordinal)
     {
         ["deprimert"] = ["depresjon"],
+        ["deprimerte"] = ["depresjon"],
         ["engstelig"] = ["angst"],
         ["engsteleg"] = ["angst"],
         ["kaffe"] = ["kafé", "café"],
         ["kaffi"] = ["kafé", "café"],
         ["sørger"] = ["sorg"],
+        ["søvnlaus"] = ["søvn"],
         ["søvnløs"] = ["søvn"],
         ["traumatisert"] = ["traume"],
     };

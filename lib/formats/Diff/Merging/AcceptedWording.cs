@@ -40,15 +40,32 @@ internal sealed class AcceptedWording(AmendmentMerger merger)
 
     /// <summary>The added sentences that have lost the one they followed, each after the one it now follows.</summary>
     private IEnumerable<string> QuoteDetachedAdditions(AmendedExcerpt accepted) =>
-        from addition in FindAdditions(accepted)
+        from addition in FindAddedSentences(accepted).Concat(FindAddedOpenings(accepted))
         where Current.CountOf(addition.Previous) == 0
         from position in Current.PositionsBySentence[addition.Text].Take(1)
-        let preceding = Current.SentencesAt(position).TakeWhile(it => it != addition.Text).ToList()
+        let preceding = SentencesBefore(addition.Text, position)
         where !preceding.Exists(it => AddedSentence.HaveSameWords(it, addition.Previous))
         from sentence in preceding.TakeLast(1).Append(addition.Text)
         select sentence;
 
-    private static IEnumerable<(string Text, string Previous)> FindAdditions(AmendedExcerpt accepted) =>
+    /// <summary>Those in its block, or those of the block above if it is the first.</summary>
+    private List<string> SentencesBefore(string sentence, int position)
+    {
+        var inBlock = Current.SentencesAt(position).TakeWhile(it => it != sentence).ToList();
+        return inBlock is [] && position > 0 ? Current.SentencesAt(position - 1) : inBlock;
+    }
+
+    /// <summary>The first sentences of the added blocks that may refer to the block above.</summary>
+    private static IEnumerable<(string Text, string Previous)> FindAddedOpenings(AmendedExcerpt accepted) =>
+        from position in accepted.After.All.Positions.Skip(1)
+        where accepted.PairOfNew(position) is null
+        let block = accepted.After.Blocks[position]
+        let above = accepted.After.Blocks[position - 1]
+        where !above.IsHeading && AdditionPlace.Continues(block, above) && BackReferences.MayReferBack(block)
+        from previous in accepted.After.SentencesAt(position - 1).TakeLast(1)
+        select (BackReferences.OpeningOf(block), previous);
+
+    private static IEnumerable<(string Text, string Previous)> FindAddedSentences(AmendedExcerpt accepted) =>
         from pair in accepted.Before.All.Positions.Select(accepted.Alignment.PairOfOld).OfType<BlockPair>().Distinct()
         where accepted.Alignment.IsEdited(pair)
         let before = SentenceSplitter.Split(BlockText.JoinWithoutMarker(accepted.Before[pair.Old]))

@@ -1,11 +1,9 @@
-using System.Text.RegularExpressions;
-
 namespace NetworkBackend.Shared.Texts.Merging;
 
 /// <summary>Where the blocks that an amendment adds belong in the current text.</summary>
 /// <param name="EarlierAdditions">What others have added at the same place. The new blocks follow it.</param>
 /// <param name="IsCertain">False if what they continue is gone, so that a person must choose.</param>
-internal sealed partial record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain)
+internal sealed record AdditionPlace(BlockRange EarlierAdditions, bool IsCertain)
 {
     /// <param name="baseToCurrent">The amendment's base and the current text.</param>
     /// <param name="previous">The position in the base of the block before the addition; -1 at the start.</param>
@@ -39,7 +37,9 @@ internal sealed partial record AdditionPlace(BlockRange EarlierAdditions, bool I
             var block => baseToCurrent.PairOfOld(previous) is { } pair
                 && KeepsEnding(block, baseToCurrent.After[pair.New], added[0]),
         };
-        return new(new BlockRange(start, end), isCertain);
+        var followsOtherAddition = !joinsList && start < end && baseToCurrent.PairOfNew(end - 1) is null;
+        var pointsAtOtherText = followsOtherAddition && !added[0].IsHeading && BackReferences.PointsBack(added[0]);
+        return new(new BlockRange(start, end), isCertain && !pointsAtOtherText);
 
         bool IsRemainingItem(int position) =>
             baseToCurrent.Before.Blocks[position].IsItem && baseToCurrent.PairOfOld(position) is not null;
@@ -74,8 +74,12 @@ internal sealed partial record AdditionPlace(BlockRange EarlierAdditions, bool I
 
         var ending = SentenceSplitter.SentencesOf(original.Body).LastOrDefault("");
         var sentences = changed.SelectMany(it => SentenceSplitter.SentencesOf(it.Body));
-        var opening = SentenceSplitter.SentencesOf(next.Body).FirstOrDefault("");
-        if (BackReferencePattern().IsMatch(opening))
+        if (BackReferences.PointsBack(next))
+        {
+            return sentences.TakeLast(1).Any(it => AddedSentence.HaveSameWords(it, ending));
+        }
+
+        if (BackReferences.MayReferBack(next))
         {
             return sentences.Any(it => AddedSentence.HaveSameWords(it, ending));
         }
@@ -108,12 +112,4 @@ internal sealed partial record AdditionPlace(BlockRange EarlierAdditions, bool I
 
         return new(start, end);
     }
-
-    /// <summary>"Det", "den" and "de" are mostly articles, unless they begin or end the sentence.</summary>
-    [GeneratedRegex(
-        @"\b(dette|denne|disse|desse|dem|slike?|slikt|derfor|difor|dermed|this|these|such|them|therefore)\b"
-            + @"|^\W*(det|den|dei?|da|då|it|that|they)\b|\b(det|den|dei|it|that)\W*$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
-    )]
-    private static partial Regex BackReferencePattern();
 }

@@ -32,6 +32,11 @@ public class AddingBesideAChange
     [InlineData($"{Demand} {Risk}", $"{Demand} {Risk}§{Added}", $"{Demand} ~~{Risk}~~")]
     [InlineData("De vil stenge kaia om natta.", $"De vil stenge kaia om natta.§{Added}", "De vil åpne kaia om natta.")]
     [InlineData("Kaia er stengt.", "Kaia er stengt.§Vi er sterkt imot dette.", "Kaia er åpen.")]
+    [InlineData("Kaia er stengt.", "Kaia er stengt.§Vi støtter det ikke.", "Kaia er åpen.")]
+    [InlineData("Kaia er stengt.", "Kaia er stengt.§Vi er imot forslaget.", "Kaia er åpen.")]
+    [InlineData("Kaia er stengt.", "Kaia er stengt.§Vi er uenige.", "Kaia er åpen.")]
+    [InlineData("Kaia er stengt.", "Kaia er stengt.§Dette er vi imot.", "Kaia er stengt. Vi vil ha åpen dør.")]
+    [InlineData($"{Demand} {Risk}", $"{Demand} {Risk}§Dette er vi imot.", $"{Risk} {Demand}")]
     [InlineData("Kaia er stengd.", "Kaia er stengd.§Difor klagar vi.", "Kaia er open.")]
     [InlineData("The quay is shut.", "The quay is shut.§We oppose it.", "The quay is open.")]
     [InlineData("Billettene er dyre.", "Billettene er dyre.§Det rammer de fattigste.", "Billettene er gratis.")]
@@ -85,6 +90,20 @@ public class AddingBesideAChange
     }
 
     [Fact]
+    public void a_paragraph_that_points_back_does_not_land_after_another_addition()
+    {
+        const string Objection = "Dette er vi imot.";
+
+        var objectionLast = Merge(Risk, $"{Risk}§{Objection}", $"{Risk}§{Demand}");
+        var objectionFirst = Merge(Risk, $"{Risk}§{Demand}", $"{Risk}§{Objection}");
+        var objectionTwice = Merge(Risk, $"{Risk}§{Objection}", $"{Risk}§{Objection}");
+
+        Assert.NotNull(objectionLast.Conflict);
+        Assert.Equal(new(Text($"{Risk}§{Objection}§{Demand}"), Conflict: null), objectionFirst);
+        Assert.Equal(new(Text($"{Risk}§{Objection}"), Conflict: null), objectionTwice);
+    }
+
+    [Fact]
     public void a_move_conflicts_with_a_paragraph_that_was_added_after_the_moved_one() =>
         Assert.NotNull(
             Merge(
@@ -132,6 +151,18 @@ public class AddingBesideAChange
         var basedOn = BlockText.Of(Text($"{Demand} {Risk}"));
         AmendedExcerpt accepted = new(basedOn, new Replacement(0, basedOn.Text.Length, $"{Demand} {Risk} {Added}"));
         AcceptedWording wording = new(new AmendmentMerger(BlockText.Of(Text(current))));
+
+        Assert.Equal(quote.Length > 0, wording.HasChanged(accepted));
+        Assert.Equal(quote, wording.QuoteCurrentSentences(accepted));
+    }
+
+    [Theory]
+    [InlineData(Added, Hope, $"{Hope} {Added}"), InlineData(Added, OtherFigure, ""), InlineData(Thanks, Hope, "")]
+    public void an_accepted_paragraph_has_changed_when_what_it_refers_to_has(string added, string above, string quote)
+    {
+        var basedOn = BlockText.Of(Text(Risk));
+        AmendedExcerpt accepted = new(basedOn, new Replacement(0, basedOn.Text.Length, Text($"{Risk}§{added}")));
+        AcceptedWording wording = new(new AmendmentMerger(BlockText.Of(Text($"{above}§{added}"))));
 
         Assert.Equal(quote.Length > 0, wording.HasChanged(accepted));
         Assert.Equal(quote, wording.QuoteCurrentSentences(accepted));

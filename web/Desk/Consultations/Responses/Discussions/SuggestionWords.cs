@@ -96,9 +96,9 @@ internal static class SuggestionWords
         public string DescribeConflict(ConflictCause cause) => cause switch
         {
             ConflictCause.MissingParagraph => words[
-                "Avsnittet som forslaget hører til, er fjernet eller skrevet om.",
-                "Avsnittet som forslaget høyrer til, er fjerna eller skrive om.",
-                "The paragraph for this suggestion has been removed or reworded."],
+                "Teksten som forslaget hører til, er fjernet eller endret.",
+                "Teksten som forslaget høyrer til, er fjerna eller endra.",
+                "The text that this suggestion belongs to has been removed or changed."],
             ConflictCause.SimilarParagraphs => words[
                 "Det er uklart hvilket avsnitt forslaget gjelder, fordi noen avsnitt ligner på hverandre.",
                 "Det er uklart kva for avsnitt forslaget gjeld, fordi nokre avsnitt liknar på kvarandre.",
