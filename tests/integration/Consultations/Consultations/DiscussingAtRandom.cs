@@ -271,7 +271,8 @@ public sealed class DiscussingAtRandom(RunningGateway gateway)
 
     private T Pick<T>(List<T> items) => items[_random.Next(items.Count)];
 
-    private string NewWord() => _random.GetString("ghijklmnopqrstuvwxyz", 10);
+    /// <summary>Without a vowel, a word would count as an abbreviation, and end no sentence.</summary>
+    private string NewWord() => _random.GetString("ghijklmnopqrstuvwxyz", 10) + "o";
 
     private string NewSentence() => $"Q{NewWord()} {NewWord()} {NewWord()}.";
 
