@@ -122,7 +122,7 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
             _history.Add($"{actor} «{button.TextContent.Trim()}»");
             _pressesByButton[KeyOf(button)] = _pressesByButton.GetValueOrDefault(KeyOf(button)) + 1;
             await visitor.Press(button, new ValidInput(gateway.Clock.Now, staff).For(button));
-            if (RefusalOn(visitor) is { } refusal && !IsForetoldConflict(button, refusal))
+            if (RefusalOn(visitor) is { } refusal && !ConcernsOnlyTheText(button, refusal))
             {
                 Refusals.Add($"{string.Join(" → ", _history)}: {refusal}");
                 return;
@@ -133,10 +133,17 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
         }
     }
 
-    /// <summary>A page that restores unsaved text says if saving it can ask for a choice between two versions.</summary>
-    private static bool IsForetoldConflict(IHtmlButtonElement pressed, string refusal) =>
-        refusal.Contains("lagret her", StringComparison.Ordinal)
-        && pressed.Owner!.Body!.TextContent.Contains("eller du får velge", StringComparison.Ordinal);
+    /// <summary>A form may ask to check a suggested title, or to choose between two versions if its page said so.</summary>
+    private static bool ConcernsOnlyTheText(IHtmlButtonElement pressed, string alert)
+    {
+        var suggestsTitle = alert.Contains("første setning som tittel", StringComparison.Ordinal);
+        var showsConflict = alert.Contains("lagret her", StringComparison.Ordinal);
+        var foretoldConflict = pressed.Owner!.Body!.TextContent.Contains(
+            "eller du får velge",
+            StringComparison.Ordinal
+        );
+        return suggestsTitle || (showsConflict && foretoldConflict);
+    }
 
     private static string? RefusalOn(Visitor visitor)
     {
