@@ -103,6 +103,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return DeskResponse.Redirect(request.Context.Links.Updates);
         }
 
+        if (!found.Succeeded && await IsIdTaken(id, cancellation))
+        {
+            return DeskResponse.Redirect(request.Context.Links.Updates, UpdateMessages.NoAccess);
+        }
+
         if (
             found.Succeeded
             && (
@@ -128,6 +133,13 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             WithAskedCentresMessage(WithErasureMessage(request), found.Value),
             await LoadFormModel(request, cancellation)
         );
+    }
+
+    /// <summary>A hidden update is refused like a new id, but an empty form at its address could never be saved.</summary>
+    private async Task<bool> IsIdTaken(UpdateId id, CancellationToken cancellation)
+    {
+        var found = await grains.Update(id).Get(Caller.System, cancellation);
+        return found.Refusal?.Kind != RefusalKind.NotFound;
     }
 
     private async Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation)

@@ -32,6 +32,12 @@ internal sealed class UpdateMessages : IDeskMessages
         "Teksten i saka er sletta. Du kan opne saka når ho er skriven på nytt.",
         "The text of that update has been erased. You can open the update once it has been rewritten.");
 
+    public static DeskMessage NoAccess { get; } = new(
+        "sak-uten-tilgang",
+        "Dere har ikke tilgang til saken. Den kan være slettet, eller spørsmålet til dere kan være tatt tilbake.",
+        "De har ikkje tilgang til saka. Ho kan vere sletta, eller spørsmålet til dykk kan vere teke tilbake.",
+        "You cannot open that update. It may have been deleted, or your invitation may have been withdrawn.");
+
     public static DeskMessage ActivityAnnouncementErased { get; } = new(
         "aktiviteten-star",
         "Nyheten er slettet. Aktiviteten og siden dens er som før.",

@@ -202,6 +202,28 @@ public class StandingBehindAnItem(RunningGateway gateway)
         joint.Asked.Shows("Ingenting venter");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task the_link_of_a_cancelled_invitation_opens_no_empty_form(bool isDraftDeleted)
+    {
+        using var joint = await Written("Lagre uten å publisere");
+        await joint.Asked.Open($"/desk/{joint.Other}");
+        await joint.Asked.Follow("Et godt tilbud");
+        var link = joint.Asked.Path;
+        await joint.Writer.Press("Ta tilbake spørsmålet");
+        if (isDraftDeleted)
+        {
+            await joint.Writer.Follow("Slett utkastet");
+            await joint.Writer.Press("Slett utkastet");
+        }
+
+        await joint.Asked.Open(link);
+
+        joint.Asked.Shows("Dere har ikke tilgang til saken");
+        joint.Asked.ShowsNo("Et godt tilbud");
+    }
+
     [Fact]
     public async Task a_comment_typed_for_a_cancelled_invitation_is_not_lost()
     {
