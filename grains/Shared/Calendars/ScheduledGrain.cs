@@ -14,6 +14,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     where TEvent : class
 {
     private IGrainTimer? _timer;
+    private Task _lastRun = Task.CompletedTask;
 
     protected TimeProvider Clock => clock;
 
@@ -23,8 +24,29 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
     protected ClockWatch ClockWatch => field ??= ServiceProvider.GetRequiredService<ClockWatch>();
 
-    public async Task RunDueWork(CancellationToken cancellation)
+    /// <summary>Calls take turns, or the timer and the sweep would refuse each other's commands.</summary>
+    public Task RunDueWork(CancellationToken cancellation)
     {
+        _lastRun = RunDueWorkAfter(_lastRun, cancellation);
+        return _lastRun;
+    }
+
+    /// <summary>Records what is due. Two calls at the same version must use the same command id.</summary>
+    protected abstract Task RecordDueEvents(CancellationToken cancellation);
+
+    /// <summary>
+    /// Called first if a deadline passed before the server resumed its work. Most deadlines hold all the same.
+    /// </summary>
+    protected virtual Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation) =>
+        Task.CompletedTask;
+
+    protected override void OnRecorded(AppendExtras extras) => RescheduleDeadlineTimer();
+
+    private async Task RunDueWorkAfter(Task previousRun, CancellationToken cancellation)
+    {
+        // Its failure belongs to its own caller.
+        await Task.WhenAny(previousRun);
+
         // The sweep has read a deadline that another activation may have recorded.
         await Journal.ReadNewEvents(cancellation);
         if (NextDeadline <= clock.Now() && !await TryPrepareForDeadlines(cancellation))
@@ -42,17 +64,6 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
             RescheduleDeadlineTimer();
         }
     }
-
-    /// <summary>Records what is due. Two calls at the same version must use the same command id.</summary>
-    protected abstract Task RecordDueEvents(CancellationToken cancellation);
-
-    /// <summary>
-    /// Called first if a deadline passed before the server resumed its work. Most deadlines hold all the same.
-    /// </summary>
-    protected virtual Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation) =>
-        Task.CompletedTask;
-
-    protected override void OnRecorded(AppendExtras extras) => RescheduleDeadlineTimer();
 
     /// <summary>Returns false while deadlines have to wait.</summary>
     private async Task<bool> TryPrepareForDeadlines(CancellationToken cancellation)

@@ -356,6 +356,23 @@ public class DeliveringMail
     }
 
     [Fact]
+    public async Task a_deadline_that_several_callers_handle_at_once_is_renewed_when_each_returns()
+    {
+        await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite, Noon);
+        await using var silo = await Begin(database, seats: 1);
+        await OfferToEva(silo, MailFault.Message);
+        _clock.Now = (await OfferDeadline(silo))!.Value.AddMinutes(1);
+
+        await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => HandleDeadline()));
+
+        async Task HandleDeadline()
+        {
+            await silo.Grains.Activity(id).RunDueWork(none);
+            Assert.True(await OfferDeadline(silo) > _clock.Now);
+        }
+    }
+
+    [Fact]
     public async Task an_unreachable_mail_server_is_reported_from_startup_until_a_message_or_probe_succeeds()
     {
         _mailRecorder.IsDown = true;
