@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Desk;
 public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     private const string Editor = "//*[@contenteditable]";
+    private const string PictureChooser = "//input[@accept='image/*' and @multiple]";
 
     [WebKitFact]
     public async Task staff_publish_a_joint_update_with_bold_text_and_photographs_in_webkit()
@@ -25,11 +26,11 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
         await browser.Press("Fet");
         await browser.Type(Editor, "Niste");
         await browser.Press("Liste");
-        foreach (var number in new[] { 1, 2 })
-        {
-            await browser.Type("//input[@accept='image/*' and @multiple]", photograph);
-            await browser.Type($"(//input[starts-with(@name, 'alt-')])[{number}]", $"Utsikt {number}");
-        }
+        await browser.Type(PictureChooser, photograph);
+        await browser.Type("//li[1]//input[starts-with(@name, 'alt-')]", "Utsikt 1");
+        await browser.Type(PictureChooser, photograph);
+        await browser.Click("//li[@data-picture][2]//summary");
+        await browser.Type("//li[2]//input[starts-with(@name, 'alt-')]", "Utsikt 2");
 
         await browser.Type("//input[@type='search']", members[^1]);
         await browser.Press($"{members[^1]} *");

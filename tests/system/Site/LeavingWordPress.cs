@@ -100,10 +100,12 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
         await Expect(page.Locator("[data-picture]")).ToHaveCountAsync(5);
         await Expect(page.Locator(".trouble")).ToContainTextAsync("foto0.png: Bildet kom ikke fram");
         await Expect(page.Locator(".trouble")).ToBeInViewportAsync();
-        await page.Keyboard.TypeAsync("Salen\nScenen\nPanelet\nPausen\nBlomster\n");
+        await page.Keyboard.TypeAsync("Salen\n");
         await page.GetByText("Bildetekst og flere valg").First.ClickAsync();
         await page.GetByLabel("Bildetekst").First.ClickAsync();
         await page.Keyboard.TypeAsync("En\nTo\nTre\nFire\nFem\n");
+        await page.Locator("[data-picture] [name^=alt-]").Nth(1).ClickAsync();
+        await page.Keyboard.TypeAsync("Scenen\nPanelet\nPausen\nBlomster\n");
         await page.GetByRole(AriaRole.Button, new() { Name = "Sett først" }).Last.ClickAsync();
         Assert.Empty(await Axe.Violations(page));
         await Press(page, "Publiser");
@@ -119,7 +121,6 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
         await page.GetByLabel("Legg til bilder")
             .SetInputFilesAsync(Enumerable.Range(6, 26).Select(it => Photo($"foto{it}")));
         await Expect(page.Locator(".trouble")).ToContainTextAsync("foto31.png: En sak kan ha opptil 30 bilder");
-        await page.Keyboard.TypeAsync(string.Concat(Enumerable.Repeat("x\n", 25)));
         await Press(page, "Lagre endringen");
         await Expect(page.Locator("figure")).ToHaveCountAsync(30);
     }
