@@ -48,7 +48,7 @@ public class ErasingFromPostgresFiles
             Assert.False(await purger.RewriteTablesIfDue(night, default));
         }
 
-        await Waiting.Until(() => purger.RewriteTablesIfDue(night, default));
+        await RewriteAtNight(purger);
 
         await Databases.Administer(superuser, "ANALYZE; CHECKPOINT");
         Assert.Empty(await Found(folder));
@@ -126,7 +126,7 @@ public class ErasingFromPostgresFiles
         await storage.Run("ANALYZE picture");
 
         await storage.Events.Write(StoredPictures.EraseStatements(pictures[0]), TestClock.Now, default);
-        await Waiting.Until(() => storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(night, default));
+        await RewriteAtNight(storage.Get<PostgresErasurePurger>());
 
         await Databases.Administer(superuser, "CHECKPOINT");
         Assert.Equal(keys[1], Assert.Single(await Found(folder, [.. keys, "Forglemmegei"])));
@@ -186,7 +186,7 @@ public class ErasingFromPostgresFiles
             Assert.False(await purger.RewriteTablesIfDue(night, default));
         }
 
-        await Waiting.Until(() => purger.RewriteTablesIfDue(night, default));
+        await RewriteAtNight(purger);
 
         Assert.Equal(0, (await Backlog(storage))!.Waiting);
         Assert.Equal([rewritten], await storage.ReadNumbers(Content));
@@ -248,6 +248,13 @@ public class ErasingFromPostgresFiles
         Assert.True(await storage.Get<PostgresErasurePurger>().RewriteTablesIfDue(TestClock.Now, default));
         Assert.Null(await Backlog(storage));
     }
+
+    /// <summary>
+    /// Rewrites the tables as the server does, after all older transactions. An immediate rewrite would keep erased
+    /// rows while another test is writing to its own database.
+    /// </summary>
+    internal static Task RewriteAtNight(PostgresErasurePurger purger) =>
+        Waiting.Until(() => purger.RewriteTablesIfDue(night, default));
 
     private static async Task<ErasureBacklog?> Backlog(OpenStorage storage) =>
         (await storage.Get<IDatabaseProbe>().ReadDatabaseFacts(default)).Erasures;

@@ -112,12 +112,7 @@ public class ErasingEveryMarker
                     markers.FoundIn(await EveryTable.ReadContents(silo.Get<IDatabase>()))
                 );
                 Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
-                if (kind == DatabaseKind.Postgres)
-                {
-                    await Waiting.Until(() =>
-                        silo.Get<PostgresErasurePurger>().VacuumFull(PostgresErasurePurger.ErasableTables, default)
-                    );
-                }
+                await ErasingFromPostgresFiles.RewriteAtNight(silo.Get<PostgresErasurePurger>());
             }
 
             var files = await FilesOf(database);
