@@ -100,6 +100,7 @@ list_failures() {
     /^ *Stack Trace:/ { says = 0; at = 1 }
     /^Warnings of its servers:/ { left = 21 }
     says && left-- > 0 { print "   " $0 }
+    says && left == -1 { print "   (the message is cut here)" }
     at && /\/tests\/.*:line [0-9]+$/ { sub(/^.* in /, "    at "); print; at = 0 }
     /^ *Error Message:/ { says = 1 }' "$1/log" | cut -c1-400 | tr -d '\0' | grep --text . || tail -n 10 "$1/log"
   if grep -q -e 'Test Run Aborted' -e 'test run was aborted' "$1/log"; then

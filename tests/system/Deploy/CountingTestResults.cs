@@ -51,6 +51,22 @@ public sealed class CountingTestResults
         Assert.StartsWith("Random.test [1 s]\n      seed 7: ab", output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(8, "8")]
+    [InlineData(20, "(the message is cut here)")]
+    public async Task a_long_failure_message_says_that_it_is_cut(int lineCount, string lastLine)
+    {
+        var message = string.Join('\n', Enumerable.Range(1, lineCount));
+        var failure = $"  Failed Long.test [1 s]\n  Error Message:\n{message}\n  Stack Trace:\n";
+        var folder = Databases.CreateFolder();
+        await File.WriteAllTextAsync(Path.Combine(folder, "log"), failure);
+        var script = Path.Combine(DeploymentFile.Root, "testing", "results.sh");
+
+        var output = await OtherProgram.Run(folder, "bash", "-c", ". \"$0\"; list_failures .", script);
+
+        Assert.EndsWith($"   {lastLine}", output.TrimEnd(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task skipped_tests_get_one_line_and_slow_tests_go_into_the_notes()
     {
