@@ -60,7 +60,7 @@ internal sealed class SiteSearchQueries(
 
         // A cursor continues the hits of the words, which needs do not change.
         NeedFinder needFinder = new(scope, sources, needs, request.Now);
-        return request.After is null ? await needFinder.Improve(first, best, cancellation) : best;
+        return request.After is null ? await needFinder.PreferHitsOfNeeds(first, best, cancellation) : best;
     }
 
     private static async Task<QuestionHits> TryOtherSpellings(

@@ -19,7 +19,7 @@ internal static class WordsOfAsking
         "me my im we our you your there any anything anyone anybody some something someone somebody somewhere next every about",
         // Wanting, finding and attending.
         "få får fått finne finner finn finnes fins finst trenger treng ønsker ønskjer leter leitar lyst prøve lære",
-        "gå går dra komme kome kommer kjem delta treffe gjøre gjere gjør gjer skjer foregår tilbyr hjelp",
+        "gå går dra komme kome kommer kjem delta melde treffe gjøre gjere gjør gjer skjer foregår tilbyr hjelp",
         "can could do does am have has get find need want would like looking go going come join meet become happening happens help",
         // Introducing a problem.
         "sliter slit strever strevar føler kjenner veldig feel feeling struggle struggling very",

@@ -1,7 +1,8 @@
 using System.Globalization;
+using NetworkBackend.Html;
 using NetworkBackend.Html.Footnotes;
+using NetworkBackend.Html.Reading;
 using NetworkBackend.Search;
-using NetworkBackend.Shared.Texts;
 using TextsByHash = System.Collections.Generic.Dictionary<(string Stream, string Hash), (string Title, string Text)>;
 
 namespace NetworkBackend.Shared.Search;
@@ -77,7 +78,7 @@ internal sealed class SearchResultReader(IReadModel readModel, IEnumerable<IConc
             .Select(it => storedTexts.GetValueOrDefault((stream, it)).Text ?? "")
             .Select(it => (Text: it, Count: snippets.CountTermsIn(it)))
             .MaxBy(it => it.Count);
-        return best.Count == 0 ? null : StoredTextFactory.ToExcerptText(FootnoteSyntax.SpellOut(best.Text)).Trim();
+        return best.Count == 0 ? null : ToExcerptText(FootnoteSyntax.SpellOut(best.Text));
     }
 
     private string StreamOf(FoundRow row) =>
@@ -100,7 +101,7 @@ internal sealed class SearchResultReader(IReadModel readModel, IEnumerable<IConc
                 }
 
                 return storedTexts.TryGetValue((StreamOf(row), documentText.Hash), out var text)
-                    ? (documentText.Language, text.Title, Text: StoredTextFactory.ToExcerptText(text.Text).Trim())
+                    ? (documentText.Language, text.Title, Text: ToExcerptText(text.Text))
                     : (documentText.Language, Title: "", Text: "");
             })
             .ToArray();
@@ -111,6 +112,10 @@ internal sealed class SearchResultReader(IReadModel readModel, IEnumerable<IConc
                 .ThenByDescending(it => snippets.CountTermsIn($"{it.Title}\n{it.Text}"))
                 .First();
     }
+
+    /// <summary>The newest texts answer many searches, and rendering them would take a quarter of each.</summary>
+    private static string ToExcerptText(string markdown) =>
+        PlainTextRenderer.RenderUntilStruckOut(RenderedHtmlCache.GetOrRender(markdown)).Trim();
 
     private static FoundThing ToSearchResult(FoundRow row, string? language, MarkedText title, MarkedText snippet) =>
         new(

@@ -70,7 +70,7 @@ internal static partial class StoredTextFactory
         var shouldCut = body.Length > MaxSummarisedLength && !MayHaveStruckOutWords(body);
         var beginning = shouldCut ? body[..GraphemeBoundaryBefore(body, MaxSummarisedLength)] : body;
         var punctuated = UnpunctuatedLinePattern().Replace(beginning, "$0.");
-        return TruncateSummary(ToExcerptText(punctuated));
+        return TruncateSummary(HtmlSanitizer.RenderMarkdownUntilStruckOut(punctuated));
     }
 
     private static string TruncateSummary(string text)
@@ -94,9 +94,6 @@ internal static partial class StoredTextFactory
 
     /// <summary>The text without its Markdown, as readers see it.</summary>
     public static string ToPlainText(string written) => HtmlSanitizer.RenderMarkdownAsPlainText(written);
-
-    /// <summary>The part of the plain text from which an excerpt can be cut without saying something else.</summary>
-    public static string ToExcerptText(string written) => HtmlSanitizer.RenderMarkdownUntilStruckOut(written);
 
     /// <summary>A quick check, which spares most texts a second rendering.</summary>
     public static bool MayHaveStruckOutWords(string written) => StrikeMarkPattern().IsMatch(written);

@@ -1,6 +1,6 @@
-using NetworkBackend.Api.Updates.Html;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
+using NetworkBackend.Html;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Selections;
 

@@ -13,6 +13,14 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
     /// <summary>Each costs a search.</summary>
     private const int MaxNeeds = 4;
 
+    /// <summary>Spares a search the comparison of each of its words with some thousand patterns.</summary>
+    private static readonly ILookup<char, (Need Need, TypedPhrase Phrase)> phrasesByInitial = (
+        from need in Need.All
+        from phrase in need.Typed
+        from initial in phrase.Initials
+        select (Initial: initial, Candidate: (need, phrase))
+    ).ToLookup(it => it.Initial, it => it.Candidate);
+
     /// <summary>
     /// True if somebody asks about a relative's trouble. "Mannen min er død" and "yoga med søsteren min" are about the
     /// person who asks.
@@ -56,21 +64,21 @@ internal sealed record AskedNeeds(ImmutableArray<NeedMention> Mentions)
     public static AskedNeeds Read(ImmutableArray<QuestionWord> typed)
     {
         List<NeedMention> mentions = [];
-        foreach (var need in Need.All)
+        foreach (var (start, word) in typed.Index())
         {
-            foreach (var phrase in need.Typed)
+            var candidates = phrasesByInitial[word.Key.FirstOrDefault()]
+                .Concat(phrasesByInitial[TypedPhrase.AnyInitial]);
+            foreach (var (need, phrase) in candidates)
             {
-                for (var start = 0; start < typed.Length; start++)
+                if (phrase.MatchAt(typed, start) is { IsEmpty: false } words)
                 {
-                    if (phrase.MatchAt(typed, start) is { IsEmpty: false } words)
-                    {
-                        mentions.Add(new(need, words));
-                    }
+                    mentions.Add(new(need, words));
                 }
             }
         }
 
-        return new([.. mentions.Where(it => !mentions.Exists(it.IsPartOf))]);
+        var longest = mentions.Where(it => !mentions.Exists(it.IsPartOf));
+        return new([.. longest.OrderBy(it => Need.All.IndexOf(it.Need))]);
     }
 
     public bool Has(NeedKind kind) => Mentions.Any(it => it.Need.Kind == kind);

@@ -15,7 +15,11 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
     /// <summary>Returns the hits of the words, unless the needs have better ones.</summary>
     /// <param name="typed">The hits of the words as they were typed.</param>
     /// <param name="best">Those hits, or the hits of another spelling.</param>
-    public async Task<QuestionHits> Improve(QuestionHits typed, QuestionHits best, CancellationToken cancellation)
+    public async Task<QuestionHits> PreferHitsOfNeeds(
+        QuestionHits typed,
+        QuestionHits best,
+        CancellationToken cancellation
+    )
     {
         // A town that was misspelt still applies.
         var question = best.Question.Place is { } place ? typed.Question.WithPlace(place) : typed.Question;

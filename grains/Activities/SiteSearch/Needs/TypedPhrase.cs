@@ -1,4 +1,5 @@
 using NetworkBackend.Places;
+using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.SiteSearch;
 
@@ -6,8 +7,14 @@ namespace NetworkBackend.SiteSearch;
 /// <param name="Spellings">For each of its words, the patterns of which one must match.</param>
 internal sealed record TypedPhrase(ImmutableArray<ImmutableArray<string>> Spellings)
 {
+    /// <summary>The initial of a pattern for an ending.</summary>
+    public const char AnyInitial = '*';
+
     /// <summary>"Min gamle mor" is "min mor". With more words between them, they rarely belong together.</summary>
     private const int MaxWordsBetween = 1;
+
+    /// <summary>The letters with which it can begin.</summary>
+    public IEnumerable<char> Initials => Spellings[0].Select(it => it[0]).Distinct();
 
     public static TypedPhrase Parse(string entry) => new([.. entry.Split(' ').Select(ParseAlternatives)]);
 
@@ -35,9 +42,12 @@ internal sealed record TypedPhrase(ImmutableArray<ImmutableArray<string>> Spelli
     }
 
     private static ImmutableArray<string> ParseAlternatives(string word) =>
-        [.. word.Split('/').SelectMany(it => AsciiFolding.PlainSpellings(it).Prepend(it))];
+        [.. word.Split('/').SelectMany(it => PlainSpellingsOf(it).Prepend(it))];
 
-    /// <summary>A loop, because every search compares each of its words with some thousand patterns.</summary>
+    /// <summary>"Som" is a word of its own, and not "søm".</summary>
+    private static IEnumerable<string> PlainSpellingsOf(string pattern) =>
+        AsciiFolding.PlainSpellings(pattern).Where(it => !WordForms.IsStopWord(it));
+
     private static bool MatchesAny(ImmutableArray<string> patterns, ReadOnlySpan<char> word)
     {
         foreach (var pattern in patterns)

@@ -37,10 +37,10 @@ internal static class HelpWordMatches
 
     private static bool IsCrisis(string typed, TypedWord[] words)
     {
-        var firstPerson = words.SelectMany(it => CrisisOfOthers.FirstPersonWords[it.Word]);
-        TypedWord[] aboutAnybody = [.. words, .. firstPerson.Select(it => new TypedWord(it, Forms: []))];
-        return DefaultHelpWords.Crisis.Words.Any(it => ContainsAllWordsOfPhrase(aboutAnybody, it))
-            || CrisisOfOthers.HasPhrase(typed);
+        var standardWords = words.SelectMany(it => CrisisWordings.StandardWords[it.Word]);
+        TypedWord[] inAnyWording = [.. words, .. standardWords.Select(it => new TypedWord(it, Forms: []))];
+        return DefaultHelpWords.Crisis.Words.Any(it => ContainsAllWordsOfPhrase(inAnyWording, it))
+            || CrisisWordings.HasPhrase(typed);
     }
 
     private static TypedWord[] SplitIntoWords(string typed)
@@ -61,13 +61,34 @@ internal static class HelpWordMatches
         var wantedWords = phrases.GetValue(phrase, text =>
             [.. SearchWords.Split(text).Select(it => new HelpWord(it.Word, [.. WordForms.ForQueryWord(it.Word)]))]
         );
-        return wantedWords.Length > 0
-            && Array.TrueForAll(wantedWords, word => Array.Exists(typedWords, it => MatchesHelpWord(it, word)));
+        foreach (var word in wantedWords)
+        {
+            if (!ContainsWord(typedWords, word))
+            {
+                return false;
+            }
+        }
+
+        return wantedWords.Length > 0;
+    }
+
+    /// <summary>Loops instead of lambdas, because every search tries some hundred phrases.</summary>
+    private static bool ContainsWord(TypedWord[] typedWords, HelpWord help)
+    {
+        foreach (var typedWord in typedWords)
+        {
+            if (MatchesHelpWord(typedWord, help))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static bool MatchesHelpWord(TypedWord typedWord, HelpWord help) =>
         typedWord.Word == help.Word
-        || help.Forms.Any(typedWord.Forms.Contains)
+        || help.Forms.AsSpan().ContainsAny(typedWord.Forms.AsSpan())
         || (
             help.Word.Length >= MinLengthForTypo
             && !WordForms.HasNoLetters(help.Word)
@@ -94,7 +115,7 @@ internal static class HelpWordMatches
     }
 
     /// <summary>A word with the forms under which it is found.</summary>
-    private sealed record TypedWord(string Word, ImmutableHashSet<string> Forms);
+    private sealed record TypedWord(string Word, ImmutableArray<string> Forms);
 
     /// <summary>A help word with the forms that match it.</summary>
     private sealed record HelpWord(string Word, ImmutableArray<string> Forms);

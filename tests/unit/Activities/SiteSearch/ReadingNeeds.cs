@@ -18,6 +18,11 @@ public class ReadingNeeds
     [InlineData("mistet lommeboka og fant ikke mannen", "family and friends")]
     [InlineData("women", "women")]
     [InlineData("angst hos unge", "anxiety")]
+    [InlineData("sosialangst og gjeld", "anxiety | money and debt")]
+    [InlineData("jeg sprakk", "drugs and addiction")]
+    [InlineData("noe som skjer", "")]
+    [InlineData("slutte med hasj", "cannabis | drugs and addiction")]
+    [InlineData("broren min tok livet sitt", "grief")]
     public void a_question_names_the_needs_whose_offerings_are_listed(string question, string needs) =>
         Assert.Equal(needs, string.Join(" | ", Read(question).Sought.Select(it => it.Name.English)));
 

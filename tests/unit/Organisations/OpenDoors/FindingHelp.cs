@@ -86,6 +86,21 @@ public class FindingHelp
     public void a_crisis_can_be_somebody_elses(string typed, bool isCrisis) =>
         Assert.Equal(isCrisis, HelpWordMatches.IsCrisis(typed));
 
+    [Theory]
+    [InlineData("har tatt alle pillene mine", true)]
+    [InlineData("barnet mitt har spist tablettene mine", true)]
+    [InlineData("I took all my pills", true)]
+    [InlineData("venninna mi sier hun skal hoppe fra brua", true)]
+    [InlineData("har skrevet avskjedsbrev", true)]
+    [InlineData("je vil itte leva lenger", true)]
+    [InlineData("æ orker itj meir", true)]
+    [InlineData("mann slå meg", true)]
+    [InlineData("vil slutte med piller", false)]
+    [InlineData("hoppe tau", false)]
+    [InlineData("æ får itj sove", false)]
+    public void a_crisis_is_recognised_in_dialect_and_by_what_was_done(string typed, bool isCrisis) =>
+        Assert.Equal(isCrisis, HelpWordMatches.IsCrisis(typed));
+
     [Fact]
     public void a_custom_list_of_help_words_replaces_the_default_list()
     {

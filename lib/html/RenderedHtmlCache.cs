@@ -1,9 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Extensions.Caching.Memory;
-using NetworkBackend.Html;
 
-namespace NetworkBackend.Api.Updates.Html;
+namespace NetworkBackend.Html;
 
 /// <summary>
 /// Caches the HTML of texts, so that it is rendered once for many readers. Entries are found by the hash of the text
