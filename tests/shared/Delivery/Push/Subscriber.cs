@@ -25,6 +25,10 @@ internal sealed record Received(byte[] Body, string? Type, string? Link, string?
 internal sealed class Subscriber : IAsyncDisposable
 {
     private readonly WebApplication _app;
+
+    /// <summary>Its own, because a free port may have been an earlier subscriber's, whom a shared hub still calls.</summary>
+    private readonly string _path = $"/told/{Guid.NewGuid():N}";
+
     private int _callbacks;
 
     private Subscriber(WebApplication app) => _app = app;
@@ -55,7 +59,7 @@ internal sealed class Subscriber : IAsyncDisposable
 
     public string Host => new Uri(_app.Urls.First()).Authority;
 
-    public string NewCallback() => $"http://{Host}/told/{Interlocked.Increment(ref _callbacks)}?of=it";
+    public string NewCallback() => $"http://{Host}{_path}/{Interlocked.Increment(ref _callbacks)}?of=it";
 
     public static async Task<Subscriber> Start(int port = 0)
     {
@@ -64,7 +68,7 @@ internal sealed class Subscriber : IAsyncDisposable
         builder.WebHost.UseUrls($"http://127.0.0.1:{port}");
         var app = builder.Build();
         Subscriber subscriber = new(app);
-        app.MapMethods("/told/{number:int}", ["GET", "POST"], subscriber.Hear);
+        app.MapMethods($"{subscriber._path}/{{number:int}}", ["GET", "POST"], subscriber.Hear);
         await app.StartAsync();
         return subscriber;
     }
