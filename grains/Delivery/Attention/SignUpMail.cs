@@ -157,9 +157,9 @@ internal static class SignUpMail
     /// <summary>A reply goes to the operator, because a Reply-To would name the centre.</summary>
     private static string DoNotReplyNotice(PhraseSelector say) =>
         say[
-            "Svar på denne e-posten kommer ikke fram til arrangøren, så bruk lenken over hvis du vil si fra om noe.",
-            "Svar på denne e-posten kjem ikkje fram til arrangøren, så bruk lenka over om du vil seie frå om noko.",
-            "The organisers will not see replies to this e-mail. Use the link above to cancel or get in touch."
+            "Svar på denne e-posten kommer ikke fram til arrangøren, så bruk lenken over hvis du vil melde deg av.",
+            "Svar på denne e-posten kjem ikkje fram til arrangøren, så bruk lenka over om du vil melde deg av.",
+            "The organisers will not see replies to this e-mail. Use the link above to cancel."
         ];
 
     /// <summary>Without the centre's name, which would tell others what the appointment is.</summary>
@@ -169,6 +169,26 @@ internal static class SignUpMail
             $"Lurer du på noko? Ring oss på {telephone}.",
             $"Any questions? Call us on {telephone}."
         ];
+
+    private static string AskToChoose(string deadline, PhraseSelector say) =>
+        say[
+            $"Velg innen {deadline} om du fortsatt vil være med. Bruk lenken over.",
+            $"Vel innan {deadline} om du framleis vil vere med. Bruk lenka over.",
+            $"Please choose by {deadline} whether you still want to take part. Use the link above."
+        ];
+
+    private static string ConsequenceOfSilence(RegistrationView registration, PhraseSelector say) =>
+        registration.MustChoose
+            ? say[
+                "Svarer du ikke, blir du meldt av.",
+                "Svarar du ikkje, blir du meld av.",
+                "If you do not choose, your sign-up will be cancelled."
+            ]
+            : say[
+                "Svarer du ikke, gjelder påmeldingen som før.",
+                "Svarar du ikkje, gjeld påmeldinga som før.",
+                "If you do not choose, your sign-up stays as it is."
+            ];
 
     private static string OrganisersMessageHeading(PhraseSelector say) =>
         say["Beskjed fra dem som arrangerer:", "Beskjed frå dei som arrangerer:", "A message from the organisers:"];
@@ -351,7 +371,8 @@ internal static class SignUpMail
 
         if (type == Reshaped && registration is { ChooseUntil: { } chooseBy, OfferExpires: null })
         {
-            yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.FormatDeadline(chooseBy, say)}.";
+            yield return AskToChoose(MailDates.FormatDeadline(chooseBy, say), say);
+            yield return ConsequenceOfSilence(registration, say);
         }
 
         if (!isHalted && schedule.UnmailedChanges.Aspects != ScheduleAspects.None)

@@ -15,6 +15,10 @@ internal static class LeavingWords
             "Alle som har lenken, kan se og endre påmeldingen din. Lager du en ny, virker ikke denne mer.",
             "Alle som har lenka, kan sjå og endre påmeldinga di. Lagar du ei ny, verkar ikkje denne meir.",
             "Anyone with this link can see and change your sign-up. If you create a new one, this one will stop working."];
+        public string OwnLinkStaysValid(string organiser) => words[
+            $"Denne lenken fikk du av andre. Fikk du en egen lenke da du ble påmeldt, virker den fortsatt. Ring {organiser} for å stenge begge.",
+            $"Denne lenka fekk du av andre. Fekk du ei eiga lenke då du vart påmeld, verkar ho framleis. Ring {organiser} for å stengje begge.",
+            $"Somebody gave you this link. If you got your own link when you signed up, that one will keep working. Call {organiser} to deactivate both."];
         public string LeavingABorrowedMachine => words[
             "Jeg går fra en lånt maskin", "Eg går frå ei lånt maskin", "I am leaving a shared device"];
         public string LeavingEndsLink => words[

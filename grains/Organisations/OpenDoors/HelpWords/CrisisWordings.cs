@@ -39,6 +39,7 @@ internal static class CrisisWordings
         ),
         .. "all my pills,all his pills,all her pills,all the pills,swallowed pills,swallowed tablets".Split(','),
         .. Pairs("hoppe hopper hoppar", "fra frå foran framfor utfor"),
+        .. "hele pilleglasset,heile pilleglaset,står på brua,står på broen,fråder".Split(','),
         .. Pairs("jump jumping", "off from"),
         .. "avskjedsbrev,avskjedsbrevet,avskilsbrev,goodbye letter,delirium,krampeanfall,seizure".Split(','),
         // Violence is told by who does it, because the victim can be named in any way, or not at all.

@@ -197,6 +197,14 @@ public class WritingMail
         Assert.Contains("Velg innen 3.3.2026 kl. 13.00", text, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData(true, "blir du meldt av"), InlineData(false, "gjelder påmeldingen som før")]
+    public void the_mail_that_asks_for_a_choice_gives_the_consequence_of_silence(bool mustChoose, string consequence)
+    {
+        var asked = registration with { ChooseUntil = Noon.AddDays(2), MustChoose = mustChoose };
+
+        Assert.Contains(consequence, Of("activity.reshaped", asked).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void the_mail_about_a_seat_offer_gives_the_deadline_to_answer() =>
         Assert.Contains(

@@ -79,6 +79,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         var ownLink = await gateway.WaitForMailedLink(email);
         using var holder = await gateway.Visit(entered.Text("privateLink"));
         Assert.Contains("ingen ny lenke på e-post", Explanation(holder), StringComparison.Ordinal);
+        holder.Shows("virker den fortsatt");
 
         await holder.Press(Leave);
 

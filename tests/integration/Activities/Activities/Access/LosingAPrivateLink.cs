@@ -280,4 +280,24 @@ public class LosingAPrivateLink(RunningGateway gateway)
         Assert.Equal((null, null), (await gateway.ReadPageBehind(kari.Path), await gateway.ReadPageBehind(shown)));
         Assert.Contains("Du har plass", await gateway.ReadPageBehind(Shown()), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task the_page_for_a_lost_link_names_only_the_owner()
+    {
+        var owner = await gateway.CreateCentre();
+        var other = await gateway.CreateCentre();
+        var starts = TestClock.Now.AddDays(10);
+        var request = ExampleItems.Activity(owner, starts, starts.AddHours(2), organisers: [other]);
+        var proposed = await gateway.Operator.Post("/v1/activities", request).IsStatus(201);
+        var id = proposed.Text("id");
+        foreach (var step in new[] { "confirm", "open", $"organisers/{other}/accept" })
+        {
+            await gateway.Operator.Post($"/v1/activities/{id}/{step}", null, IfMatch.Any).IsStatus(200);
+        }
+
+        using var visitor = await gateway.Visit($"/pamelding/{id}/mistet-lenken");
+
+        Assert.NotNull(visitor.Page.QuerySelector($"main a[href*='{owner}']"));
+        Assert.Null(visitor.Page.QuerySelector($"main a[href*='{other}']"));
+    }
 }

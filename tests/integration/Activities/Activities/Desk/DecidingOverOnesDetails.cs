@@ -77,6 +77,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
             (Field(eva, "navn"), Field(eva, "epost"), Field(eva, "merknad"))
         );
 
+        eva.Shows("får ikke varsel om det du skriver her");
         await eva.Press("Lagre det jeg har rettet", ("navn", "Eva Riktig"), ("merknad", ""));
         Assert.Equal(("Eva Riktig", ""), (Field(eva, "navn"), Field(eva, "merknad")));
         await eva.Press("Lagre det jeg har rettet", ("epost", ""));
