@@ -426,6 +426,7 @@ internal sealed partial class HtmlToMarkdownConverter
         var text = WhiteSpacePattern()
             .Replace(new string([.. data.Where(c => !char.IsControl(c) || c is '\n' or '\r' or '\t')]), " ");
         text = text.Replace(HtmlConversion.FootnoteMark, '¶'); // a rare form of the same sign
+        text = TypedLinks.RemoveReaders(text);
         text = char.IsWhiteSpace(_text.LastCharacter) ? text.TrimStart(' ') : text;
         if (_isInLink)
         {

@@ -1,9 +1,10 @@
 using System.Collections.Frozen;
+using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Html.Converting;
 
 /// <summary>Removes tracking from URLs.</summary>
-internal static class LinkCleaner
+internal static partial class LinkCleaner
 {
     /// <summary>Each forwarding of an e-mail can wrap its links once more.</summary>
     private const int MaxWrappings = 10;
@@ -29,7 +30,7 @@ internal static class LinkCleaner
     public static bool HasTracking(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var uri)
         && IsWebUrl(uri)
-        && (UnwrapRedirect(uri) is not null || QueryParameters(uri).Any(it => IsTrackingParameter(it.Name)));
+        && (UnwrapRedirect(uri) is not null || QueryParameters(uri).Any(it => IsTracking(uri, it)));
 
     /// <summary>The URL without tracking parameters and redirects; null if it is not http or https.</summary>
     public static string? RemoveTracking(string? address)
@@ -39,13 +40,9 @@ internal static class LinkCleaner
             return null;
         }
 
-        for (var i = 0; i < MaxWrappings && UnwrapRedirect(uri) is { } wrapped; i++)
-        {
-            uri = wrapped;
-        }
-
-        var kept = QueryParameters(uri).Where(it => !IsTrackingParameter(it.Name)).Select(it => it.Whole);
-        UriBuilder clean = new(uri) { Query = string.Join('&', kept) };
+        var target = UnwrapAllRedirects(uri);
+        var kept = QueryParameters(target).Where(it => !IsTracking(target, it)).Select(it => it.Whole);
+        UriBuilder clean = new(target) { Query = string.Join('&', kept) };
         if (clean.Fragment is "#" or "" || clean.Fragment.StartsWith("#xtor=", StringComparison.OrdinalIgnoreCase))
         {
             clean.Fragment = "";
@@ -75,7 +72,13 @@ internal static class LinkCleaner
             return null;
         }
 
-        return RemoveTracking(uri.IsAbsoluteUri ? uri.AbsoluteUri : null);
+        if (!IsWebUrl(uri))
+        {
+            return null;
+        }
+
+        var wrappedContact = ContactLinkNormaliser.Normalise(RedirectTarget(UnwrapAllRedirects(uri)));
+        return wrappedContact ?? RemoveTracking(uri.AbsoluteUri);
     }
 
     /// <summary>Adds the scheme that people leave out: http:// before www, mailto: before an e-mail address.</summary>
@@ -134,7 +137,22 @@ internal static class LinkCleaner
         $".{address.Host}".Contains(".safelinks.protection.", StringComparison.OrdinalIgnoreCase)
         || address.Segments is [.., "atp-safelinks.html" or "safelink.html"];
 
-    private static Uri? UnwrapRedirect(Uri address)
+    private static Uri UnwrapAllRedirects(Uri address)
+    {
+        for (var i = 0; i < MaxWrappings && UnwrapRedirect(address) is { } wrapped; i++)
+        {
+            address = wrapped;
+        }
+
+        return address;
+    }
+
+    /// <summary>Null unless the address redirects to an http or https URL.</summary>
+    private static Uri? UnwrapRedirect(Uri address) =>
+        Uri.TryCreate(RedirectTarget(address), UriKind.Absolute, out var wrapped) && IsWebUrl(wrapped) ? wrapped : null;
+
+    /// <summary>The target in any scheme; null if the address is no redirect.</summary>
+    private static string? RedirectTarget(Uri address)
     {
         var parameter = (address.Host.ToLowerInvariant(), address.AbsolutePath) switch
         {
@@ -154,17 +172,17 @@ internal static class LinkCleaner
             _ when IsSafeLink(address) => "url",
             _ => null,
         };
-        return
-            parameter is not null
-            && Uri.TryCreate(
-                AddMissingScheme(QueryParameter(address, parameter) ?? ""),
-                UriKind.Absolute,
-                out var wrapped
-            )
-            && IsWebUrl(wrapped)
-            ? wrapped
-            : null;
+        return parameter is null ? null : AddMissingScheme(QueryParameter(address, parameter) ?? "");
     }
+
+    /// <summary>
+    /// Safe Links has its reader in <c>data</c>. That remains if the target cannot be unwrapped, if somebody has
+    /// unwrapped it by hand, or if another filter has wrapped the link again.
+    /// </summary>
+    private static bool IsTracking(Uri address, (string Name, string Value, string Whole) parameter) =>
+        parameter.Name == "data"
+            ? IsSafeLink(address) || ReaderPattern().IsMatch(parameter.Value)
+            : IsTrackingParameter(parameter.Name);
 
     private static bool IsTrackingParameter(string name) =>
         tracking.Contains(name)
@@ -183,4 +201,8 @@ internal static class LinkCleaner
             yield return (Uri.UnescapeDataString(pair[0]), pair.Length > 1 ? pair[1] : "", part);
         }
     }
+
+    /// <summary>A version, a bar, and later an e-mail address. Some filters escape with an asterisk.</summary>
+    [GeneratedRegex(@"^\d\d(?:\||[%*]7C).*(?:@|[%*]40)", RegexOptions.IgnoreCase)]
+    private static partial Regex ReaderPattern();
 }

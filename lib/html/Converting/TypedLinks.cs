@@ -26,7 +26,15 @@ internal static partial class TypedLinks
         }
     }
 
-    /// <summary>Outside of tables, a bar can be part of a link: Safe Links has its reader between two.</summary>
+    /// <summary>Cleans only the links that can hold a reader's address, in text that is converted from HTML.</summary>
+    public static string RemoveReaders(string text)
+    {
+        return MayHoldReader(text) ? Clean(text, isKept: link => !MayHoldReader(link)) : text;
+
+        static bool MayHoldReader(string written) => written.Contains("data=", StringComparison.Ordinal);
+    }
+
+    /// <summary>Outside of tables, a bar can be part of any link.</summary>
     private static string[] SplitAtCellBorders(string text)
     {
         if (!text.Contains('|', StringComparison.Ordinal))
@@ -34,8 +42,10 @@ internal static partial class TypedLinks
             return [text];
         }
 
-        var marked = TableRowPattern().Replace(text, row => row.Value.Replace('|', '\0'));
+        var marked = TableRowPattern().Replace(text, row => BarPattern().Replace(row.Value, MarkBorder));
         return text.Contains('\0', StringComparison.Ordinal) ? [text] : marked.Split('\0');
+
+        static string MarkBorder(Match bars) => bars.Groups["border"].Success ? "\0" : bars.Value;
     }
 
     /// <summary>Null if the link has no tracking.</summary>
@@ -46,20 +56,28 @@ internal static partial class TypedLinks
             || written.StartsWith("https://", StringComparison.OrdinalIgnoreCase);
         var complete = hasScheme ? written : $"https://{written}";
         var address = MarkdownEscapePattern().Replace(complete, "").Replace("&amp;", "&", StringComparison.Ordinal);
-        return LinkCleaner.HasTracking(address) ? LinkCleaner.RemoveTracking(address) : null;
+        var target = LinkCleaner.HasTracking(address)
+            ? LinkCleaner.ResolveWithoutTracking(address, baseUrl: null)
+            : null;
+        return target is null ? null : EscapeUnpairedBrackets(target);
     }
+
+    /// <summary>Such a bracket would end the link or the footnote around the address.</summary>
+    private static string EscapeUnpairedBrackets(string address) =>
+        BracketPattern().Replace(address, it => it.Groups["unpaired"].Success ? Uri.HexEscape(it.Value[0]) : it.Value);
 
     /// <summary>An address with or without a scheme. Punctuation after it is not part of it.</summary>
     /// <remarks>
     /// It also ends before the next address of a list, and at the last parameter of Safe Links. Text that follows
-    /// without a space would otherwise be dropped with the wrapper.
+    /// without a space would otherwise be dropped with the wrapper. Safe Links does not escape its target's
+    /// parentheses, so a single one before the reader does not end it.
     /// </remarks>
     [GeneratedRegex(
         """
-            (?:https?://|(?<![\w@./:-])(?=(?>(?:[\w-]+\.)+)\p{L}{2,}[/?]))
+            (?:https?://|(?<![\w@./-])(?=(?>(?:[\w-]+\.)+)\p{L}{2,}[/?])|\b(?=\w+\.safelinks\.protection\.))
             (?:
                 (?![,;]https?://|(?<=[&;]reserved=0)[^&\#\d])
-                (?:[^\s<>"`^()\[\]«»“”]|\([^\s<>()]*\)|\[\d*\](?==))
+                (?:[^\s<>"`^()\[\]«»“”]|\([^\s<>()]*\)|\[\d*\](?==)|[()](?=[^\s&/?]{0,2000}&(?:amp;)?data=))
             )+
             (?<![.,;:!?…*~'’\\])
             """,
@@ -67,8 +85,21 @@ internal static partial class TypedLinks
     )]
     private static partial Regex LinkPattern();
 
-    [GeneratedRegex(@"\\(?=[&_*~])")]
+    [GeneratedRegex(@"\\(?=[&_*~|])")]
     private static partial Regex MarkdownEscapePattern();
+
+    /// <summary>A cell's border, or the bars between which Safe Links has its reader.</summary>
+    [GeneratedRegex(
+        """
+            [&;]data=\d\d\\?\|(?:[^\s&]*(?=&(?:amp;)?(?:sdata|reserved)=)|\d\d\\?\|(?=[^\s|]*(?:@|%40)))
+            | (?<border>\|)
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
+    private static partial Regex BarPattern();
+
+    [GeneratedRegex(@"\([^()]*\)|\[[^\[\]]*\]|(?<unpaired>[()\[\]])")]
+    private static partial Regex BracketPattern();
 
     [GeneratedRegex(@"^[ \t]*\|.*", RegexOptions.Multiline)]
     private static partial Regex TableRowPattern();
