@@ -11,6 +11,7 @@ internal sealed partial class TaskMailer(
     IReadModel readModel,
     IEventStore store,
     IMailSender mailSender,
+    CentreMailboxes mailboxes,
     IGrainFactory grains,
     TimeProvider clock,
     ILogger<TaskMailer> log
@@ -187,7 +188,10 @@ internal sealed partial class TaskMailer(
         }
     }
 
-    /// <summary>Only leaders are asked to contact the operator.</summary>
+    /// <summary>
+    /// Only leaders are asked to contact the operator, unless none of them has notifications. The public address is no
+    /// fallback then, because it gets nothing while any of the staff has them.
+    /// </summary>
     private async Task<ImmutableArray<WaitingTask>> KeepTasksForRole(
         TaskSubscriber subscriber,
         ImmutableArray<WaitingTask> waiting,
@@ -201,7 +205,9 @@ internal sealed partial class TaskMailer(
         }
 
         var role = await grains.Person(subscriber.Person).RoleFor(subscriber.Organisation, cancellation);
-        return role >= Role.Leader ? waiting : forAllStaff;
+        var notified = await mailboxes.ListNotifiedStaff(cancellation);
+        var reachesLeader = notified.Any(it => it.Organisation == subscriber.Organisation && it.IsLeader);
+        return role >= Role.Leader || !reachesLeader ? waiting : forAllStaff;
     }
 
     /// <summary>Tasks that the reader has seen at the desk are not new.</summary>

@@ -34,7 +34,7 @@ public sealed class HearingOfAnUrgentTrouble(RunningGateway gateway) : IClassFix
             var database = own.Services.GetRequiredService<IDatabase>();
             var maintenance = own.Services.GetRequiredService<IGrainFactory>().Maintenance;
             var regional = await MailedCentre.CreateWithStaff(own, "Varden", "AtOnce");
-            var national = await MailedCentre.CreateWithoutSignIn(own, "Fyret");
+            var national = await MailedCentre.CreateWithStaff(own, "Fyret", "AtOnce");
             using var leader = await Visitor.SignInAt(own, regional.Id, "leader");
             await leader.Open($"/desk/{regional.Id}/meg");
             await leader.Press("Lagre", ("epost", $"leder@{regional.Id}.example"), ("epostvalg", "AtOnce"));
@@ -62,6 +62,10 @@ public sealed class HearingOfAnUrgentTrouble(RunningGateway gateway) : IClassFix
             await Coordinate(own, "landet", national.Id);
             Assert.Equal(0, await CountTasks(regional));
             Assert.Equal(1, await CountTasks(national));
+
+            // Only an editor has notifications there.
+            await national.WaitForMail();
+            Assert.Contains(Heading, national.Subjects);
 
             await BackupTimestamp.LastBackup.WriteTime(database, TestClock.Now);
             await maintenance.RecordUrgentTrouble(default);
