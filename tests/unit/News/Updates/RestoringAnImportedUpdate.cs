@@ -37,10 +37,20 @@ public class RestoringAnImportedUpdate
         Assert.Equal(UpdateState.Published, restored.After(Import(restored, post)).State);
     }
 
-    private static Update RestoreAfter(ImportedNews change)
+    [Fact]
+    public void a_post_that_left_its_website_is_withdrawn_again_and_can_return()
+    {
+        var restored = RestoreAfter(backup.WithdrawForAbsence("reason", Noon).Events);
+
+        Assert.Equal(UpdateState.Withdrawn, restored.State);
+        Assert.Equal(UpdateState.Published, restored.After(Import(restored, post)).State);
+    }
+
+    private static Update RestoreAfter(ImportedNews change) => RestoreAfter(Import(backup, change).Events);
+
+    private static Update RestoreAfter(ImmutableArray<UpdateEvent> lost)
     {
         UpdateRemovals removals = new();
-        var lost = Import(backup, change).Events;
         var step = removals.RemovalsIn(new(backup, lost, backup.With(lost), backup.SystemEditor, default)).Single();
         return backup.After(removals.DecideRepeatedRemoval(backup, step, new RemovalContext("update/u:upd-a", Noon)));
     }
