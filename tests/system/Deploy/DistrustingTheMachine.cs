@@ -54,6 +54,20 @@ public sealed class DistrustingTheMachine : DebianCopyTest
     }
 
     [DebianFact]
+    public async Task the_runbook_restores_a_newer_backup_with_a_nested_name()
+    {
+        await InstallWithCopy();
+        await Publish("Fjelltur");
+        await Machine.Do($"network-backend-admin --backup-to {Backups}/oppgradering/januar\n{CopyNow}");
+        await Machine.Do($"rm -r {Backups}/oppgradering");
+        var subfolder = Assert.Single(await ListSubfolders());
+
+        await Machine.Do($"copy={Received}/{subfolder} backup=oppgradering/januar\n{PackageManual.RestoreNewerBackup}");
+
+        await AssertNews("Fjelltur");
+    }
+
+    [DebianFact]
     public async Task a_start_as_restored_ends_the_trouble_only_with_the_erasures_of_the_copy()
     {
         await InstallWithCopy();
