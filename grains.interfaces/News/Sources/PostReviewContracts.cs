@@ -11,7 +11,7 @@ namespace NetworkBackend.Sources;
 public sealed partial record PostToReview(UpdateId Update, string Title, string Language, DateTimeOffset Date);
 
 /// <summary>What staff decide about posts that wait for a review.</summary>
-/// <param name="Updates">The posts. Those that the review no longer lists are ignored.</param>
+/// <param name="Updates">The posts. The answer is refused if one is no longer listed, or cannot be kept.</param>
 /// <param name="Withdraws">True to withdraw them, false to keep them.</param>
 [GenerateSerializer, Immutable, Alias("post-review-answer")]
 public sealed partial record PostReviewAnswer(ImmutableArray<UpdateId> Updates, bool Withdraws);

@@ -1,5 +1,6 @@
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources;
 
@@ -142,6 +143,10 @@ public sealed partial record SourceHealth(
     /// <summary>True if its feed has summaries of posts that WordPress's API has whole.</summary>
     [Id(1)]
     public bool OffersWholePosts { get; init; }
+
+    /// <summary>The posts that its website no longer has, and that only staff withdraw; null or empty for none.</summary>
+    [Id(2)]
+    public ImmutableArray<UpdateId>? MissingPosts { get; init; }
 }
 
 /// <summary>The reason for a failed poll.</summary>

@@ -33,6 +33,16 @@ internal sealed class PostFollowing(
         return completed with { NextPollRecord = record };
     }
 
+    /// <summary>Those of some updates that are still published or waiting.</summary>
+    public async Task<ImmutableArray<UpdateId>> ListLive(
+        ImmutableArray<UpdateId> updates,
+        CancellationToken cancellation
+    )
+    {
+        var live = await posts.ReadLive(updates, cancellation);
+        return [.. live.Select(it => it.Update)];
+    }
+
     /// <summary>Withdraws posts that have left their website, until they are back.</summary>
     public async Task WithdrawMissing(Caller by, ImmutableArray<UpdateId> updates, CancellationToken cancellation)
     {
@@ -44,10 +54,9 @@ internal sealed class PostFollowing(
 
     public async Task WithdrawComments(Caller by, ImmutableArray<UpdateId> updates, CancellationToken cancellation)
     {
-        foreach (var post in await posts.ReadLive(updates, cancellation))
+        foreach (var update in updates)
         {
-            var command = NewCommand(by, post.Update);
-            await grains.Update(post.Update).Withdraw(command, WithdrawalReasons.Comment, cancellation);
+            await grains.Update(update).Withdraw(NewCommand(by, update), WithdrawalReasons.Comment, cancellation);
         }
     }
 

@@ -115,14 +115,23 @@ internal sealed record Source
         [.. (Review ?? PostReview.None).Listed.Intersect(updates)];
 
     /// <summary>A withdrawal is recorded by the updates themselves, which then leave the review.</summary>
-    public Decision<SourceEvent> ReviewPosts(Caller by, PostReviewAnswer answer)
+    /// <param name="live">Those of the answer's posts that are still published or waiting.</param>
+    public Decision<SourceEvent> ReviewPosts(Caller by, PostReviewAnswer answer, IEnumerable<UpdateId> live)
     {
         if (CheckEditor(by) is { } refusal)
         {
             return refusal;
         }
 
-        ImmutableArray<UpdateId> undecided = [.. (Review ?? PostReview.None).Undecided.Intersect(answer.Updates)];
+        // A post that a colleague has kept is still listed, and can be withdrawn. A withdrawn one cannot be kept.
+        var review = Review ?? PostReview.None;
+        var answerable = answer.Withdraws ? review.Listed : review.Listed.Intersect(live);
+        if (answer.Updates.Except(answerable).Any())
+        {
+            return SourceRefusals.ReviewChanged;
+        }
+
+        ImmutableArray<UpdateId> undecided = [.. review.Undecided.Intersect(answer.Updates)];
         return answer.Withdraws || undecided.IsEmpty ? Decision.AlreadySo : new SourcePostsKept(undecided);
     }
 

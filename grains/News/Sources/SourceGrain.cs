@@ -82,8 +82,14 @@ internal sealed partial class SourceGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await RecordWithPollState(command, it => it.ReviewPosts(command.By, answer), null, cancellation);
-        var toWithdraw = outcome.Succeeded && answer.Withdraws ? Committed.ListedAmong(answer.Updates) : [];
+        var live = await following.ListLive(answer.Updates, cancellation);
+        var outcome = await RecordWithPollState(
+            command,
+            it => it.ReviewPosts(command.By, answer, live),
+            poll: null,
+            cancellation
+        );
+        var toWithdraw = outcome.Succeeded && answer.Withdraws ? Committed.ListedAmong(live) : [];
         if (Committed.Reason == SourceView.CommentsCode)
         {
             await following.WithdrawComments(command.By, toWithdraw, cancellation);
@@ -432,6 +438,7 @@ internal sealed partial class SourceGrain(
             FollowsOlderPosts =
                 state is { IsPolled: true, State: not SourceState.Failing } && record.WordPress is { IsOpen: true },
             OffersWholePosts = record.WordPress is { IsOpen: true } site && site.Posts.Values.Any(it => it.IsSummary),
+            MissingPosts = state.Reason == SourceView.CommentsCode ? null : state.Review?.Listed,
         };
 
     private async Task<Outcome<SourceView>> RecordWithPollState(

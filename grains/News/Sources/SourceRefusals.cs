@@ -25,6 +25,8 @@ internal static class SourceRefusals
     public static Refusal NoSuchPage { get; } = new(RefusalKind.Invalid, "source.no_such_page", "The website has no page at this URL. Check its spelling.");
     public static Refusal NoAnswer { get; } = new(RefusalKind.Invalid, "source.no_answer", "The website does not answer. Check the URL, or try again later.");
     public static Refusal Unreadable { get; } = new(RefusalKind.Invalid, "source.unreadable", "The website's response cannot be read. Check the URL.");
+    public static Refusal ReviewChanged { get; } = new(
+        RefusalKind.Conflict, "source.review_changed", "One of the posts has been withdrawn, or is back on its website. Read the list again.");
     public static Refusal IsStopped { get; } = new(
         RefusalKind.Conflict, "source.is_stopped",
         "The source is stopped, by the centre or because its server said that the feed is gone. Send `stopped: false` to resume it.");

@@ -124,6 +124,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
                 "source.no_answer",
                 "source.no_feed",
                 "source.no_such_page",
+                "source.review_changed",
                 "source.unreadable",
                 "weekly.closed_days",
                 "weekly.exception_past",

@@ -151,6 +151,11 @@ internal sealed class SourceMessages : IDeskMessages
             "Adressa har eit passord i seg, som alle ville sjå. Bruk ei adresse utan.",
             "This address contains a password, which would be visible to anyone. Use an address without one."),
         new(
+            "source.review_changed",
+            "Listen er endret, så svaret ditt er ikke lagret. En av sakene er trukket tilbake, eller står på nettsiden igjen. Se over sakene som er igjen.",
+            "Lista er endra, så svaret ditt er ikkje lagra. Ei av sakene er trekt tilbake, eller står på nettsida igjen. Sjå over sakene som er att.",
+            "The list has changed, so your answer was not saved. One of the updates has been withdrawn, or is back on the website. Check those that remain."),
+        new(
             "source.is_stopped",
             "Kilden er stoppet. Trykk på «Les igjen».",
             "Kjelda er stoppa. Trykk på «Les att».",

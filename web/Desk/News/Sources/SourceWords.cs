@@ -24,6 +24,14 @@ internal static class SourceWords
             "Website address"];
         public string IsImportedPost => words[
             "Saken er hentet fra en annen nettside.", "Saka er henta frå ei anna nettside.", "This update was imported from another website."];
+        public string MissingPostStays => words[
+            "Vi finner den ikke der lenger. Den står her til dere trekker den tilbake, og rettelser må dere gjøre her.",
+            "Vi finn henne ikkje der lenger. Ho står her til de trekkjer henne tilbake, og rettingar må de gjere her.",
+            "We can no longer find it there. It stays here until you withdraw it, and any corrections must be made here."];
+        public string OnlyOwnPostsFollow => words[
+            "Dette gjelder bare saker som denne kilden har hentet. Saker dere har skrevet her, eller fått fra en import eller en tidligere kilde, må dere rette og trekke tilbake her.",
+            "Dette gjeld berre saker som denne kjelda har henta. Saker de har skrive her, eller fått frå ein import eller ei tidlegare kjelde, må de rette og trekkje tilbake her.",
+            "This applies only to updates from this source. Those written here, or brought in by an export file or an earlier source, must be corrected and withdrawn here."];
         public string ReturnsWhenRepublished => words[
             "Saken kommer tilbake hvis den blir publisert på nettsiden igjen, med mindre dere sletter den eller retter grunnen her.",
             "Saka kjem tilbake om ho blir publisert på nettsida igjen, med mindre de slettar henne eller rettar grunnen her.",

@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Sources.WordPress;
 public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPress(gateway)
 {
     private const string OnlyNewest = "Bare de nyeste sakene følger";
+    private const string ListHasChanged = "Listen er endret";
 
     private string _source = "";
 
@@ -82,6 +83,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         var story = await ImportOlderPost();
         using var staff = await OpenSources();
         staff.ShowsNo(OnlyNewest);
+        staff.Shows("bare saker som denne kilden har hentet");
 
         Site.ApiFailure = answer;
         story.IsPublic = false;
@@ -145,10 +147,7 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
     [Fact]
     public async Task a_withdrawal_includes_a_post_that_a_colleague_has_kept_meanwhile()
     {
-        var posts = Enumerable.Range(1, 7).Select(number => Site.Publish($"Sak {number}")).ToList();
-        await Import();
-        posts[..6].ForEach(it => it.IsPublic = false);
-        await Poll();
+        await ImportSevenPostsAndHideSix();
         var ids = await ReadIdsByTitle();
         using var staff = await OpenSources();
         using var colleague = await OpenSources();
@@ -157,6 +156,51 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         await staff.Press("Trekk tilbake");
 
         await AssertPublic("Sak 7");
+    }
+
+    [Fact]
+    public async Task keeping_a_post_that_a_colleague_has_withdrawn_is_refused()
+    {
+        await ImportSevenPostsAndHideSix();
+        using var staff = await OpenSources();
+        using var colleague = await OpenSources();
+        await colleague.Press("Trekk tilbake", ("sak", (await ReadIdsByTitle())["Sak 1"]));
+
+        await staff.Press("Behold");
+
+        staff.Shows(ListHasChanged);
+        Assert.Equal([WaitingTypes.MissingPosts], await ReadTaskTypes());
+    }
+
+    [Fact]
+    public async Task withdrawing_a_post_that_is_back_on_its_website_is_refused()
+    {
+        var posts = await ImportSevenPostsAndHideSix();
+        using var staff = await OpenSources();
+        posts[0].IsPublic = true;
+        await Poll();
+
+        await staff.Press("Trekk tilbake");
+
+        staff.Shows(ListHasChanged);
+        Assert.Equal(7, (await ReadIdsByTitle()).Count);
+    }
+
+    [Fact]
+    public async Task a_kept_post_says_that_it_stays_until_staff_withdraw_it()
+    {
+        const string Follows = "følger etter her";
+        await ImportSevenPostsAndHideSix();
+        var ids = await ReadIdsByTitle();
+        using var staff = await OpenSources();
+        await staff.Press("Behold");
+
+        await staff.Open($"/desk/{Centre}/saker/{ids["Sak 1"]}");
+        staff.Shows("Den står her til dere trekker den tilbake");
+        staff.ShowsNo(Follows);
+
+        await staff.Open($"/desk/{Centre}/saker/{ids["Sak 7"]}");
+        staff.Shows(Follows);
     }
 
     [Fact]
@@ -303,6 +347,15 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
         await Import();
         story.IsInFeed = false;
         return story;
+    }
+
+    private async Task<List<MockPost>> ImportSevenPostsAndHideSix()
+    {
+        var posts = Enumerable.Range(1, 7).Select(number => Site.Publish($"Sak {number}")).ToList();
+        await Import();
+        posts[..6].ForEach(it => it.IsPublic = false);
+        await Poll();
+        return posts;
     }
 
     private async Task Import()
