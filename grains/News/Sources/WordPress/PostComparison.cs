@@ -61,7 +61,7 @@ internal sealed record PostComparison(
         var record = Known with
         {
             Id = original.Id,
-            Stamp = original.Stamp,
+            Stamp = Listed?.Stamp,
             IsSummary = IsSummary,
             IsProtectedInFeedOnly = isProtectedInFeed && !original.IsProtected,
         };

@@ -15,7 +15,10 @@ internal sealed class WordPressApi(SourceFetcher fetcher) : ISingleton
     /// <summary>Few enough whole posts to stay below the limit for a response.</summary>
     private const int PostsAtOnce = 10;
 
-    /// <summary>The numbers, guids and times of all public posts, in any category.</summary>
+    /// <summary>WordPress embeds nothing without <c>_links</c>.</summary>
+    private const string ListedFields = "id,guid,modified_gmt,featured_media,_links,_embedded";
+
+    /// <summary>The numbers, guids, times and featured images of all public posts, in any category.</summary>
     /// <param name="api">The root of the API.</param>
     /// <returns>Null unless the list is complete.</returns>
     public async Task<ImmutableArray<WordPressPost>?> ListAll(string api, CancellationToken deadline)
@@ -25,7 +28,7 @@ internal sealed class WordPressApi(SourceFetcher fetcher) : ISingleton
         {
             // A page number beyond the end would be an error, while an offset gives an empty list.
             var range = string.Create(CultureInfo.InvariantCulture, $"per_page={PageSize}&offset={all.Count}");
-            var query = $"{range}&orderby=id&order=asc&_fields=id,guid,modified_gmt,featured_media";
+            var query = $"{range}&orderby=id&order=asc&_fields={ListedFields}&_embed=wp:featuredmedia";
             if (await ReadPosts(api, query, deadline) is not { } posts)
             {
                 return null;

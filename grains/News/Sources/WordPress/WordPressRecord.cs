@@ -51,7 +51,7 @@ internal sealed record WordPressRecord(string Api)
 
 /// <summary>What is known of the original of an imported post.</summary>
 /// <param name="Id">Its number in WordPress; null if it has only been seen in the feed.</param>
-/// <param name="Stamp">Its stamp when it was last read; null if it must be read again.</param>
+/// <param name="Stamp">Its stamp in the list when it was last read; null if it must be read again.</param>
 internal sealed record FollowedPost(long? Id, string? Stamp)
 {
     /// <summary>True if the feed gave only its summary.</summary>

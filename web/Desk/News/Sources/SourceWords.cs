@@ -105,11 +105,14 @@ internal static class SourceWords
                 "The source is not being read. Whatever you correct or remove there must also be corrected or removed here."],
             { FollowsOlderPosts: true } => words[
                 "Det dere retter eller fjerner på nettsiden, følger etter her innen et døgn eller to, og med en gang ved «Les nå». "
-                    + "En tekst dere har rettet her, blir stående. Vi merker ikke at dere bare sletter filen til et bilde, så ta det ut av saken.",
+                    + "En tekst dere har rettet her, blir stående. Vi merker ikke at dere bare sletter filen til et bilde, så ta det ut av saken. "
+                    + "Har dere rettet et galleri i mediebiblioteket, må dere lagre saken på nytt der.",
                 "Det de rettar eller fjernar på nettsida, følgjer etter her innan eit døgn eller to, og med ein gong ved «Les no». "
-                    + "Ein tekst de har retta her, blir ståande. Vi merkar ikkje at de berre slettar fila til eit bilete, så ta det ut av saka.",
+                    + "Ein tekst de har retta her, blir ståande. Vi merkar ikkje at de berre slettar fila til eit bilete, så ta det ut av saka. "
+                    + "Har de retta eit galleri i mediebiblioteket, må de lagre saka på nytt der.",
                 "Whatever you correct or remove on the website follows here within a day or two, or at once with ‘Check now’. "
-                    + "A text you have edited here stays. Deleting only a photo’s file is not noticed, so take the photo out of the post."],
+                    + "A text you have edited here stays. Deleting only a photo’s file is not noticed, so take the photo out of the post. "
+                    + "After editing a gallery in the media library, save the post again there."],
             _ => words[
                 "Bare de nyeste sakene følger rettelser på nettsiden. Eldre saker må dere også rette her, og en sak som blir slettet eller skjult der, må dere trekke tilbake her. "
                     + "Vi merker ikke at dere bare sletter filen til et bilde.",

@@ -2,21 +2,26 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Reading.Markup;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Sources.Reading.Formats;
 
-/// <summary>A public post of a WordPress site. In a list of all posts, only the parameters have values.</summary>
+/// <summary>A public post of a WordPress site. In a list of all posts, its item is empty.</summary>
 /// <param name="Id">Its number.</param>
 /// <param name="FeedId">Its guid, which is its id in the site's feeds.</param>
 /// <param name="Modified">When it was last saved, to the second; null if that is not known.</param>
 /// <param name="FeaturedId">The number of its featured image; 0 for none.</param>
 internal sealed record WordPressPost(long Id, string FeedId, DateTimeOffset? Modified, long FeaturedId)
 {
-    /// <summary>Changes with the post. Deleting the featured image's file leaves the time unchanged.</summary>
-    public string Stamp => string.Create(CultureInfo.InvariantCulture, $"{Modified?.ToUnixTimeSeconds()}/{FeaturedId}");
+    /// <summary>
+    /// Changes with the post and with its featured image. That is edited or deleted in the media library, which leaves
+    /// the post's time unchanged.
+    /// </summary>
+    public string Stamp =>
+        string.Create(CultureInfo.InvariantCulture, $"{Modified?.ToUnixTimeSeconds()}/{FeaturedId}/{FeaturedStamp}");
 
     /// <summary>The post with its whole text and its summary.</summary>
     public FeedItem Item { get; init; } = new();
@@ -25,6 +30,12 @@ internal sealed record WordPressPost(long Id, string FeedId, DateTimeOffset? Mod
     public bool IsProtected { get; init; }
 
     public HtmlFigure? Featured { get; init; }
+
+    /// <summary>Without the URL's query, which can be a signature that is new in each response.</summary>
+    private string FeaturedStamp =>
+        Featured is null
+            ? ""
+            : Digest.Of($"{new Uri(Featured.Url).AbsolutePath}\n{Featured.Alt}\n{Featured.Caption}", 16);
 }
 
 /// <summary>

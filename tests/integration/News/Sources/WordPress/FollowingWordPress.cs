@@ -266,6 +266,24 @@ public sealed class FollowingWordPress(RunningGateway gateway) : NewsFromWordPre
     }
 
     [Fact]
+    public async Task a_featured_image_follows_the_media_library_although_its_post_is_not_saved()
+    {
+        var story = Site.Publish("Min vei");
+        story.Featured = Site.Photo("portrett", 320);
+        story.FeaturedAlt = "Tordis i kafeen";
+        await Import();
+        var photoPath = $"/v1/pictures/{TextOf(PicturesOf(await ReadUpdate("Min vei"))[0], "id")}";
+
+        story.FeaturedAlt = "En gjest i kafeen";
+        await Poll();
+        Assert.Equal("En gjest i kafeen", (await Gateway.Public.Get(photoPath)).Text("alt"));
+
+        story.Featured = Site.Photo("beskaret", 310);
+        await Poll();
+        await Gateway.Public.Get(photoPath).IsStatus(404);
+    }
+
+    [Fact]
     public async Task while_the_api_is_closed_the_feed_removes_photos_and_keeps_the_featured_image()
     {
         var guests = Site.Figure("gjester", 330, "Gjestene");

@@ -146,6 +146,24 @@ public sealed class ImportingFromRealWordPress(RunningGateway gateway) : NewsFro
         Assert.Equal("Tordis om Passord.", Body(await ReadUpdate("Passord")));
     }
 
+    [Theory, InlineData("/%postname%/"), InlineData("")]
+    public async Task a_featured_image_follows_its_caption_in_the_media_library(string permalinks)
+    {
+        await using RealWordPress site = new();
+        await site.Start();
+        await site.Call("set_permalinks", permalinks);
+        var photo = (await site.Call("upload", "portrett", "Tordis i kafeen"))[0].GetInt32();
+        await site.Call("publish", "Min vei", "Hun forteller.", new { meta_input = new { _thumbnail_id = photo } });
+        using var staff = await Add(site.Address);
+        await staff.Press("Les nå");
+        Assert.Equal(["Tordis i kafeen"], await ReadCaptions("Min vei"));
+
+        await site.Call("edit", photo, new { post_excerpt = "" });
+        await staff.Press("Les nå");
+
+        Assert.Equal([""], await ReadCaptions("Min vei"));
+    }
+
     [Fact]
     public async Task a_feed_of_summaries_gives_the_rest_only_after_the_tick()
     {

@@ -23,6 +23,9 @@ internal sealed class MockPost(int id, string title, string content)
 
     public string? Featured { get; set; }
 
+    /// <summary>It is kept in the media library, so changing it does not save the post.</summary>
+    public string FeaturedAlt { get; set; } = "";
+
     public bool IsPublic { get; set; } = true;
 
     /// <summary>False for a post that the API does not list, although its page opens.</summary>
@@ -132,7 +135,7 @@ internal sealed class MockWordPress
             featured_media = post.Featured is null ? 0 : 1000,
             _embedded = new Dictionary<string, object[]>
             {
-                ["wp:featuredmedia"] = [new { source_url = post.Featured }],
+                ["wp:featuredmedia"] = [new { source_url = post.Featured, alt_text = post.FeaturedAlt }],
             },
         };
 }
