@@ -30,8 +30,11 @@ internal sealed class SharedMessages : IDeskMessages
     public static DeskMessage VersionRestored { get; } =
         new("versjon-ok", "Versjonen er tatt tilbake.", "Versjonen er teken tilbake.", "Version restored.");
 
-    public static DeskMessage PictureErased { get; } =
-        new("bilde-slettet-ok", "Bildet er slettet overalt.", "Biletet er sletta overalt.", "Photo erased everywhere.");
+    public static DeskMessage PictureErased { get; } = new(
+        "bilde-slettet-ok",
+        "Bildet er slettet. Andre kopier av det samme fotoet må dere slette hver for seg.",
+        "Biletet er sletta. Andre kopiar av det same fotoet må de slette kvar for seg.",
+        "Photo erased. Any other copies of it must be erased separately.");
 
     public static DeskMessage UnsavedTextErased { get; } = new(
         "tekst-slettet-ok",

@@ -74,6 +74,7 @@ public class EditingAGallery(RunningGateway gateway)
         var page = kari.Path;
         await kari.Press(Save, ($"uten-{ids[1]}", "on"));
         await kari.Follow("Slett bildet overalt");
+        kari.Shows("blir de andre kopiene stående");
         await kari.Press("Slett for godt");
 
         await kari.Open($"{page}/versjoner/1");
