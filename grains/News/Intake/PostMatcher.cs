@@ -66,7 +66,13 @@ internal sealed class PostMatcher(KnownItems knownItems, PostCopies copies, Lost
         OriginalPost post,
         ImmutableArray<string> steps,
         CancellationToken cancellation
-    ) => lost.WasRemovedOrErased($"update/u:{post.Update}", steps, TextHashesOf(post), cancellation);
+    ) =>
+        lost.WasRemovedOrErased(
+            $"update/u:{post.Update}",
+            steps,
+            hash => TextHashesOf(post).Contains(hash),
+            cancellation
+        );
 
     /// <summary>True if a second id at an address is the same post, as after a move to another system.</summary>
     public async Task<bool> IsSamePostWithNewId(

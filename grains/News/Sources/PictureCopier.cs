@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using NetworkBackend.Intake;
 using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Cleaning;
 using NetworkBackend.Sources.Fetching;
@@ -26,6 +27,7 @@ internal sealed record CopyResult(CopiedPicture? Copy, bool IsInterrupted);
 internal sealed class PictureCopier(
     SourceFetcher fetcher,
     KnownItems knownItems,
+    LostItems lost,
     IGrainFactory grains,
     PictureEncoding? encode = null
 ) : ISingleton
@@ -125,6 +127,11 @@ internal sealed class PictureCopier(
         var centre = owner.Source.Centre;
         var image = Convert.ToHexStringLower(SHA256.HashData(files[^1].Content.AsSpan()));
         PictureId id = new($"pic-{Digest.Of($"{centre}\n{owner.Key}\n{image}", 24)}");
+        if (await lost.IsErasedPictureOrFile(id.Value, CancellationToken.None))
+        {
+            return null;
+        }
+
         var picture = grains.Picture(id);
         var stored = await picture.Get(CancellationToken.None);
         if (!stored.Succeeded && owner.TakesNewPictures)

@@ -12,9 +12,12 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
     public static Removal AliasLogEntry(string alias) => new("known-as", alias);
 
     /// <summary>True if an upload with an external id was erased.</summary>
-    public async Task<bool> IsErasedUpload(string id, CancellationToken cancellation)
+    public async Task<bool> IsErasedUpload(string id, CancellationToken cancellation) =>
+        DerivedId.Matches(id) && await IsErasedPictureOrFile(id, cancellation);
+
+    public async Task<bool> IsErasedPictureOrFile(string id, CancellationToken cancellation)
     {
-        if (restore.PeriodLost is null || !DerivedId.Matches(id))
+        if (restore.PeriodLost is null)
         {
             return false;
         }
@@ -27,11 +30,12 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
         return !found.IsEmpty;
     }
 
-    /// <summary>True if one of these steps is in force for an item, or one of these texts was erased from it.</summary>
+    /// <summary>True if one of these steps is in force for an item, or a text that counts was erased from it.</summary>
+    /// <param name="countsAsErasure">Is given the hash of each erased text.</param>
     public async Task<bool> WasRemovedOrErased(
         string stream,
         IEnumerable<string> steps,
-        IEnumerable<string> hashes,
+        Func<string, bool> countsAsErasure,
         CancellationToken cancellation
     )
     {
@@ -58,7 +62,7 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
                 row => row.Text("id"),
                 cancellation
             );
-            if (taken.Intersect(steps).Any() || erased.Intersect(hashes).Any())
+            if (taken.Intersect(steps).Any() || erased.Any(countsAsErasure))
             {
                 return true;
             }

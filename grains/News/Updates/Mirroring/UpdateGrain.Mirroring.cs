@@ -1,7 +1,6 @@
 using NetworkBackend.Html;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Cleaning;
 
 namespace NetworkBackend.Updates;
 
@@ -12,14 +11,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
 
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
-        var unmarked = news.Text with { Body = ExcerptMark.RemoveFrom(news.Text.Body) };
-        await BlockReimportOfRemovedPost(
-            news.Owner,
-            [news.Text, unmarked],
-            news.Source,
-            externalId: null,
-            cancellation
-        );
+        await BlockReimportOfRemovedPost(news.Owner, sentTexts: [], news.Source, externalId: null, cancellation);
         var (hashes, storedTexts) = await HashImportedContent(news, cancellation);
         var link = news.Link is null ? null : StoredTextFactory.FromBody(news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);

@@ -26,20 +26,24 @@ internal sealed partial class UpdateGrain
             return;
         }
 
+        // A mirror may send a corrected text. Nobody vouches that a source's changed post lacks what was erased.
         var hashes = sentTexts.ToTextHashes().Select(it => it.Hash);
         UpdateWithdrawn withdrawn = new(RemovalContext.PlaceholderReason.Hash, Clock.Now());
         if (
             !await lost.WasRemovedOrErased(
                 Journal.Stream,
                 UpdateRemovals.WithdrawalAndDeletionSteps,
-                hashes,
+                countsAsErasure: hash => source is not null || hashes.Contains(hash),
                 cancellation
             )
         )
         {
             // Only the mirror may undo its own deletion.
             string[] deletion = [UpdateRemovals.WithdrawnAtSource];
-            if (source is null || !await lost.WasRemovedOrErased(Journal.Stream, deletion, hashes: [], cancellation))
+            if (
+                source is null
+                || !await lost.WasRemovedOrErased(Journal.Stream, deletion, countsAsErasure: _ => false, cancellation)
+            )
             {
                 return;
             }

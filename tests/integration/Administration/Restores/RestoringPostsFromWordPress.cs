@@ -3,33 +3,49 @@ using NetworkBackend.Tests.Sources.WordPress;
 
 namespace NetworkBackend.Tests.Restores;
 
-/// <summary>A centre takes stories and photos off its WordPress after the backup that is later restored.</summary>
+/// <summary>Stories and photos from a WordPress are taken away after the backup that is later restored.</summary>
 [Trait("Size", "long")]
-public sealed class RestoringPostsFromWordPress
+public sealed class RestoringPostsFromWordPress : IAsyncLifetime
 {
+    private readonly ScriptedServer _website = ScriptedServer.Start();
+    private RestartedServer _server = null!;
+    private string _centre = "";
+    private string _sourcePath = "";
+
+    private MockWordPress Site => field ??= new(_website);
+
+    public async Task InitializeAsync()
+    {
+        Site.Publish("Dugnad");
+        _server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        _centre = await _server.Gateway.CreateCentre();
+        var draft = new { address = _website.At("/feed").AbsoluteUri, label = "Nettsiden" };
+        var source = await _server.Do("POST", $"/v1/centres/{_centre}/sources", draft);
+        _sourcePath = $"/v1/sources/{source.Text("id")}";
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        await _website.DisposeAsync();
+    }
+
     [Fact]
     public async Task a_withdrawn_story_and_a_removed_photo_stay_away_until_the_website_shows_them_again()
     {
-        await using var website = ScriptedServer.Start();
-        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
-        MockWordPress site = new(website);
-        var story = site.Publish("Min vei");
-        var trip = site.Publish("Tur", $"<p>Ni på tur.</p>{site.Figure("kari", 320, "Kari")}");
-        site.Publish("Dugnad");
-        var centre = await server.Gateway.CreateCentre();
-        var draft = new { address = website.At("/feed").AbsoluteUri, label = "Nettsiden" };
-        var source = await server.Do("POST", $"/v1/centres/{centre}/sources", draft);
+        var story = Site.Publish("Min vei");
+        var trip = Site.Publish("Tur", $"<p>Ni på tur.</p>{Site.Figure("kari", 320, "Kari")}");
         await Poll();
-        var photoPath = await ReadPhotoPath(server, (await ReadIdsByTitle())["Tur"]);
+        var photoPath = await ReadPhotoPath("Tur");
         story.IsInFeed = false;
         trip.IsInFeed = false;
         await Poll();
-        await server.BackUp();
+        await _server.BackUp();
 
         story.IsPublic = false;
         trip.Save("<p>Ni på tur.</p>");
         await Poll();
-        await server.Restore();
+        await _server.Restore();
 
         await AssertStoryAndPhotoAreAway();
         await Poll();
@@ -39,26 +55,58 @@ public sealed class RestoringPostsFromWordPress
         await Poll();
         Assert.Contains("Min vei", await ReadIdsByTitle());
 
-        Task Poll() => server.Do("POST", $"/v1/sources/{source.Text("id")}/poll");
-
         async Task AssertStoryAndPhotoAreAway()
         {
             Assert.Equal(["Dugnad", "Tur"], (await ReadIdsByTitle()).Keys.Order());
-            await server.Gateway.Public.Get(photoPath).IsStatus(404);
-        }
-
-        async Task<Dictionary<string, string>> ReadIdsByTitle()
-        {
-            var feed = await server.Gateway.Public.Get($"/v1/feeds/centres/{centre}");
-            return feed.Items.ToDictionary(it => $"{it.GetProperty("title")}", it => $"{it.GetProperty("update")}");
+            await _server.Gateway.Public.Get(photoPath).IsStatus(404);
         }
     }
 
-    private static async Task<string> ReadPhotoPath(RestartedServer server, string update)
+    [Fact]
+    public async Task an_erased_photo_that_the_backup_lacks_is_not_imported_again()
     {
-        var shown = await server.Gateway.Public.Get($"/v1/updates/{update}");
+        await _server.BackUp();
+        Site.Publish("Tur").Featured = Site.Photo("kari", 320);
+        await Poll();
+        var photoPath = await ReadPhotoPath("Tur");
+        await _server.Do("DELETE", photoPath);
+
+        await _server.Restore();
+        await Poll();
+
+        Assert.Contains("Tur", await ReadIdsByTitle());
+        await _server.Gateway.Public.Get(photoPath).IsStatus(404);
+    }
+
+    [Fact]
+    public async Task a_changed_story_with_an_erased_name_that_the_backup_lacks_is_not_imported_again()
+    {
+        await _server.BackUp();
+        var story = Site.Publish("Min vei", "<p>Tordis forteller.</p>");
+        await Poll();
+        var correction = new { texts = ExampleItems.InBokmal("Min vei", "En gjest forteller."), eraseEarlier = true };
+        await _server.Do("PATCH", $"/v1/updates/{(await ReadIdsByTitle())["Min vei"]}", correction);
+        story.Save("<p>Tordis forteller.</p><p>Takk til alle.</p>");
+
+        await _server.Restore();
+        await Poll();
+
+        Assert.Equal(["Dugnad"], (await ReadIdsByTitle()).Keys);
+    }
+
+    private Task<Reply> Poll() => _server.Do("POST", $"{_sourcePath}/poll");
+
+    private async Task<Dictionary<string, string>> ReadIdsByTitle()
+    {
+        var feed = await _server.Gateway.Public.Get($"/v1/feeds/centres/{_centre}");
+        return feed.Items.ToDictionary(it => $"{it.GetProperty("title")}", it => $"{it.GetProperty("update")}");
+    }
+
+    private async Task<string> ReadPhotoPath(string title)
+    {
+        var shown = await _server.Gateway.Public.Get($"/v1/updates/{(await ReadIdsByTitle())[title]}");
         var path = $"/v1/pictures/{shown.Json.GetProperty("pictures")[0].GetProperty("id")}";
-        await server.Gateway.Public.Get(path).IsStatus(200);
+        await _server.Gateway.Public.Get(path).IsStatus(200);
         return path;
     }
 }
