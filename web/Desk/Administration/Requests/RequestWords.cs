@@ -52,9 +52,9 @@ internal static class RequestWords
                 "Påmeldingar hos andre organisasjonar, og tekstar som de ikkje er med på. Då må personen spørje der. Søket på nettstaden finn sakene deira, men ikkje rapportane.",
                 "Other organisations’ sign-ups, and content you have no part in. The person will need to ask them directly. The public site’s search finds their updates, but not their reports."],
             words[
-                "Det dere ikke får lese, som skjulte svar i en evaluering og tekst som kolleger ikke har lagret.",
-                "Det de ikkje får lese, som skjulte svar i ei evaluering og tekst som kollegaer ikkje har lagra.",
-                "Anything you do not have access to, such as hidden evaluation answers and colleagues’ unsaved text."],
+                "Det dere ikke får lese, som skjulte svar i en evaluering og tekst som kolleger ikke har lagret. Det du selv ikke har lagret, må du også se gjennom.",
+                "Det de ikkje får lese, som skjulte svar i ei evaluering og tekst som kollegaer ikkje har lagra. Det du sjølv ikkje har lagra, må du òg sjå gjennom.",
+                "Anything you do not have access to, such as hidden evaluation answers and colleagues’ unsaved text. Check your own unsaved text too."],
             words[
                 "Det andre deltakere har skrevet i påmeldingen sin, som «Kommer med Kari». Se gjennom deltakerlistene selv.",
                 "Det andre deltakarar har skrive i påmeldinga si, som «Kjem med Kari». Sjå gjennom deltakarlistene sjølv.",

@@ -42,9 +42,9 @@ internal static class PictureWords
             "Bildet og bildeteksten blir borte frå alle saker, aktivitetar og sider, òg frå tidlegare versjonar. Sei frå sjølv til andre som kan ha delt det.",
             "The photo and its caption will be removed from all updates, activities and pages, including earlier versions. Nobody is notified, so tell anyone who may have shared it."];
         public string OtherCopiesStay => words[
-            "Er det samme fotoet lastet opp flere ganger, eller hentet med flere saker fra en nettside, blir de andre kopiene stående. Se etter dem, og slett hver av dem.",
-            "Er det same fotoet lasta opp fleire gonger, eller henta med fleire saker frå ei nettside, blir dei andre kopiane ståande. Sjå etter dei, og slett kvar av dei.",
-            "If the same photo was uploaded more than once, or imported with several posts from a website, the other copies will remain. Look for them and erase each one."];
+            "Er det samme fotoet lastet opp flere ganger, eller hentet med flere saker fra en nettside, blir de andre kopiene stående. Se etter dem, og slett hver av dem. Slett fotoet på nettsiden også, ellers kan det komme igjen med en ny sak.",
+            "Er det same fotoet lasta opp fleire gonger, eller henta med fleire saker frå ei nettside, blir dei andre kopiane ståande. Sjå etter dei, og slett kvar av dei. Slett fotoet på nettsida òg, elles kan det kome att med ei ny sak.",
+            "If the same photo was uploaded more than once, or imported with several posts from a website, the other copies will remain. Look for them and erase each one. Delete the photo on the website too, or it may return with a new post."];
         public string PicturesLeftOut => words[
             "Teksten er limt inn uten disse bildene",
             "Teksten er limt inn utan desse bilda",
