@@ -62,7 +62,8 @@ public sealed class DistrustingTheMachine : DebianCopyTest
         await Machine.Do($"rm -r {Backups}/oppgradering");
         var subfolder = Assert.Single(await ListSubfolders());
 
-        await Machine.Do($"copy={Received}/{subfolder} backup=oppgradering/januar\n{PackageManual.RestoreNewerBackup}");
+        var variables = $"copy={Received}/{subfolder} backup=oppgradering/januar";
+        await Machine.Do($"{variables}\n{PackageManual.MergeErasures}\n{PackageManual.RestoreNewerBackup}");
 
         await AssertNews("Fjelltur");
     }
