@@ -26,7 +26,7 @@ internal static partial class TypedLinks
         }
     }
 
-    /// <summary>Cleans only the links that can hold a reader's address, in text that is converted from HTML.</summary>
+    /// <summary>Cleans only the links that can hold a reader's address, in converted or imported text.</summary>
     public static string RemoveReaders(string text)
     {
         return MayHoldReader(text) ? Clean(text, isKept: link => !MayHoldReader(link)) : text;

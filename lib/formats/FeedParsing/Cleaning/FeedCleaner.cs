@@ -85,7 +85,9 @@ internal static partial class FeedCleaner
         }
 
         var media = MediaLinksOf(item);
-        var files = item.Media.Concat(text.EmbeddedMedia).ExceptBy(media.Select(it => it.Url), it => it.Url);
+        var files = item
+            .Media.Concat(text.EmbeddedMedia)
+            .ExceptBy(media.Select(it => it.Url), it => TypedLinks.RemoveReaders(it.Url));
         if (title is null)
         {
             return (null, new(link, DropCodes.Empty));
@@ -104,7 +106,7 @@ internal static partial class FeedCleaner
         return (
             new(
                 Id: item.Id,
-                Title: title,
+                Title: TypedLinks.RemoveReaders(title),
                 MarkdownBody: Enclosures.AppendLinks(body.MarkdownWithAltTexts(title), files),
                 PlainBody: text.Plain,
                 Url: link,
@@ -158,7 +160,7 @@ internal static partial class FeedCleaner
                 && file.MediaType!.Length <= MediaLink.LongestType
             select new MediaLink(
                 kind == "audio" ? MediaKind.Sound : MediaKind.Film,
-                file.Url,
+                TypedLinks.RemoveReaders(file.Url),
                 file.DurationInSeconds,
                 null,
                 file.MediaType,
