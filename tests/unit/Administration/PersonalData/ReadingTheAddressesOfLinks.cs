@@ -25,7 +25,7 @@ public class ReadingTheAddressesOfLinks
             );
 
         Assert.Equal($"[her]({Target})", ClipboardText.ToMarkdown($"<a href='{link}'>her</a>"));
-        Assert.Equal($"<{Target}>", ClipboardText.ToMarkdown($"<p>{link}"));
+        Assert.Equal(Target, ClipboardText.ToMarkdown($"<p>{link}"));
         Assert.Equal($"Se {Target}.", PlainClipboardText.ToMarkdown($"Se {link}."));
     }
 
