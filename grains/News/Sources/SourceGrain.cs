@@ -3,6 +3,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Intake;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Sources.Following;
 using NetworkBackend.Sources.Scheduling;
 using Orleans.Concurrency;
@@ -19,6 +20,7 @@ internal sealed partial class SourceGrain(
     PostFollowing following,
     PushPlan pushes,
     HubSubscriber subscriber,
+    LastRestore restore,
     TimeProvider clock,
     ILogger<SourceGrain> log
 ) : EventSourcedGrain<Source, SourceEvent>(journal), ISourceGrain
@@ -118,11 +120,13 @@ internal sealed partial class SourceGrain(
     {
         // The poller knows that it is due, perhaps from a record of another activation.
         await Journal.ReadNewEvents(cancellation);
-        var wait = (await records.Read(Id, cancellation)).Next - clock.Now();
+        var record = await records.Read(Id, cancellation);
+        var wait = record.Next - clock.Now();
         var isFromWrongClock = wait > PollSchedule.MaxInterval + ClockWatch.Tolerance;
-        if (Committed.IsPolled && (wait <= TimeSpan.Zero || isFromWrongClock))
+        var predatesRestore = (record.Attempted ?? DateTimeOffset.MinValue) <= restore.PeriodLost?.Until;
+        if (Committed.IsPolled && (wait <= TimeSpan.Zero || isFromWrongClock || predatesRestore))
         {
-            await StartOrJoinPoll(isRequested: false).WaitAsync(cancellation);
+            await StartOrJoinPoll(isRequested: predatesRestore).WaitAsync(cancellation);
         }
 
         // With thousands of sources, only those that are being polled stay in memory.
@@ -272,7 +276,8 @@ internal sealed partial class SourceGrain(
     }
 
     /// <param name="isRequested">
-    /// True if somebody asked for it. It then includes WordPress's older posts, so it cannot join a scheduled poll.
+    /// True if somebody asked for it, or after a restore. It then includes WordPress's older posts, so it cannot join a
+    /// scheduled poll.
     /// </param>
     private Task StartOrJoinPoll(bool isRequested)
     {

@@ -174,7 +174,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             Digest = digest,
             Address = settings.Address,
             Moved = hasMoved ? now : before.Moved,
-            WordPress = WordPressRecord.After(content, before.WordPress, hasMoved),
+            WordPress = WordPressRecord.AfterReadingFeed(content, before.WordPress, hasMoved),
         };
         if (digest == before.Digest)
         {

@@ -63,6 +63,8 @@ internal sealed class RestoreRecord(
         await ExecuteAndCommit([
             InstallationTimes.SetStatement(LostUntil, now),
             InstallationTimes.SetStatement(Unfinished, now),
+            // A website may have removed a name since the backup, and its next poll can be a day away.
+            Statement.Of($"UPDATE source_poll SET next = {now} WHERE next > {now}"),
         ]);
     }
 

@@ -26,7 +26,7 @@ internal sealed record WordPressRecord(string Api)
     /// <summary>The record after a feed was read. A plugin that closes the API may also stop naming it.</summary>
     /// <param name="earlier">The record so far; null for none.</param>
     /// <param name="hasMoved">True if the source has another address than at the last poll.</param>
-    public static WordPressRecord? After(FetchResult.Content feed, WordPressRecord? earlier, bool hasMoved)
+    public static WordPressRecord? AfterReadingFeed(FetchResult.Content feed, WordPressRecord? earlier, bool hasMoved)
     {
         if (ApiNamedBy(feed) is not { } api)
         {

@@ -94,6 +94,27 @@ public sealed class RestoringPostsFromWordPress : IAsyncLifetime
         Assert.Equal(["Dugnad"], (await ReadIdsByTitle()).Keys);
     }
 
+    [Fact]
+    public async Task a_correction_that_the_backup_lacks_is_read_again_without_a_request()
+    {
+        var story = Site.Publish("Min vei", "<p>Tordis forteller.</p>");
+        await Poll();
+        story.IsInFeed = false;
+        await Poll();
+        var path = $"/v1/updates/{(await ReadIdsByTitle())["Min vei"]}";
+        await _server.BackUp();
+        story.Save("<p>En gjest forteller.</p>");
+        await Poll();
+
+        await _server.Restore();
+
+        await Waiting.Until(async () =>
+        {
+            var shown = await _server.Gateway.Public.Get(path);
+            return shown.Json.GetRawText().Contains("En gjest forteller", StringComparison.Ordinal);
+        });
+    }
+
     private Task<Reply> Poll() => _server.Do("POST", $"{_sourcePath}/poll");
 
     private async Task<Dictionary<string, string>> ReadIdsByTitle()

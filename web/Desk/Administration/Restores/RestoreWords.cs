@@ -21,9 +21,9 @@ internal static class RestoreWords
             "Dei som melde seg på i denne tida, står ikkje på lista. Dei kan kome likevel.",
             "People who signed up during this period are missing from the list, but may still turn up."];
         public string CheckTextsAfterRestore => words[
-            "Legg inn nye saker, svar og kolleger en gang til. Gjør om igjen det dere rettet i tekster og bilder. Henter dere saker fra en nettside, trykk på «Les nå» under «Kilder».",
-            "Legg inn nye saker, svar og kollegaer ein gong til. Gjer om att det de retta i tekstar og bilete. Hentar de saker frå ei nettside, trykk på «Les no» under «Kjelder».",
-            "Re-enter any new updates, answers and colleagues, and redo any edits to text or photos. If you import news from a website, press ‘Check now’ under ‘Sources’."];
+            "Legg inn nye saker, svar og kolleger en gang til. Gjør om igjen det dere rettet i tekster og bilder.",
+            "Legg inn nye saker, svar og kollegaer ein gong til. Gjer om att det de retta i tekstar og bilete.",
+            "Re-enter any new updates, answers and colleagues, and redo any edits to text or photos."];
         public string CheckRemovalsAfterRestore => words[
             "Se etter at det dere avlyste, trakk tilbake eller fjernet, fortsatt er borte.",
             "Sjå etter at det de avlyste, trekte tilbake eller fjerna, framleis er borte.",
