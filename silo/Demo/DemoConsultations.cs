@@ -135,7 +135,41 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             DemoSteps.ThrowIfRefused(await grain.ProposeAmendment(command, section: 1, amendment, cancellation));
             await WriteThread(consultation, amendment: i + 1, suggestion.Comments ?? [], cancellation);
         }
+
+        foreach (var dissent in consultation.Dissents ?? [])
+        {
+            await DissentAndAnswer(consultation, dissent, cancellation);
+        }
     }
+
+    private async Task DissentAndAnswer(
+        DemoFile.Consultation consultation,
+        DemoFile.Dissent dissent,
+        CancellationToken cancellation
+    )
+    {
+        var grain = GrainOf(consultation);
+        OrganisationId centre = new(dissent.Centre);
+        var subject = $"{consultation.Id}/{centre}";
+        var response = await grain.Response(Caller.System, cancellation);
+        DemoSteps.ThrowIfRefused(response);
+
+        GivenVerdict verdict = new(Verdict.Dissent, Except: [], dissent.Text, SectionsRead(response.Value!));
+        var dissenting = DemoSteps.CommandFor("dissent", subject);
+        DemoSteps.ThrowIfRefused(await grain.GiveVerdict(dissenting, centre, verdict, cancellation));
+
+        NewComment answer = new(Section: 1, Thread: null, dissent.Answer) { Addressee = centre };
+        var answering = CommandBy(consultation.Lead, "answer", subject);
+        DemoSteps.ThrowIfRefused(await grain.AddComment(answering, answer, cancellation));
+
+        // The notice of the no would otherwise ask the lead to answer it again.
+        var reading = CommandBy(consultation.Lead, "read-dissent", subject);
+        OrganisationId lead = new(consultation.Lead);
+        DemoSteps.ThrowIfRefused(await grain.AcknowledgePartyChanges(reading, lead, count: 1, cancellation));
+    }
+
+    private static ImmutableArray<ReadSection> SectionsRead(ResponseView response) =>
+        [.. response.Sections.Select(it => new ReadSection(it.Number, it.Hash))];
 
     private async Task WriteThread(
         DemoFile.Consultation consultation,
@@ -181,7 +215,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             Verdict.Sign,
             Except: [],
             Text: null,
-            [.. signing.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))],
+            SectionsRead(signing.Value!),
             SubmissionTimeOf(consultation)
         );
         foreach (var centre in signers)

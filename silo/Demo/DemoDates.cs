@@ -1,4 +1,5 @@
 using NetworkBackend.Calendars;
+using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
@@ -8,6 +9,8 @@ namespace NetworkBackend.Silo.Demo;
 /// <summary>Dates the examples from the moment at which the demo is loaded. Pure.</summary>
 internal static class DemoDates
 {
+    private static readonly int[] deviations = [0, 2, -1, 1, -2, 3];
+
     /// <summary>The morning of the day so many days ago; midnight if that morning is still to come.</summary>
     public static DateTimeOffset MorningDaysAgo(DateTimeOffset now, int daysAgo)
     {
@@ -37,6 +40,20 @@ internal static class DemoDates
                 .Distinct()
                 .Select(season => new WeeklyException(season.From, season.Until, [], AsUsual: true)),
         ];
+
+    /// <summary>
+    /// Figures around the usual number, for the dates of a group since it began. Today's is left for the visitor to
+    /// enter, except on 1 January, when the year would have none.
+    /// </summary>
+    public static ImmutableArray<OfferingCount> CountsSinceStart(WeeklyTimes times, int usualPeople, DateOnly today)
+    {
+        var last = today.DayOfYear == 1 ? today : today.AddDays(-1);
+        var dates = times.ScheduledDaysBetween(times.From ?? today, last);
+        return
+        [
+            .. dates.Select((it, i) => new OfferingCount(it.Date, usualPeople + deviations[i % deviations.Length])),
+        ];
+    }
 
     private static DateOnly StepToWorkingDay(DateOnly day, int step)
     {

@@ -17,9 +17,9 @@ namespace NetworkBackend.Silo.Demo;
 /// <remarks>
 /// <para><c>deploy/demo/network.json</c>: centres, networks, their history, and the basic examples; most tests load
 /// only this.</para>
-/// <para><c>deploy/demo/today.json</c>: extends <c>network.json</c> with news, tasks, participants and the leader; the
-/// default of <c>--demo</c>. It omits the real response of 2023, whose text the project does not have: visitors would
-/// be offered a signed letter that the centres never wrote.</para>
+/// <para><c>deploy/demo/today.json</c>: extends <c>network.json</c> with news, tasks, figures, participants and the
+/// leader; the default of <c>--demo</c>. It omits the real response of 2023, whose text the project does not have:
+/// visitors would be offered a signed letter that the centres never wrote.</para>
 /// <para>A centre with <c>"example": true</c> has its texts marked as examples, and is led by the file's leader. Begin
 /// the centre's name with "Eksempel", because the site warns of fictional centres only if a name begins that
 /// way.</para>
@@ -44,6 +44,9 @@ internal sealed record DemoFile
     public IReadOnlyList<Consultation>? Consultations { get; init; }
     public IReadOnlyList<Activity>? Activities { get; init; }
     public IReadOnlyList<Offering>? Offerings { get; init; }
+
+    /// <summary>How many people usually come to an offering, by its id. Its recent dates get figures.</summary>
+    public IReadOnlyDictionary<string, int>? Attendance { get; init; }
 
     /// <summary>The language that was chosen for the texts that have translations in the file.</summary>
     [JsonIgnore]
@@ -122,6 +125,7 @@ internal sealed record DemoFile
             Consultations = [.. keptConsultations, .. more.Consultations ?? []],
             Activities = [.. Activities ?? [], .. more.Activities ?? []],
             Offerings = [.. Offerings ?? [], .. more.Offerings ?? []],
+            Attendance = more.Attendance ?? Attendance,
         };
     }
 
@@ -206,7 +210,8 @@ internal sealed record DemoFile
         IReadOnlyList<Facility>? Facilities = null,
         string? FirstTime = null,
         Translation? English = null,
-        IReadOnlyList<string>? Tags = null
+        IReadOnlyList<string>? Tags = null,
+        bool OnHolidays = false
     );
 
     internal sealed record Organisation(
@@ -347,13 +352,17 @@ internal sealed record DemoFile
         int? DaysAgo = null,
         IReadOnlyList<Reservation>? Reservations = null,
         IReadOnlyList<Suggestion>? Suggestions = null,
-        string? Message = null
+        string? Message = null,
+        IReadOnlyList<Dissent>? Dissents = null
     )
     {
         public bool IsSubmitted => Deadline is not null || DaysAgo is not null;
     }
 
     internal sealed record Reservation(string Centre, string Text);
+
+    /// <summary>A centre's no to a response that is being signed, and the lead's comment to that centre.</summary>
+    internal sealed record Dissent(string Centre, string Text, string Answer);
 
     /// <summary>A centre's open suggestion to replace some words of the first section.</summary>
     internal sealed record Suggestion(

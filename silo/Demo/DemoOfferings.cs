@@ -1,6 +1,7 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Weekly;
 
@@ -10,12 +11,46 @@ namespace NetworkBackend.Silo.Demo;
 /// Creates the offerings of the example centres. Real centres write their own: people would come in vain to an invented
 /// group.
 /// </summary>
-internal sealed class DemoOfferings(IGrainFactory grains)
+internal sealed class DemoOfferings(IGrainFactory grains, TimeProvider clock)
 {
-    public Task CreateOfferings(DemoFile demo, CancellationToken cancellation) =>
-        Task.WhenAll((demo.Offerings ?? []).Select(it => CreateOfferings(demo, it, cancellation)));
+    /// <summary>Each figure is an event, so a longer history would slow the first start.</summary>
+    private const int DaysWithFigures = 21;
 
-    private async Task CreateOfferings(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
+    public Task CreateOfferings(DemoFile demo, CancellationToken cancellation) =>
+        Task.WhenAll((demo.Offerings ?? []).Select(it => CreateAndCount(demo, it, cancellation)));
+
+    /// <summary>A group with figures begins with the first of them, so that the year lacks none.</summary>
+    public static WeeklyTimes TimesOf(DemoFile demo, DemoFile.Offering offering, DateOnly today) =>
+        WeeklyTimes.None with
+        {
+            Times = [.. (offering.Times ?? []).Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
+            From = demo.Attendance?.ContainsKey(offering.Id) == true ? today.AddDays(-DaysWithFigures) : null,
+            OnHolidays = offering.OnHolidays,
+        };
+
+    private async Task CreateAndCount(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
+    {
+        var today = Oslo.DayOf(clock.GetUtcNow());
+        var times = TimesOf(demo, offering, today);
+        var grain = grains.Offering(new($"off-{Digest.Of(offering.Id, 20)}"));
+        DemoSteps.ThrowIfRefused(
+            await grain.Create(
+                DemoSteps.CommandFor("offering", offering.Id),
+                new OrganisationId(offering.Centre),
+                FactsOf(demo, offering, times),
+                publish: true,
+                cancellation
+            )
+        );
+        if (demo.Attendance?.TryGetValue(offering.Id, out var usualPeople) == true)
+        {
+            var counts = DemoDates.CountsSinceStart(times, usualPeople, today);
+            var command = DemoSteps.CommandFor("count", offering.Id);
+            DemoSteps.ThrowIfRefused(await grain.CountDays(command, counts, cancellation));
+        }
+    }
+
+    private static OfferingFacts FactsOf(DemoFile demo, DemoFile.Offering offering, WeeklyTimes times)
     {
         var location = offering is { Town: not null, Venue: not null, Address: null }
             ? Location.At(new OrganisationId(offering.Centre))
@@ -27,13 +62,7 @@ internal sealed class DemoOfferings(IGrainFactory grains)
             [.. offering.ForWhom ?? []],
             Languages: [],
             Price: null,
-            WeeklyTimes.None with
-            {
-                Times =
-                [
-                    .. (offering.Times ?? []).Select(time => new WeeklyTime([.. time.Days], time.Starts, time.Ends)),
-                ],
-            },
+            times,
             offering.Access,
             new OfferingPlace(
                 offering.Town,
@@ -44,17 +73,6 @@ internal sealed class DemoOfferings(IGrainFactory grains)
             ),
             offering.FirstTime
         );
-        facts = offering.Tags is null ? facts : facts with { Tags = [.. offering.Tags] };
-        DemoSteps.ThrowIfRefused(
-            await grains
-                .Offering(new($"off-{Digest.Of(offering.Id, 20)}"))
-                .Create(
-                    DemoSteps.CommandFor("offering", offering.Id),
-                    new OrganisationId(offering.Centre),
-                    facts,
-                    publish: true,
-                    cancellation
-                )
-        );
+        return offering.Tags is null ? facts : facts with { Tags = [.. offering.Tags] };
     }
 }

@@ -50,6 +50,7 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         using Visitor newcomer = new(_gateway.Public.Http.BaseAddress!);
         await HidesExamplesFromSearchEngines(newcomer);
         await SignsInOnce(newcomer);
+        await ShowsTodayAndTheYear(newcomer);
         await PublishesTogether(newcomer);
         await SignsTogether(newcomer);
         await OrganisesTogether(newcomer);
@@ -68,17 +69,17 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
             Assert.InRange(Oslo.DayOf(newest.Published), today.AddDays(-1), today);
 
             var tasks = (await Grains.WaitingQueries.List(Caller.System, new(centre), null, 100, none)).Value;
+            string[] common = [WaitingTypes.Call, WaitingTypes.Invitation, WaitingTypes.Section, WaitingTypes.Consent];
+            string[] ofResponse = centre switch
+            {
+                "eksempel-mjosa" => [WaitingTypes.Signature, WaitingTypes.Discussion],
+                "eksempel-fjell" => [WaitingTypes.Discussion],
+                _ => [WaitingTypes.Signature],
+            };
             Assert.Equal(
-                [
-                    WaitingTypes.Call,
-                    WaitingTypes.Invitation,
-                    WaitingTypes.Section,
-                    WaitingTypes.Signature,
-                    WaitingTypes.Consent,
-                ],
-                tasks.Select(it => it.Type).Where(it => it != WaitingTypes.Discussion).Order(StringComparer.Ordinal)
+                common.Concat(ofResponse).Order(StringComparer.Ordinal),
+                tasks.Select(it => it.Type).Order(StringComparer.Ordinal)
             );
-            Assert.Equal(centre == "eksempel-mjosa", tasks.Any(it => it.Type == WaitingTypes.Discussion));
             Assert.DoesNotContain(tasks, it => it.Deadline <= _gateway.Loaded);
             var course = tasks.Single(it => it.Type == WaitingTypes.Call).Activity!.Value;
             Assert.Equal(1, (await Grains.Activity(course).Get(Caller.System, none)).Value!.Pools.Single().Waiting);
@@ -136,6 +137,17 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
         Assert.Equal("/desk/eksempel-mjosa?sprak=nb", newcomer.Address);
     }
 
+    private static async Task ShowsTodayAndTheYear(Visitor newcomer)
+    {
+        var firstPage = newcomer.Address;
+        Assert.Contains("Dagens tur", newcomer.Page.QuerySelectorAll(".rows.day h3").Select(it => it.TextContent));
+
+        await newcomer.Open("/desk/eksempel-mjosa/arets-tall");
+
+        Assert.NotEmpty(newcomer.Page.QuerySelectorAll("[aria-labelledby=uke] td:not(.by)"));
+        await newcomer.Open(firstPage);
+    }
+
     private async Task PublishesTogether(Visitor newcomer)
     {
         Assert.Null(newcomer.Page.QuerySelector("main a[href$='/meg']")); // no deadline for choosing a sign-in
@@ -170,6 +182,9 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     private async Task SignsTogether(Visitor newcomer)
     {
         await newcomer.Follow("Signer et høringssvar");
+        newcomer.Shows("Samtaler med gjester på de fire sentrene våre.");
+        newcomer.Shows("To år er for kort til å ansette noen hos oss.");
+        newcomer.Shows("Vil dere svare på nytt hvis vi godtar det?");
         foreach (var centre in new[] { "Lågen", "Mjøsa" })
         {
             await newcomer.Follow(centre);

@@ -1,6 +1,7 @@
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Silo.Demo;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Demo;
@@ -35,6 +36,22 @@ public class DatingExamples
     [Fact]
     public void a_past_demo_date_moves_back_from_a_weekend() =>
         Assert.Equal(new DateOnly(2026, 10, 30), DemoDates.WorkingDayAgo(TestClock.OrdinaryDay, 2));
+
+    [Fact]
+    public async Task the_first_demo_centre_has_a_date_today_and_a_figure_this_year_on_every_day_of_a_year()
+    {
+        var demo = await DemoFile.Read(SiloHost.WholeDemoFile, "nb", CancellationToken.None);
+        var groups = demo.Offerings!.Where(it => it.Centre == demo.Examples.First() && it.Times is not null).ToList();
+
+        Assert.All(moments.Select(Oslo.DayOf), today =>
+        {
+            var weeks = groups.ConvertAll(it => DemoOfferings.TimesOf(demo, it, today));
+            var counts = weeks.SelectMany(it => DemoDates.CountsSinceStart(it, usualPeople: 5, today)).ToList();
+            Assert.Contains(weeks, it => !it.ScheduleOn(today).Times.IsEmpty);
+            Assert.Contains(counts, it => it.Day.Year == today.Year);
+            Assert.DoesNotContain(counts, it => it.Day > today);
+        });
+    }
 
     [Fact]
     public void an_always_open_demo_centre_stays_open_for_58_days_without_a_season_question() =>
