@@ -374,12 +374,16 @@ internal sealed partial record JointResponse
                 OpenAmendments = OpenAmendments.RemoveAll(open => open.Id == withdrawn.Id),
                 Discussion = Discussion.With(withdrawn),
             },
-            Commented commented => this with { CommentCount = commented.Id, Discussion = Discussion.With(commented) },
+            Commented commented => With(commented),
             ReplyDateSet or ReadersReminded or RepliedNothingToAdd => this with
             {
                 ReplyRound = ReplyRound.With(change),
             },
-            ThreadResolved resolved => WithAuthorsNotified(PartyChangeKind.ThreadResolved, resolved.Notice),
+            ThreadResolved resolved => WithAuthorsNotified(
+                PartyChangeKind.ThreadResolved,
+                resolved.Notice,
+                resolved.Id
+            ),
             ResponseFrozen => this with { State = ResponseState.Frozen },
             SigningBegun begun => this with
             {

@@ -198,7 +198,7 @@ internal sealed partial record JointResponse
         };
     }
 
-    private JointResponse WithAuthorsNotified(PartyChangeKind kind, DecisionNotice? notice)
+    private JointResponse WithAuthorsNotified(PartyChangeKind kind, DecisionNotice? notice, int? thread = null)
     {
         if (notice is null)
         {
@@ -209,9 +209,20 @@ internal sealed partial record JointResponse
         var notifiedChanges = notice.To.Select(it => new UnseenChange(it, new(kind, notice.From), number)
         {
             HasUnreadComments = notice.WithUnreadComments?.Contains(it) == true,
+            Thread = thread,
         });
         return this with { DecisionNoticeCount = number, UnseenChanges = UnseenChanges.AddRange(notifiedChanges) };
     }
+
+    private JointResponse With(Commented commented) =>
+        this with
+        {
+            CommentCount = commented.Id,
+            Discussion = Discussion.With(commented),
+            UnseenChanges = commented.ReopensThread
+                ? UnseenChanges.RemoveAll(it => it.Thread == commented.Thread)
+                : UnseenChanges,
+        };
 
     private JointResponse With(AmendmentProposed proposed) =>
         this with

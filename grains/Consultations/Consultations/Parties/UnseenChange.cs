@@ -20,6 +20,10 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasUnreadComments { get; init; }
 
+    /// <summary>The thread that was resolved, whose reopening withdraws the notice.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Thread { get; init; }
+
     public bool OutlastsSubmission(OrganisationId lead) =>
         TaskType() switch
         {

@@ -121,6 +121,16 @@ public class TellingTheLead
             ?? 0;
     }
 
+    [Theory, InlineData(1, 0), InlineData(2, 1)]
+    public void reopening_a_thread_withdraws_only_the_notice_of_its_own_end(int reopened, int remainingNotices)
+    {
+        var resolved = asked.Response.With(new ThreadResolved(1) { Notice = new(Kbt, [Varres]) });
+
+        var replied = resolved.With(new Commented(Id: 3, Section: 1, reopened, "hash") { ReopensThread = true });
+
+        Assert.Equal(remainingNotices, replied.ChangesUnseenBy(Varres).Length);
+    }
+
     [Theory]
     [InlineData(WaitingTypes.Signature, "", TaskOrigin.OwnStep)]
     [InlineData(WaitingTypes.Finishing, "verdict_given commented", TaskOrigin.OwnStep)]
