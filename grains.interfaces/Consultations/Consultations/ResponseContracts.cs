@@ -205,7 +205,12 @@ public sealed partial record SectionVersion(
     PersonId? Person,
     OrganisationId? Organisation,
     bool IsErased = false
-);
+)
+{
+    /// <summary>True if its author accepted an amendment, so that the words may be another party's.</summary>
+    [Id(0)]
+    public bool IsFromAmendment { get; init; }
+}
 
 /// <summary>The request to give a verdict.</summary>
 /// <param name="Except">The sections that a <see cref="Verdict.SignExcept"/> excludes.</param>

@@ -59,8 +59,10 @@ internal static class SectionHistory
     ) =>
         readModel.Query(
             $"""
-            SELECT s.section AS section, j.at AS at, j.person AS person, j.organisation AS organisation
+            SELECT s.section AS section, j.at AS at, j.person AS person, j.organisation AS organisation,
+              n.type AS next_type
             FROM response_section s JOIN journal j ON j.position = s.seq
+            LEFT JOIN journal n ON n.stream = j.stream AND n.version = j.version + 1
             WHERE s.consultation = {id.Value} AND s.number = {(long)number} AND s.version > {(long)after} ORDER BY s.version LIMIT {(long)limit}
             """,
             row =>
@@ -70,6 +72,9 @@ internal static class SectionHistory
                 return new SectionVersion(section.Version, section.Hash, by.At, by.Person, by.Organisation)
                 {
                     IsErased = erased.Contains(section.Stored),
+
+                    // An acceptance is recorded right after the version that it writes.
+                    IsFromAmendment = row.TextOrNull("next_type") == "consultation.amendment_accepted",
                 };
             },
             cancellation

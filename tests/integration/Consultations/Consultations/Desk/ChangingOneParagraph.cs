@@ -112,6 +112,59 @@ public sealed class ChangingOneParagraph(RunningGateway gateway)
         Assert.Equal(Replace(Draft, "10", "7"), await draft.ReadText());
     }
 
+    [Theory]
+    [InlineData($"{Figure}\n\nTakk for oss.", $"{Figure}\n\nTakk for nå.")]
+    [InlineData($"Hei.\n\n{Figure}", Figure)]
+    [InlineData("Egenandelen bør være 7 prosent.^[Se side 4.] Det haster.", $"{Figure} Svar oss.")]
+    public async Task a_card_that_is_sent_again_after_back_replaces_its_first_correction(string first, string second)
+    {
+        using var draft = await SharedDraft.Begin(gateway, Draft);
+        await draft.OpenParagraph(draft.Lead, 2);
+        var card = draft.Lead.Page;
+        await draft.Lead.Press("Lagre", (Field, first));
+
+        draft.Lead.Page = card;
+        await draft.Lead.Press("Lagre", (Field, second));
+
+        draft.Lead.Shows("Du har allerede rettet dette avsnittet");
+        await draft.Lead.Press("Lagre");
+        Assert.Equal(Replace(Draft, Figure, second), await draft.ReadText());
+    }
+
+    [Fact]
+    public async Task a_correction_keeps_a_suggestion_that_the_lead_accepted_while_its_card_was_open()
+    {
+        using var draft = await SharedDraft.Begin(gateway, Draft);
+        await Task.WhenAll(draft.OpenParagraph(draft.Lead, 2), draft.OpenParagraph(draft.West, 2));
+        var card = draft.Lead.Page;
+        await draft.West.Press("Send forslaget", (Field, Replace(Figure, "haster", "brenner")));
+        await draft.OpenAs(draft.Lead);
+        await draft.Lead.Press("Godta");
+
+        draft.Lead.Page = card;
+        await draft.Lead.Press("Lagre", (Field, Replace(Figure, "10", "7")));
+
+        Assert.Equal(Replace(Replace(Draft, "10", "7"), "haster", "brenner"), await draft.ReadText());
+    }
+
+    [Theory, InlineData($"{Figure} Svar oss."), InlineData(Draft)]
+    public async Task a_correction_from_an_older_copy_shows_the_words_that_it_undoes_before_it_is_saved(string pasted)
+    {
+        using var draft = await SharedDraft.Begin(gateway, Draft);
+        var agreed = Replace(Draft, "10", "15");
+        await draft.Suggest(draft.West, agreed);
+        await draft.OpenAs(draft.Lead);
+        await draft.Lead.Press("Godta");
+        await draft.OpenParagraph(draft.Lead, 2);
+
+        await draft.Lead.Press("Lagre", (Field, pasted));
+
+        Assert.Equal(agreed, await draft.ReadText());
+        Assert.Contains("15", draft.Lead.Page.QuerySelectorAll("#endre-avsnitt del").Select(it => it.TextContent));
+        await draft.Lead.Press("Lagre");
+        Assert.Contains(Figure, await draft.ReadText(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task an_old_link_opens_the_current_words_and_an_old_card_still_sends_its_suggestion()
     {
@@ -168,9 +221,9 @@ public sealed class ChangingOneParagraph(RunningGateway gateway)
     {
         var draft = await SharedDraft.Begin(gateway, Draft);
         await draft.OpenParagraph(draft.Lead, 2);
-        var card = draft.Lead.Page;
-        await draft.Rewrite(Replace(Draft, old, written));
-        draft.Lead.Page = card;
+        using var colleague = await Visitor.SignInAt(gateway, draft.Lead.CurrentOrganisation);
+        var colleaguesDraft = draft with { Lead = colleague };
+        await colleaguesDraft.Rewrite(Replace(Draft, old, written));
         return draft;
     }
 }

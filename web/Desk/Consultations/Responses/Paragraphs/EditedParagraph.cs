@@ -47,7 +47,7 @@ internal sealed partial class EditedParagraph
     /// <summary>What its field starts with. A heading keeps its level, so the field lacks its marks.</summary>
     public string Wording => Original[HeadingMarks.Length..];
 
-    private string Original => _text.TextOf(_blocks);
+    public string Original => _text.TextOf(_blocks);
 
     private string HeadingMarks =>
         Kind == ParagraphKind.Heading ? Original[..(Original.IndexOf(' ', StringComparison.Ordinal) + 1)] : "";
@@ -69,6 +69,17 @@ internal sealed partial class EditedParagraph
         BlockEdits edits = new(_text);
         edits.Rewrite(new Replacement(From, To, wasWrapped ? markdown : SeparateLines(markdown)));
         return _text.With(edits.ToPassages());
+    }
+
+    /// <summary>What another version has in the paragraph's place; null if it also differs elsewhere.</summary>
+    public string? FindReplacementIn(string version)
+    {
+        var before = _text.Text[..From];
+        var after = _text.Text[To..];
+        var keepsRest =
+            version.StartsWith(before, StringComparison.Ordinal)
+            && version[From..].EndsWith(after, StringComparison.Ordinal);
+        return keepsRest ? version[From..^after.Length] : null;
     }
 
     /// <summary>Markdown joins lines, but in a plain field a new line means a new paragraph or item.</summary>

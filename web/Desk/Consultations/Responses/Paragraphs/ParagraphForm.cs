@@ -1,15 +1,39 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Html;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Shared.Texts.Merging;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Responses.Outlines;
+using NetworkBackend.Web.Desk.Responses.Sections;
+using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Web.Desk.Responses.Paragraphs;
 
+/// <summary>Why the editor must see what her wording replaces before it is saved.</summary>
+internal enum WordingCollision
+{
+    None,
+
+    /// <summary>Others have changed the same words since the card was opened.</summary>
+    WithOthers,
+
+    /// <summary>She has corrected the paragraph herself since then.</summary>
+    WithOwnCorrection,
+
+    /// <summary>The wording may come from an older copy, and so undo an earlier change.</summary>
+    WithEarlierChange,
+}
+
 /// <summary>A section with the new wording of one paragraph.</summary>
-/// <param name="Collides">True if the wording replaces words that others have written meanwhile.</param>
-/// <param name="ChangedSince">In a collision: what they have done to the paragraph.</param>
-internal sealed record MergedWording(string Text, bool Collides = false, PassageChange? ChangedSince = null);
+/// <param name="ChangeToShow">In a collision: what has been done to the paragraph, or what would be undone.</param>
+internal sealed record MergedWording(
+    string Text,
+    WordingCollision Collision = WordingCollision.None,
+    PassageChange? ChangeToShow = null
+)
+{
+    public bool Collides => Collision != WordingCollision.None;
+}
 
 /// <summary>The card in which somebody changes one paragraph of a joint text.</summary>
 /// <param name="Key">The paragraph, in the version that the field starts with.</param>
@@ -33,6 +57,15 @@ public sealed record ParagraphForm(
     private const string AutosavePrefix = "endre-";
 
     public string AutosaveName => $"{AutosavePrefix}{Key}";
+
+    /// <summary>
+    /// The text after the editor's own corrections of this paragraph since <see cref="Read"/>; null if there are none.
+    /// She has then gone back to the card, so her wording replaces them. A merge would keep both.
+    /// </summary>
+    internal string? TextWithOwnCorrection { get; private init; }
+
+    /// <summary>True if the correction that was sent has a change that the list of a whole text would doubt.</summary>
+    internal bool MayBeFromOlderCopy { get; private init; }
 
     internal EditedParagraph Paragraph => field ??= new(Read, Key.Offset);
 
@@ -64,6 +97,56 @@ public sealed record ParagraphForm(
         CancellationToken cancellation
     )
     {
+        var form = await LoadVersions(request, grain, focus, sections, cancellation);
+        var hasSentCorrection =
+            request.SubmittedFields.ContainsKey(TextField) && request.PressedButton != SectionButtons.Suggest;
+        if (form is null || !hasSentCorrection)
+        {
+            return form;
+        }
+
+        var merged = form.Merge(ReadWording(request));
+        EditToReview edit = new(form.Key.Section, form.Current.Section.Version, merged.Text);
+        var review = await grain.ReviewEdit(request.By, edit, cancellation);
+        return form with { MayBeFromOlderCopy = review.Succeeded && HasDoubtfulWords(review.Value) };
+    }
+
+    internal static string ReadWording(DeskRequest request) => request.ReadText(TextField).NormalizeLeniently();
+
+    /// <summary>Merges a wording with what others have changed since. Where they collide, the wording wins.</summary>
+    internal MergedWording Merge(string wording)
+    {
+        var edited = Paragraph.ApplyWording(wording);
+        var merged = MergeWithCurrent(TextWithOwnCorrection ?? Read.Text, edited);
+        if (merged.Collides || merged.Text == Current.Text)
+        {
+            return merged;
+        }
+
+        // Her correction may also come from another tab, so she sees it before it is replaced.
+        if (TextWithOwnCorrection is not null)
+        {
+            var corrected = Paragraph.FindReplacementIn(TextWithOwnCorrection)!;
+            PassageChange saved = new(Paragraph.From, Paragraph.Original, corrected);
+            return new(merged.Text, WordingCollision.WithOwnCorrection, saved);
+        }
+
+        PassageChange intended = new(Paragraph.From, Paragraph.Wording, wording);
+        return MayBeFromOlderCopy ? new(merged.Text, WordingCollision.WithEarlierChange, intended) : merged;
+    }
+
+    /// <summary>Dividing a paragraph counts as a move, and undoes nobody's words.</summary>
+    private static bool HasDoubtfulWords(EditReview review) =>
+        review.MustBeShown && review.Changes.Any(it => it.Doubt is not (ChangeDoubt.None or ChangeDoubt.MovesText));
+
+    private static async Task<ParagraphForm?> LoadVersions(
+        DeskRequest request,
+        IConsultationGrain grain,
+        PageFocus focus,
+        IEnumerable<DiscussedSection> sections,
+        CancellationToken cancellation
+    )
+    {
         var current = sections.FirstOrDefault(it => it.Section.Number == focus.Editing?.Section && !it.IsErased);
         if (focus.Editing is not { } key || current is null)
         {
@@ -85,29 +168,57 @@ public sealed record ParagraphForm(
         }
 
         var read = await grain.SectionAtVersion(request.By, key.Section, key.Version, cancellation);
-        return read.Value is { Text.Length: > 0 } version
-            ? new(key, new DiscussedSection(version.Section, version.Text), current, offset)
-            : null;
+        if (read.Value is not { Text.Length: > 0 } version)
+        {
+            return null;
+        }
+
+        ParagraphForm form = new(key, new DiscussedSection(version.Section, version.Text), current, offset);
+        return form with { TextWithOwnCorrection = await form.FindOwnCorrection(request.By, grain, cancellation) };
     }
 
-    /// <summary>Merges a wording with what others have changed since. Where they collide, the wording wins.</summary>
-    internal MergedWording Merge(string wording)
+    private MergedWording MergeWithCurrent(string basedOn, string edited)
     {
-        var edited = Paragraph.ApplyWording(wording);
-        if (Read.Text == Current.Text)
+        if (basedOn == Current.Text)
         {
             return new(edited);
         }
 
-        AmendedExcerpt change = new(BlockText.Of(Read.Text), new Replacement(0, Read.Text.Length, edited));
+        AmendedExcerpt change = new(BlockText.Of(basedOn), new Replacement(0, basedOn.Length, edited));
         AmendmentMerger merger = new(BlockText.Of(Current.Text));
         var merged = merger.Merge(change);
         return merged.Conflict is null
             ? new(merger.Current.With(merged.Passages))
             : new(
                 merger.Current.With(merged.Proposals),
-                Collides: true,
-                ChangedSince: ChangesSinceBase.Find(merger, change)
+                WordingCollision.WithOthers,
+                ChangesSinceBase.Find(merger, change)
             );
     }
+
+    private async Task<string?> FindOwnCorrection(Caller by, IConsultationGrain grain, CancellationToken cancellation)
+    {
+        var laterCount = Current.Section.Version - Key.Version;
+        var later = await grain.SectionVersions(by, Key.Section, after: Key.Version, laterCount, cancellation);
+        var own = later.OrEmpty().TakeWhile(it => IsWrittenBy(by, it));
+
+        string? corrected = null;
+        foreach (var version in own)
+        {
+            var section = await grain.SectionAtVersion(by, Key.Section, version.Number, cancellation);
+            if (!section.Succeeded || Paragraph.FindReplacementIn(section.Value.Text) is null)
+            {
+                break;
+            }
+
+            corrected = section.Value.Text;
+        }
+
+        return corrected == Read.Text ? null : corrected;
+    }
+
+    private static bool IsWrittenBy(Caller by, SectionVersion version) =>
+        version is { IsErased: false, IsFromAmendment: false }
+        && version.Person == by.Person
+        && version.Organisation == by.Organisation;
 }

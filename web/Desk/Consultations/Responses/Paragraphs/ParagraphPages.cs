@@ -1,5 +1,4 @@
 using NetworkBackend.Consultations;
-using NetworkBackend.Html;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
@@ -63,7 +62,8 @@ internal sealed class ParagraphPages(IGrainFactory grains, JointTextPage page, S
         CancellationToken cancellation
     )
     {
-        ProposedEdit edit = new(form.Key.Section, form.Key.Version, form.Paragraph.ApplyWording(ReadWording(request)))
+        var wording = ParagraphForm.ReadWording(request);
+        ProposedEdit edit = new(form.Key.Section, form.Key.Version, form.Paragraph.ApplyWording(wording))
         {
             IsOneAmendment = true,
             Explanation = request.ReadTextOrNull(ParagraphForm.ReasonField, AmendmentExplanationLimits.Text),
@@ -79,18 +79,19 @@ internal sealed class ParagraphPages(IGrainFactory grains, JointTextPage page, S
     )
     {
         var section = form.Current.Section;
-        var (merged, collides, _) = form.Merge(ReadWording(request));
-        var mustAsk = collides && request.ReadNumber(ParagraphForm.SeenVersionField) != section.Version;
-        SectionText text = new(section.Title, merged, Contributors: null)
+        var merged = form.Merge(ParagraphForm.ReadWording(request));
+        var mustAsk = merged.Collides && request.ReadNumber(ParagraphForm.SeenVersionField) != section.Version;
+        SectionText text = new(section.Title, merged.Text, Contributors: null)
         {
-            Replaces = collides,
+            Replaces = merged.Collision == WordingCollision.WithOthers,
             Confirmed = FindingQuestions.ReadConfirmedIds(request),
         };
         SectionSave save = new(id, section.Number, mustAsk ? SectionSave.OnlyIfRepeated : section.Version, text);
         var saved = await commands.Save(request, save, form.Current.Text, cancellation);
         if (mustAsk && saved.Refusal?.Kind == RefusalKind.Stale)
         {
-            return await page.Show(request.WithError(request.Context.Words.ParagraphChangedMeanwhile), cancellation);
+            var question = request.Context.Words.WhyWordingIsNotSaved(merged.Collision);
+            return await page.Show(request.WithError(question), cancellation);
         }
 
         return await saved.Then(async it =>
@@ -134,7 +135,4 @@ internal sealed class ParagraphPages(IGrainFactory grains, JointTextPage page, S
         DiscussedSection current = new(section.Value.Section, section.Value.Text);
         return await ParagraphForm.Load(request, grain, focus, [current], cancellation);
     }
-
-    private static string ReadWording(DeskRequest request) =>
-        request.ReadText(ParagraphForm.TextField).NormalizeLeniently();
 }

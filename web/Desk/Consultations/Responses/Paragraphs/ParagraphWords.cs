@@ -15,18 +15,6 @@ internal static class ParagraphWords
             "En fotnote står mellom ^[ og ].",
             "Ein fotnote står mellom ^[ og ].",
             "A footnote goes between ^[ and ]."];
-        public string ChangedWhileYouWrote => words[
-            "Endret mens du skrev:",
-            "Endra medan du skreiv:",
-            "Changed while you were writing:"];
-        public string ParagraphChangedMeanwhile => words[
-            "Ikke lagret ennå. Noen endret det samme stedet mens du skrev.",
-            "Ikkje lagra enno. Nokon endra den same staden medan du skreiv.",
-            "Not saved yet. Someone changed the same passage while you were writing."];
-        public string YourWordingWins => words[
-            "Lagrer du nå, gjelder din ordlyd der dere har endret det samme.",
-            "Lagrar du no, gjeld din ordlyd der de har endra det same.",
-            "If you save now, your wording will replace theirs wherever you both made changes."];
         public string ParagraphIsErased => words[
             "Ingenting er sendt, for versjonen du endret, er slettet. Finn avsnittet i teksten, og endre det på nytt.",
             "Ingenting er sendt, for versjonen du endra, er sletta. Finn avsnittet i teksten, og endre det på nytt.",
@@ -36,6 +24,45 @@ internal static class ParagraphWords
             "Avsnittet er nettopp fjerna eller skrive om. Finn staden i teksten på nytt.",
             "That paragraph has just been removed or rewritten. Please find the place in the text again."];
         public string BackToParagraph => words["Gå til avsnittet ditt", "Gå til avsnittet ditt", "Go to your paragraph"];
+
+        public string WhyWordingIsNotSaved(WordingCollision collision) => collision switch
+        {
+            WordingCollision.WithOwnCorrection => words[
+                "Ikke lagret ennå. Du har allerede rettet dette avsnittet.",
+                "Ikkje lagra enno. Du har allereie retta dette avsnittet.",
+                "Not saved yet. You have already edited this paragraph."],
+            WordingCollision.WithEarlierChange => words[
+                "Ikke lagret ennå. Rettingen kan gjøre om noe som er endret før.",
+                "Ikkje lagra enno. Rettinga kan gjere om noko som er endra før.",
+                "Not saved yet. Your edit may undo an earlier change."],
+            _ => words[
+                "Ikke lagret ennå. Noen endret det samme stedet mens du skrev.",
+                "Ikkje lagra enno. Nokon endra den same staden medan du skreiv.",
+                "Not saved yet. Someone changed the same passage while you were writing."],
+        };
+
+        public string CollisionLabel(WordingCollision collision) => collision switch
+        {
+            WordingCollision.WithOwnCorrection => words["Dette har du lagret:", "Dette har du lagra:", "Your saved edit:"],
+            WordingCollision.WithEarlierChange => words["Dette endrer du:", "Dette endrar du:", "Your edit:"],
+            _ => words["Endret mens du skrev:", "Endra medan du skreiv:", "Changed while you were writing:"],
+        };
+
+        public string WhatSavingDoes(WordingCollision collision) => collision switch
+        {
+            WordingCollision.WithOwnCorrection => words[
+                "Lagrer du nå, erstatter teksten i feltet det du lagret før.",
+                "Lagrar du no, erstattar teksten i feltet det du lagra før.",
+                "If you save now, the text in the box will replace your saved edit."],
+            WordingCollision.WithEarlierChange => words[
+                "Limte du inn fra en eldre fil? Lagrer du nå, blir alle endringene med.",
+                "Limte du inn frå ei eldre fil? Lagrar du no, blir alle endringane med.",
+                "Did you paste from an older file? If you save now, all these changes will be made."],
+            _ => words[
+                "Lagrer du nå, gjelder din ordlyd der dere har endret det samme.",
+                "Lagrar du no, gjeld din ordlyd der de har endra det same.",
+                "If you save now, your wording will replace theirs wherever you both made changes."],
+        };
 
         public string WordingLabel(ParagraphKind kind) => kind switch
         {
