@@ -6,7 +6,7 @@ public enum ChangeDoubt
     /// <summary>Nothing suggests that.</summary>
     None,
 
-    /// <summary>It writes something that is closer to a removed sentence than to the present one.</summary>
+    /// <summary>It has new words, which build on a removed sentence or come with another of these doubts.</summary>
     BuildsOnEarlierWording,
 
     /// <summary>It replaces a sentence with a removed one.</summary>

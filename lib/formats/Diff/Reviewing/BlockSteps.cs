@@ -6,6 +6,9 @@ namespace NetworkBackend.Shared.Texts.Reviewing;
 /// <summary>Divides the edit of a whole text into steps, and writes the text with any choice of them.</summary>
 internal sealed class BlockSteps
 {
+    /// <summary>A gap with more pairs of blocks than this is a rewrite, whose blocks are not compared.</summary>
+    private const int MaxPairsInGap = 400;
+
     private readonly BlockAlignment _alignment;
     private readonly WordingHistory _history;
 
@@ -50,6 +53,14 @@ internal sealed class BlockSteps
     /// <summary>Between two blocks that stay, blocks are deleted or moved away, and added or moved here.</summary>
     private void CompareGap(BlockRange old, BlockRange written)
     {
+        if (FindEditedBlock(old, written) is { } edited)
+        {
+            CompareGap(new BlockRange(old.Start, edited.Old.Start), new BlockRange(written.Start, edited.New.Start));
+            _pieces.Add(ComparePair(edited));
+            CompareGap(new BlockRange(edited.Old.End, old.End), new BlockRange(edited.New.End, written.End));
+            return;
+        }
+
         foreach (var position in old.Positions)
         {
             if (_alignment.PairOfOld(position) is not { } pair)
@@ -77,6 +88,26 @@ internal sealed class BlockSteps
         }
     }
 
+    /// <summary>
+    /// The only two blocks of a gap that resemble each other. Beside somebody's addition, the alignment cannot pair
+    /// them by their place, and their deletion and addition would count as a move.
+    /// </summary>
+    private BlockPair? FindEditedBlock(BlockRange old, BlockRange written)
+    {
+        if (old.Count * written.Count > MaxPairsInGap)
+        {
+            return null;
+        }
+
+        var similar =
+            from deleted in old.Positions.Where(it => _alignment.PairOfOld(it) is null)
+            let words = WordSet.Of(Before.Blocks[deleted].Body)
+            from added in written.Positions.Where(it => _alignment.PairOfNew(it) is null)
+            where words.Resembles(WordSet.Of(After.Blocks[added].Body))
+            select new BlockPair(BlockRange.Of(deleted), BlockRange.Of(added));
+        return similar.Take(2).ToList() is [var only] ? only : null;
+    }
+
     private (EditStep Move, Piece Content) CompareMove(BlockPair pair)
     {
         if (!_moves.TryGetValue(pair, out var moved))
@@ -102,10 +133,9 @@ internal sealed class BlockSteps
             return _ => Before[pair.Old];
         }
 
-        // Splitting or joining paragraphs moves sentences from one to another.
         if (pair.Old.Count > 1 || pair.New.Count > 1)
         {
-            return AddReplacement(pair, ChangeDoubt.MovesText);
+            return AddReplacement(pair, CheckSplitOrJoined(pair));
         }
 
         if (pair.IsRewritten && !HaveSimilarSentences(pair))
@@ -171,6 +201,16 @@ internal sealed class BlockSteps
         };
         Steps.Add(step);
         return new Alternative<MarkdownBlock>(step, old, written).Choose;
+    }
+
+    /// <summary>Splitting or joining moves sentences from one paragraph to another, and can also change them.</summary>
+    private ChangeDoubt CheckSplitOrJoined(BlockPair pair)
+    {
+        var old = pair.Old.Positions.SelectMany(Before.SentencesAt).ToList();
+        var written = pair.New.Positions.SelectMany(After.SentencesAt).ToList();
+        var deleting = old.Except(written).Select(_history.CheckDeleted);
+        var writing = written.Except(old).Select(it => _history.CheckWritten(it, replaced: ""));
+        return EditStep.FirstOf([.. deleting, .. writing, ChangeDoubt.MovesText]);
     }
 
     private ChangeDoubt CheckDeleted(BlockRange old) =>

@@ -15,6 +15,7 @@ internal sealed class ReviewedEdit
 
     private readonly BlockText _before;
     private readonly string _after;
+    private readonly WordingHistory _history;
     private readonly BlockSteps _steps;
     private readonly OrderedDictionary<string, List<EditStep>> _stepsByKey = [];
 
@@ -23,6 +24,7 @@ internal sealed class ReviewedEdit
     {
         _before = before;
         _after = after.Text;
+        _history = history;
         _steps = new(before, BlockText.Of(after.Text), history);
         var groups = IsRewrite ? [_steps.Steps] : GroupEndsOfMoves(_steps.Steps);
         foreach (var equal in groups.OrderBy(it => it[0].Passage.From).GroupBy(DescribeSteps))
@@ -82,17 +84,25 @@ internal sealed class ReviewedEdit
 
     private ListedChange ToChange(string key, List<EditStep> steps)
     {
-        var doubt = EditStep.FirstOf(steps.Select(it => it.Doubt));
         if (IsRewrite)
         {
+            var doubt = EditStep.FirstOf(steps.Select(it => it.Doubt));
             return new(key, doubt, [new PassageChange(From: 0, _before.Text, _after)]);
         }
 
         var above = _before.Blocks.TakeWhile(it => it.From < steps[0].Passage.From);
-        return new(key, steps.Count > 1 ? ChangeDoubt.MovesText : doubt, [.. steps.Select(it => it.Passage)])
+        return new(key, DoubtAbout(steps), [.. steps.Select(it => it.Passage)])
         {
             Heading = above.LastOrDefault(it => it.IsHeading)?.Body,
             MovedAfter = steps[0].MovedAfter,
         };
+    }
+
+    /// <summary>Words of her own must not look like an older copy's, or she leaves them unticked.</summary>
+    private ChangeDoubt DoubtAbout(List<EditStep> steps)
+    {
+        var doubt = steps is [var only] ? only.Doubt : ChangeDoubt.MovesText;
+        var losesOwnWords = doubt != ChangeDoubt.None && steps.Exists(it => _history.HasNewSentence(it.Written));
+        return losesOwnWords ? ChangeDoubt.BuildsOnEarlierWording : doubt;
     }
 }

@@ -57,6 +57,9 @@ internal sealed class WordingHistory
     public bool FitsEarlierWordingToo(string written, string replaced) =>
         DistanceToRemoved(written) == CountChangedWords(replaced, written);
 
+    /// <summary>True if a passage has a sentence that no version has had, and so is its editor's own.</summary>
+    public bool HasNewSentence(string passage) => !SentenceSplitter.SentencesOf(passage).All(WasEverWritten);
+
     /// <summary>True if an older copy has another sentence in this one's place, which its editor may have changed.</summary>
     public bool HasReplacedAnother(string sentence) => Rewritings.Contains(sentence);
 
@@ -66,6 +69,9 @@ internal sealed class WordingHistory
 
     /// <summary>True if an earlier version had this block as the same kind of item or paragraph.</summary>
     public bool HadMarkerOf(MarkdownBlock block) => _earlierOpenings.Contains(OpeningOf(block));
+
+    private bool WasEverWritten(string sentence) =>
+        _versions.Exists(it => it.Text.Contains(sentence, StringComparison.Ordinal));
 
     /// <summary>Null if no removed sentence resembles it.</summary>
     private int? DistanceToRemoved(string written)

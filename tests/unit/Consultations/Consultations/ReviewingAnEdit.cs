@@ -57,6 +57,12 @@ public class ReviewingAnEdit
         $"{Table}\n| Mat | 650 |\n| Buss og tog | 90 |"
     )]
     [InlineData($"## Tilskudd§{Raffle}", $"## Penger§{Raffle}", $"## Tilskudd§{Bazaar}", $"## Penger§{Bazaar}")]
+    [InlineData(
+        $"- Buss§## 2.1 Pårørende§{Raffle}",
+        $"- Buss\n- Mat§## 2.1 Pårørende§{Raffle}",
+        $"- Buss§## 2.1 Familie og venner§{Raffle}",
+        $"- Buss\n- Mat§## 2.1 Familie og venner§{Raffle}"
+    )]
     public void an_older_copy_brings_only_its_own_change_unless_more_is_ticked(
         string first,
         string today,
@@ -81,6 +87,15 @@ public class ReviewingAnEdit
     [InlineData(Raffle, $"{Raffle} {Reasons}", Raffle, ChangeDoubt.RemovesAddition)]
     [InlineData($"{Raffle} {Ten}", $"{Raffle} {Seven}", Seven, ChangeDoubt.None)]
     [InlineData($"{Ten}§{Raffle}", $"{Seven}§{Raffle}", $"{Raffle}§{Seven}", ChangeDoubt.MovesText)]
+    [InlineData(Ten, Seven, "Alt skal bli gratis.", ChangeDoubt.BuildsOnEarlierWording)]
+    [InlineData($"{Ten} {Raffle}", $"{Seven} {Raffle}", $"{Seven}§{Raffle}", ChangeDoubt.MovesText)]
+    [InlineData($"{Ten} {Raffle}", $"{Ten} {Reasons} {Raffle}", $"{Ten}§{Raffle}", ChangeDoubt.RemovesAddition)]
+    [InlineData(
+        $"{Ten} {Raffle}",
+        $"{Seven} {Raffle}",
+        $"{Seven}§{Raffle} {Thanks}",
+        ChangeDoubt.BuildsOnEarlierWording
+    )]
     public void a_change_names_its_doubt(string first, string today, string pasted, ChangeDoubt doubt) =>
         Assert.Equal(doubt, Assert.Single(Review([first, today], pasted).Changes).Doubt);
 

@@ -24,9 +24,9 @@ internal static class ChangeListWords
             $"Dine endringar ({count})",
             $"Your changes ({count})"];
         public string DoubtfulChangesLabel(int count) => words[
-            $"Kan gjøre om andres arbeid ({count})",
-            $"Kan gjere om arbeidet til andre ({count})",
-            $"May undo other people’s work ({count})"];
+            $"Kan gjøre om tidligere endringer ({count})",
+            $"Kan gjere om tidlegare endringar ({count})",
+            $"May undo earlier changes ({count})"];
         public string DifferencesLabel(int count) => words[
             $"Forskjeller fra dagens tekst ({count})",
             $"Skilnader frå dagens tekst ({count})",
@@ -62,9 +62,9 @@ internal static class ChangeListWords
         public string? DescribeDoubt(ChangeDoubt doubt) => doubt switch
         {
             ChangeDoubt.BuildsOnEarlierWording => words[
-                "Bygger på eldre ordlyd. Uten kryss blir heller ikke det nye med.",
-                "Byggjer på eldre ordlyd. Utan kryss blir heller ikkje det nye med.",
-                "Based on older wording. Without a tick, your new words are left out too."],
+                "Har nye ord fra deg, men kan også gjøre om noe som er endret før. Uten kryss blir heller ikke det nye med.",
+                "Har nye ord frå deg, men kan også gjere om noko som er endra før. Utan kryss blir heller ikkje det nye med.",
+                "Has new words of yours, but may also undo an earlier change. Without a tick, your new words are left out too."],
             ChangeDoubt.RestoresEarlierWording => words[
                 "Henter tilbake eldre ordlyd.",
                 "Hentar tilbake eldre ordlyd.",
