@@ -38,9 +38,9 @@ internal static class VersionWords
         public string IsErased => words["Slettet", "Sletta", "Erased"];
         public string TakeVersionBack => words["Ta tilbake", "Ta tilbake", "Restore"];
         public string TakingVersionBackMeans => words[
-            "Tar du teksten tilbake, gjelder den igjen. Den som gjelder nå, blir en tidligere versjon.",
-            "Tek du teksten tilbake, gjeld han igjen. Den som gjeld no, blir ein tidlegare versjon.",
-            "Restoring makes this the current version. The one it replaces is kept as an earlier version."];
+            "Tar du teksten tilbake, gjelder den igjen, uten det som du eller andre har endret siden. Den som gjelder nå, blir en tidligere versjon.",
+            "Tek du teksten tilbake, gjeld han igjen, utan det som du eller andre har endra sidan. Den som gjeld no, blir ein tidlegare versjon.",
+            "Restoring makes this the current version, without any later changes by you or others. The one it replaces is kept as an earlier version."];
         public string ChangedSinceYouLooked => words[
             "Teksten er endret siden du åpnet denne siden. Se på den, og ta så tilbake versjonen hvis du fortsatt vil.",
             "Teksten er endra sidan du opna denne sida. Sjå på han, og ta så tilbake versjonen om du framleis vil.",

@@ -176,9 +176,9 @@ internal static class ResponseWords
             "Kvar står det? Eller korleis vart det?",
             "Source or details"];
         public string SubmittingMeans => words[
-            "Når du trykker, får du en fil med navnene på dem som har signert. Les den, og send den til dem som spør. Ingenting blir offentlig før dere sier at den er sendt.",
-            "Når du trykkjer, får du ei fil med namna på dei som har signert. Les ho, og send ho til dei som spør. Ingenting blir offentleg før de seier at ho er send.",
-            "This creates a file for you to send. Nothing is made public until you mark it as sent."];
+            "Når du trykker, får du en fil med navnene på dem som har signert. Les den, og send den til dem som spør. Teksten blir ikke offentlig før dere sier at den er sendt.",
+            "Når du trykkjer, får du ei fil med namna på dei som har signert. Les ho, og send ho til dei som spør. Teksten blir ikkje offentleg før de seier at han er send.",
+            "This creates a file for you to send. The text is not made public until you mark it as sent."];
         public string Submit => words["Lag det ferdige svaret", "Lag det ferdige svaret", "Finalise the response"];
         public string FileToSend => words[
             "Last ned fila som skal sendes", "Last ned fila som skal sendast", "Download file"];

@@ -12,6 +12,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var lead = await Visitor.SignInAt(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
+        lead.Shows("Alle kan lese disse opplysningene på nettstedet");
         await lead.Press(
             "Lagre",
             ("tittel", gateway.UniqueName("Ny lov")),

@@ -17,6 +17,10 @@ internal static class ConsultationListWords
             "Har dere funnet en høring dere vil svare på? Skriv den inn her, så kan sentrene svare sammen.",
             "Har de funne ei høyring de vil svare på? Skriv ho inn her, så kan sentera svare saman.",
             "Add a consultation so that the centres can respond to it together."];
+        public string ConsultationDetailsArePublic => words[
+            "Alle kan lese disse opplysningene på nettstedet når du har lagret. Utkastet deres er ikke offentlig.",
+            "Alle kan lese desse opplysningane på nettstaden når du har lagra. Utkastet dykkar er ikkje offentleg.",
+            "Once you save, anyone can read these details on the site. Your draft is not public."];
         public string IsItThisOne => words["Er det denne?", "Er det denne?", "Is this the same consultation?"];
         public string AnswerThereInstead => words[
             "Høringen er her allerede. Åpne den, så svarer dere på den samme som de andre.",

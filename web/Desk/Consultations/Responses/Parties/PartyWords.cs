@@ -10,9 +10,9 @@ internal static class PartyWords
     {
         public string AskMore => words["Spør flere", "Spør fleire", "Invite more organisations"];
         public string OnlyAddedAreTold => words[
-            "De nye får lese teksten. Bare de får beskjed.",
-            "Dei nye får lese teksten. Berre dei får beskjed.",
-            "They will be able to read the text. No one else will be notified."];
+            "De nye får lese teksten og alle kommentarene. Bare de får beskjed.",
+            "Dei nye får lese teksten og alle kommentarane. Berre dei får beskjed.",
+            "They will be able to read the text and all comments. No one else will be notified."];
         public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "is the lead"];
         public string LeadAfterName => words["leder arbeidet", "leier arbeidet", "lead"];
         public string DescribeLead(string centre, bool hasGivenUp) => hasGivenUp
