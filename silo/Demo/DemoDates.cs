@@ -55,6 +55,9 @@ internal static class DemoDates
         ];
     }
 
+    public static IEnumerable<DateOnly> HolidaysInYearFrom(DateOnly first) =>
+        Enumerable.Range(0, 365).Select(first.AddDays).Where(it => PublicHolidays.On(it) is not null);
+
     private static DateOnly StepToWorkingDay(DateOnly day, int step)
     {
         while (

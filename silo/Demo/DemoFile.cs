@@ -211,7 +211,7 @@ internal sealed record DemoFile
         string? FirstTime = null,
         Translation? English = null,
         IReadOnlyList<string>? Tags = null,
-        bool OnHolidays = false
+        bool AlsoOnHolidays = false
     );
 
     internal sealed record Organisation(

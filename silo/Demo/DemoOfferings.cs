@@ -20,13 +20,19 @@ internal sealed class DemoOfferings(IGrainFactory grains, TimeProvider clock)
         Task.WhenAll((demo.Offerings ?? []).Select(it => CreateAndCount(demo, it, cancellation)));
 
     /// <summary>A group with figures begins with the first of them, so that the year lacks none.</summary>
-    public static WeeklyTimes TimesOf(DemoFile demo, DemoFile.Offering offering, DateOnly today) =>
-        WeeklyTimes.None with
-        {
-            Times = [.. (offering.Times ?? []).Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
-            From = demo.Attendance?.ContainsKey(offering.Id) == true ? today.AddDays(-DaysWithFigures) : null,
-            OnHolidays = offering.OnHolidays,
-        };
+    public static WeeklyTimes TimesOf(DemoFile demo, DemoFile.Offering offering, DateOnly today)
+    {
+        var times = offering.Times ?? [];
+        var hasFigures = demo.Attendance?.ContainsKey(offering.Id) == true;
+        var first = hasFigures ? today.AddDays(-DaysWithFigures) : today;
+        var holidays = offering.AlsoOnHolidays ? DemoDates.HolidaysInYearFrom(first) : [];
+        ImmutableArray<TimeOfDay> timesOfDay = [.. times.Select(it => new TimeOfDay(it.Starts, it.Ends))];
+        return new(
+            Times: [.. times.Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
+            Exceptions: [.. holidays.Select(it => new WeeklyException(it, Until: null, timesOfDay))],
+            From: hasFigures ? first : null
+        );
+    }
 
     private async Task CreateAndCount(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
     {

@@ -140,7 +140,8 @@ public sealed partial class TryingTheDemo : IAsyncLifetime
     private static async Task ShowsTodayAndTheYear(Visitor newcomer)
     {
         var firstPage = newcomer.Address;
-        Assert.Contains("Dagens tur", newcomer.Page.QuerySelectorAll(".rows.day h3").Select(it => it.TextContent));
+        Assert.NotEmpty(newcomer.Page.QuerySelectorAll(".rows.day h3"));
+        newcomer.ShowsNo("Ingenting på programmet i dag");
 
         await newcomer.Open("/desk/eksempel-mjosa/arets-tall");
 

@@ -47,6 +47,7 @@ public class DatingExamples
         {
             var weeks = groups.ConvertAll(it => DemoOfferings.TimesOf(demo, it, today));
             var counts = weeks.SelectMany(it => DemoDates.CountsSinceStart(it, usualPeople: 5, today)).ToList();
+            Assert.All(weeks, it => Assert.Null(it.Check()));
             Assert.Contains(weeks, it => !it.ScheduleOn(today).Times.IsEmpty);
             Assert.Contains(counts, it => it.Day.Year == today.Year);
             Assert.DoesNotContain(counts, it => it.Day > today);
