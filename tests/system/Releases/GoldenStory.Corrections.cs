@@ -222,6 +222,15 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{path}/response/sections/2/move", new { before = 1 });
     }
 
+    private async Task RecordErasureAfterRemovingAPublisher()
+    {
+        var update = await Draft("Kari forteller", "sagatun");
+        await Answer(update, "sagatun", "accept");
+        await Send(HttpMethod.Post, $"{update}/publish");
+        await Send(HttpMethod.Post, $"{update}/consents/sagatun/remove");
+        await Send(HttpMethod.Patch, update, new { texts = Texts("En deltaker forteller"), eraseEarlier = true });
+    }
+
     /// <summary>
     /// Somebody asks what a centre has about them, and wants it erased. Their activity has a message for everybody.
     /// </summary>
@@ -261,6 +270,7 @@ internal sealed partial class GoldenStory
                     new("nr", "0123456789abcdef"),
                     new("knapp", "beskjed"),
                     new("beskjed", "Ta med et spill."),
+                    new("til-senere", "on"),
                 ]),
             }
         );

@@ -27,5 +27,6 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{path}/sections/1/comments", new { text = "Holder det?", paragraph });
         await Send(HttpMethod.Post, $"{path}/sections/1/comments", new { text = "Se på tallet.", toAll = true });
         await Send(HttpMethod.Post, $"{path}/centres/varres/comments/2/dismiss");
+        await Send(HttpMethod.Post, $"{path}/sections/1/comments", new { text = "Har dere tall?", to = "varres" });
     }
 }

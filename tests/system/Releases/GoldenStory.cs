@@ -54,7 +54,9 @@ internal sealed partial class GoldenStory(HttpClient by)
         await RecordOpenDoors();
         await RecordDeletedDraft();
         await RecordMirroredPost();
+        await RecordPostsThatLeaveWordPress();
         await RecordErasedTexts();
+        await RecordErasureAfterRemovingAPublisher();
         await RecordEndedCredentials();
         await RecordOfferings();
         await RecordBorrowedHouse();
@@ -520,6 +522,13 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Post, $"{path}/response/sections/1/comments", new { text = "Er vi enige?" });
         await Send(HttpMethod.Post, $"{path}/response/sections/1/comments", new { text = "Ja.", thread = 1 });
         await Send(HttpMethod.Post, $"{path}/response/comments/1/resolve");
+        var objection = new
+        {
+            text = "Ikke helt.",
+            thread = 1,
+            reopen = true,
+        };
+        await Send(HttpMethod.Post, $"{path}/response/sections/1/comments", objection);
     }
 
     private static string In(DateTimeOffset at) =>

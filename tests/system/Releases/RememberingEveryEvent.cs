@@ -22,8 +22,7 @@ public class RememberingEveryEvent
     /// <summary>
     /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts
     /// repeats. Only a restore loses a schedule, and only the desk closes a registration. Sign-in addresses need a mail
-    /// server, and a reminder to read takes days. A review of imported posts needs a website that loses them, and the
-    /// desk. Each release has an example (<see cref="Text"/>).
+    /// server, and a reminder to read takes days. Each release has an example (<see cref="Text"/>).
     /// </summary>
     private static readonly string[] ofALaterDay =
     [
@@ -36,8 +35,6 @@ public class RememberingEveryEvent
         "consultation.readers_reminded",
         "person.sign_in_address_confirmed",
         "person.sign_in_address_revoked",
-        "source.posts_listed",
-        "source.posts_kept",
     ];
 
     [Fact]

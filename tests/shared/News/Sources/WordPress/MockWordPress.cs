@@ -40,7 +40,7 @@ internal sealed class MockPost(int id, string title, string content)
     }
 }
 
-/// <summary>Answers as WordPress does. <see cref="ImportingFromRealWordPress"/> has the real one.</summary>
+/// <summary>Answers as WordPress does. The tests in <c>ImportingFromRealWordPress</c> use the real one.</summary>
 internal sealed class MockWordPress
 {
     private readonly ScriptedServer _server;
