@@ -395,7 +395,7 @@ internal sealed partial record Activity
         var isHalted = reshaped.HaltState != ActivityHaltState.None;
         var allocation = isHalted
             ? SuspendOffersAndChoices(knownAllocation)
-            : reshaped.ReallocateSeats(knownAllocation, moved, asksAgain, now);
+            : reshaped.ReallocateSeats(knownAllocation, ModesWithLessRoom(seats), moved, asksAgain, now);
         foreach (var change in ToChangeEvents(reshaped.Seats, allocation))
         {
             yield return change;
@@ -408,6 +408,24 @@ internal sealed partial record Activity
         )
         {
             yield return converted;
+        }
+    }
+
+    /// <summary>
+    /// The modes that get fewer seats, or the people of a removed mode. Another one can be overbooked because somebody
+    /// came anyway, which must cost nobody their seat.
+    /// </summary>
+    private IEnumerable<AttendanceMode> ModesWithLessRoom(PlannedSeats seats)
+    {
+        var current = CurrentSeatPlan;
+        if (MayReduceSeats(seats.Physical, current.Physical) || (current.Digital, seats.Digital) is (not null, null))
+        {
+            yield return AttendanceMode.Physical;
+        }
+
+        if (MayReduceSeats(seats.Digital, current.Digital) || (current.Physical, seats.Physical) is (not null, null))
+        {
+            yield return AttendanceMode.Digital;
         }
     }
 
@@ -438,11 +456,18 @@ internal sealed partial record Activity
     /// there are fewer, and gives the free seats to the waiting list.
     /// </summary>
     /// <param name="allocation">The changes so far.</param>
+    /// <param name="withLessRoom">The modes in which seats may be taken back.</param>
     /// <param name="moved">True if the date changed.</param>
     /// <param name="asksAgain">
     /// True if not choosing now costs the seat, and did not when registrants were first asked.
     /// </param>
-    private SeatAllocation ReallocateSeats(SeatAllocation allocation, bool moved, bool asksAgain, DateTimeOffset now)
+    private SeatAllocation ReallocateSeats(
+        SeatAllocation allocation,
+        IEnumerable<AttendanceMode> withLessRoom,
+        bool moved,
+        bool asksAgain,
+        DateTimeOffset now
+    )
     {
         var allocator = SeatAllocatorAt(now);
         var until = ChoiceDeadline(now);
@@ -479,10 +504,9 @@ internal sealed partial record Activity
             );
         }
 
-        var displaced = Enum.GetValues<AttendanceMode>()
-            .Aggregate(allocation, (current, mode) =>
-                Seating.SeatAllocator.TakeBackOverbookedSeats(current, mode, SeatCause.Reshaped)
-            );
+        var displaced = withLessRoom.Aggregate(allocation, (current, mode) =>
+            Seating.SeatAllocator.TakeBackOverbookedSeats(current, mode, SeatCause.Reshaped)
+        );
         var askedAllocation = displaced
             .ChangedRegistrations[allocation.ChangedRegistrations.Length..]
             .Aggregate(displaced, (current, registration) =>
