@@ -112,8 +112,8 @@ internal sealed partial record Activity
     /// <summary>A course has one head count, which stands for each day on which somebody counted.</summary>
     private int? AttendanceOn(DateOnly day, DateTimeOffset now)
     {
-        // Somebody who is added in the morning of a course's day gets a tick at once, although nobody has come yet.
-        var isFarAhead = Schedule.MeetingDays.Any(it => it.Day == day && it.Starts > now + ActivityView.Arrival);
+        // A tick in the morning of a course's day is accepted, although nobody has come yet.
+        var isFarAhead = Schedule.IsBeforeArrivals(day, now);
         var isDropped =
             CourseHistory?.Dropped.Any(it => it.Day == day) == true && !Schedule.MeetingDays.Any(it => it.Day == day);
         if (isFarAhead || isDropped)

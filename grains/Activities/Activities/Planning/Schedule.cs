@@ -45,9 +45,21 @@ internal sealed record Schedule(
     public DateTimeOffset? NextDayStart(DateTimeOffset now) =>
         now < Times.Starts ? Times.Starts : PlannedDays.DayStartTimes(Facts).FirstOrDefault(it => it > now);
 
-    /// <summary>True on a day without the course, while it goes on later. Nobody checks in then.</summary>
-    public bool IsBetweenDays(DateTimeOffset now) =>
-        NextDayStart(now) is not null && !DaysIfMultiDay.IsEmpty && !DaysIfMultiDay.Contains(Oslo.DayOf(now));
+    /// <summary>True while a course goes on later, until people arrive for its next day. Nobody checks in then.</summary>
+    public bool IsBetweenDays(DateTimeOffset now)
+    {
+        if (NextDayStart(now) is null || DaysIfMultiDay.IsEmpty)
+        {
+            return false;
+        }
+
+        var today = Oslo.DayOf(now);
+        return !DaysIfMultiDay.Contains(today) || IsBeforeArrivals(today, now);
+    }
+
+    /// <summary>True if it is too early for anybody to have come to that day's meeting.</summary>
+    public bool IsBeforeArrivals(DateOnly day, DateTimeOffset now) =>
+        MeetingDays.Any(it => it.Day == day && it.Starts > now + ActivityView.Arrival);
 
     public Refusal? CheckKeepsAttendedDays(ActivityFacts facts, DateTimeOffset now)
     {

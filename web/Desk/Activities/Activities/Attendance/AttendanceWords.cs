@@ -117,6 +117,10 @@ internal static class AttendanceWords
             $"Another message has been sent since you opened the list. Pass it on to {name} too."];
         public string AddingMeans => words[
             "Den du legger til, har møtt.", "Den du legg til, har møtt.", "Anyone you add now will be checked in."];
+        public string AddedPersonStaysInCourse => words[
+            "De står på listen også de neste gangene, til du melder dem av.",
+            "Dei står på lista også dei neste gongene, til du melder dei av.",
+            "They stay on the list for the remaining sessions until you remove them."];
         public string SignSomebodyUp => words["Meld på noen", "Meld på nokon", "Sign someone up"];
         public string PrintOrDownload => words[
             "Skriv ut eller last ned",
