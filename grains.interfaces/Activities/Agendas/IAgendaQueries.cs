@@ -119,6 +119,10 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(13)]
     public int? MaxDays { get; init; }
 
+    /// <summary>True to add the coming days that were cancelled from courses, for lists by day.</summary>
+    [Id(14)]
+    public bool WithCancelledCourseDays { get; init; }
+
     /// <summary>Everything that is not over, however far ahead.</summary>
     public static AgendaSelection Coming(DateOnly today) =>
         new(today, Latest) { IsFromNow = true, WithRoughTimes = true };

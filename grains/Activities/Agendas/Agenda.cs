@@ -82,7 +82,8 @@ internal static class Agenda
         }
     }
 
-    private static IEnumerable<Occurrence> MergeInOrder(IEnumerable<Occurrence> first, IEnumerable<Occurrence> second)
+    /// <summary>Merges two sequences that are each in order, as far as the caller reads.</summary>
+    public static IEnumerable<Occurrence> MergeInOrder(IEnumerable<Occurrence> first, IEnumerable<Occurrence> second)
     {
         using var others = second.GetEnumerator();
         var hasOther = others.MoveNext();

@@ -2,6 +2,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
 
@@ -56,6 +57,11 @@ internal sealed class SelectedAgenda(
             occurrences = occurrences
                 .UnionBy(DroppedOccurrences(activities), it => it.Id)
                 .OrderBy(it => it.Cursor, Agenda.ByStartThenId);
+        }
+        else if (selection.WithCancelledCourseDays)
+        {
+            var cancelled = CancelledCourseDays(activities).OrderBy(it => it.Cursor, Agenda.ByStartThenId);
+            occurrences = Agenda.MergeInOrder(occurrences, cancelled);
         }
 
         if (selection.MostOfADay is { } maxPerDay)
@@ -218,6 +224,21 @@ internal sealed class SelectedAgenda(
             .Concat(occurrences)
             .Where(it => it.Ends > now && IsOccurrenceSelected(it));
     }
+
+    /// <summary>A course that gives seats to an offering leaves such a day to the offering's own date.</summary>
+    private IEnumerable<Occurrence> CancelledCourseDays(ImmutableArray<PlacedActivity> activities) =>
+        from activity in activities
+        where activity.View.History is { Dropped.IsEmpty: false }
+        from occurrence in ActivityOccurrences.DroppedDays(activity, now)
+        where occurrence.Day >= selection.From && occurrence.Day <= selection.Until
+        where occurrence.Ends > now && IsOccurrenceSelected(occurrence) && !ListsOfferingDate(activity, occurrence.Day)
+        select occurrence;
+
+    private bool ListsOfferingDate(PlacedActivity activity, DateOnly day) =>
+        selection.Part != AgendaPart.Activities
+        && activity.LinkedOffering?.Facts.Times.ScheduleOn(day)
+            is { Times.IsEmpty: false }
+                or { Exception.IsClosing: true };
 
     private ImmutableArray<PlacedOffering> SelectedOfferings() =>
         FilterOfferings(

@@ -22,6 +22,7 @@ internal sealed class AskedAgenda(AgendaSources sources, ParsedQuestion question
         {
             Selection = new Selection { From = start, Place = question.Place?.Sought.Name },
             IsFromNow = true,
+            WithCancelledCourseDays = true,
         };
         var occurrences = new SelectedAgenda(sources, selection, now).UpcomingPage(after: null, Array.MaxLength).Items;
         ImmutableArray<NearbyOccurrence> entries =

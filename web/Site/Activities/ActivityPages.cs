@@ -109,6 +109,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             Part = AgendaPart.Activities,
             Centres = query.Centre is { } centre ? [centre] : [],
             Place = nearby?.Name,
+            WithCancelledCourseDays = query is { Network: null, Member: null },
         };
         if (query is not { Network: null, Member: null })
         {

@@ -138,6 +138,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             WithRoughTimes = true,
             LaterActivities = ActivitiesShown,
             WithAnyTime = true,
+            WithCancelledCourseDays = true,
         };
         var soon = grains.AgendaQueries.Read(week, null, MaxDates, cancellation);
         var inHouse = grains.AgendaQueries.InHouse(id, week.From, week.Until, cancellation);

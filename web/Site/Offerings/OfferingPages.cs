@@ -91,6 +91,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             Sought = query.Sought,
             IsFromNow = from == at.Today,
             WithAnyTime = query.After is null,
+            WithCancelledCourseDays = true,
         };
         var agenda = await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);
         var isAnythingOn =
