@@ -107,6 +107,13 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
     [Alias("get")]
     Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);
 
+    /// <summary>
+    /// Returns how its present times misstate the days from <paramref name="first"/> until now. Empty for callers
+    /// outside its owner.
+    /// </summary>
+    [Alias("compare-past-dates")]
+    Task<PastDateChanges> ComparePastDates(Caller by, DateOnly first, CancellationToken cancellation);
+
     /// <summary>Returns true if everybody can see it, or once could.</summary>
     [Alias("has-been-public")]
     Task<bool> HasBeenPublic(CancellationToken cancellation);

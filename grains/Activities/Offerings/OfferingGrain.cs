@@ -281,6 +281,18 @@ internal sealed partial class OfferingGrain(
         return isVisible ? await LoadView(current, by, cancellation) : OfferingRefusals.NotFound;
     }
 
+    public async Task<PastDateChanges> ComparePastDates(Caller by, DateOnly first, CancellationToken cancellation)
+    {
+        var offering = (await LoadCurrent(cancellation))?.State;
+        if (offering is null || !by.MayReadFor(offering.Owner) || Oslo.DayOf(offering.Changed) < first)
+        {
+            return PastDateChanges.None;
+        }
+
+        var history = await Journal.ReadHistory(cancellation).Select(it => it.After).ToListAsync(cancellation);
+        return PastDateComparison.Compare(history, first, Clock.GetUtcNow());
+    }
+
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
         await LoadCurrent(cancellation) is { State.HasBeenPublic: true };
 

@@ -198,7 +198,7 @@ internal static class OpeningDays
     /// <summary>
     /// The opening hours of a day, if somebody has checked them recently enough for it. A closing needs no check.
     /// </summary>
-    private static DoorDay HoursOnDayIfRecentlyChecked(CentreHours hours, DateOnly date) =>
+    public static DoorDay HoursOnDayIfRecentlyChecked(CentreHours hours, DateOnly date) =>
         (hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked)
         || hours.Week.ScheduleOn(date).Exception is { IsClosing: true }
             ? StatedHoursOn(hours.Week, date)

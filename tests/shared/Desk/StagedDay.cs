@@ -30,6 +30,7 @@ internal sealed class StagedDay(RunningGateway gateway, SetClock clock, string c
             visits = "walk-in",
             address = "Storgata 1, 2317 Hamar",
             times = Times(weekdays, 10, 15),
+            @checked = $"{today:O}",
         };
         await gateway.Operator.Put($"/v1/centres/{day.Centre}/hours", hours, ("If-None-Match", "*")).IsStatus(201);
         return day;

@@ -69,7 +69,7 @@ public sealed partial record ProgrammeEntry(
 
 /// <summary>An organisation's day.</summary>
 /// <param name="Entries">The programme, earliest first.</param>
-/// <param name="Hours">When the house is open; empty if it is closed, and null if nobody has said.</param>
+/// <param name="Hours">When the house is open; empty if it is closed, and null if the site says to ring first.</param>
 [GenerateSerializer, Immutable, Alias("todays-programme")]
 public sealed partial record TodaysProgramme(ImmutableArray<ProgrammeEntry> Entries, ImmutableArray<TimeOfDay>? Hours)
 {
@@ -77,7 +77,7 @@ public sealed partial record TodaysProgramme(ImmutableArray<ProgrammeEntry> Entr
     [Id(0)]
     public bool HasClosing { get; init; }
 
-    /// <summary>The hours that would apply without that closing; null if nobody has said.</summary>
+    /// <summary>The hours that would apply without that closing; null if the site would say to ring first.</summary>
     [Id(1)]
     public ImmutableArray<TimeOfDay>? HoursIfReopened { get; init; }
 

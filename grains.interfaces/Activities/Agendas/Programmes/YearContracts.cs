@@ -37,7 +37,15 @@ public sealed partial record GroupFigures(
     int? Visits,
     ImmutableArray<int> UnknownMonths,
     ImmutableArray<DateOnly> UnknownDays
-);
+)
+{
+    /// <summary>
+    /// The day on which it was entered or first counted, if its times also give earlier dates in the year. Nobody has
+    /// said whether it met then, so they are among neither the months nor the days.
+    /// </summary>
+    [Id(0)]
+    public DateOnly? UnknownBefore { get; init; }
+}
 
 /// <summary>The participants of an activity.</summary>
 /// <param name="Activity">The activity.</param>

@@ -23,15 +23,23 @@ internal sealed class GroupYear(OfferingView offering, int year, IEnumerable<Act
 
     /// <summary>Null if the group had no date in the year.</summary>
     /// <param name="recentDays">Its dates of the last four weeks that have begun, and were not cancelled.</param>
-    public GroupFigures? ToFigures(IEnumerable<DateOnly> recentDays, DateOnly today)
+    /// <param name="entered">The day on which it was entered.</param>
+    public GroupFigures? ToFigures(IEnumerable<DateOnly> recentDays, DateOnly entered, DateOnly today)
     {
+        var knownFrom = _visitsByDay.Keys.Append(entered).Min();
+        var earlier = EarlierDates(today).ToArray();
+        var recent = recentDays.Where(it => it.Year == year).ToArray();
+        var mayHaveMetBefore = earlier.Concat(recent).Any(it => it < knownFrom);
         var countedMonths = _visitsByDay.Keys.Select(it => it.Month);
-        ImmutableArray<int> unknownMonths = [.. EarlierDates(today).Select(it => it.Month).Except(countedMonths)];
+        ImmutableArray<int> unknownMonths =
+        [
+            .. earlier.Where(it => it >= knownFrom).Select(it => it.Month).Except(countedMonths),
+        ];
         ImmutableArray<DateOnly> unknownDays =
         [
-            .. recentDays.Where(it => it.Year == year && !unknownMonths.Contains(it.Month)).Except(_visitsByDay.Keys),
+            .. recent.Where(it => it >= knownFrom && !unknownMonths.Contains(it.Month)).Except(_visitsByDay.Keys),
         ];
-        if (!HasVisits && unknownMonths.IsEmpty && unknownDays.IsEmpty)
+        if (!HasVisits && !mayHaveMetBefore && unknownMonths.IsEmpty && unknownDays.IsEmpty)
         {
             return null;
         }
@@ -42,7 +50,10 @@ internal sealed class GroupYear(OfferingView offering, int year, IEnumerable<Act
             HasVisits ? _visitsByDay.Values.Sum() : null,
             unknownMonths,
             unknownDays
-        );
+        )
+        {
+            UnknownBefore = mayHaveMetBefore ? knownFrom : null,
+        };
     }
 
     /// <summary>The dates by its present times, up to the last four weeks, or until it was paused or ended.</summary>

@@ -49,7 +49,7 @@ internal sealed class OwnProgramme
     }
 
     /// <summary>Null if the organisation has no opening hours.</summary>
-    public WeeklyTimes? Week => _house?.Hours?.Week;
+    public CentreHours? Hours => _house?.Hours;
 
     /// <summary>The dates that touch a period, earliest first, with the days that were cancelled from courses.</summary>
     public IEnumerable<Occurrence> OccurrencesIn(Period period)
@@ -122,7 +122,8 @@ internal sealed class OwnProgramme
     {
         var offering = _viewsWithCounts[date.Offering!.Id];
         var existed = offering.Changed < date.Starts || offering.Counts.Any(it => it.Day < date.Day);
-        return existed && !date.IsCancelled;
+        var wasConfirmed = ExceptionOf(date) is { DespiteClosing: true };
+        return (existed || wasConfirmed) && !date.IsCancelled;
     }
 
     private bool ConcernsOrganisation(PlacedActivity activity) =>

@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 using Orleans.Concurrency;
@@ -35,10 +36,12 @@ internal sealed class ProgrammeQueries(
             cancellation
         );
         var entries = await ToEntries(by, programme, new Period(today, today), cancellation);
-        return new(entries, HoursOn(programme.Week, today))
+        var hours = programme.Hours;
+        var reopened = hours is null ? null : hours with { Week = hours.Week.WithDayReopened(today) };
+        return new(entries, HoursOn(hours, today))
         {
-            HasClosing = programme.Week?.ScheduleOn(today).Exception is { IsClosing: true },
-            HoursIfReopened = HoursOn(programme.Week?.WithDayReopened(today), today),
+            HasClosing = hours?.Week.ScheduleOn(today).Exception is { IsClosing: true },
+            HoursIfReopened = HoursOn(reopened, today),
             Uncounted = by.MayEditFor(organisation) ? await FindUncounted(by, programme, pastWeek, cancellation) : null,
             Next = entries.IsEmpty ? await FindNext(by, organisation, cancellation) : null,
         };
@@ -113,17 +116,10 @@ internal sealed class ProgrammeQueries(
         years.Read(by, query, cancellation);
 
     /// <summary>Null where the site says that people should ring before they come.</summary>
-    private static ImmutableArray<TimeOfDay>? HoursOn(WeeklyTimes? week, DateOnly day)
-    {
-        if (week is null)
-        {
-            return null;
-        }
-
-        var planned = week.ScheduleOn(day);
-        var hasUsualHours = !week.Times.IsEmpty && week.AppliesOn(day);
-        return hasUsualHours || planned.Exception is { AsUsual: false } ? planned.Times : null;
-    }
+    private static ImmutableArray<TimeOfDay>? HoursOn(CentreHours? hours, DateOnly day) =>
+        hours is null || OpeningDays.HoursOnDayIfRecentlyChecked(hours, day).IsUncertain
+            ? null
+            : hours.Week.ScheduleOn(day).Times;
 
     private async Task<OwnProgramme> Load(
         Caller by,
@@ -181,7 +177,7 @@ internal sealed class ProgrammeQueries(
         {
             var mayLackCount = occurrence.Activity is { } activity
                 ? activity.Pools.All(it => it.Attended == 0)
-                : programme.IsKnownToHaveMet(occurrence);
+                : programme.IsKnownToHaveMet(occurrence) && !await WasAddedLater(by, occurrence, cancellation);
             if (mayLackCount && await ReadDay(by, programme, occurrence, cancellation) is { NeedsCount: true } day)
             {
                 return programme.ToEntry(occurrence, day);
@@ -189,6 +185,17 @@ internal sealed class ProgrammeQueries(
         }
 
         return null;
+    }
+
+    private async Task<bool> WasAddedLater(Caller by, Occurrence date, CancellationToken cancellation)
+    {
+        if (date.Offering!.Changed < date.Starts)
+        {
+            return false;
+        }
+
+        var changes = await GrainFactory.Offering(date.Offering.Id).ComparePastDates(by, date.Day, cancellation);
+        return changes.Added.Contains(date.Day);
     }
 
     private async Task<Occurrence?> FindNext(Caller by, OrganisationId organisation, CancellationToken cancellation)

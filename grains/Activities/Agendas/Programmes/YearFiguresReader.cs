@@ -23,8 +23,9 @@ internal sealed class YearFiguresReader(
         var byGroup = activities.ToLookup(it => OwnGroupOf(it.Activity, items));
 
         OwnProgramme programme = new(items, await copy.CurrentDirectory(cancellation), plannedWeek: null, now);
+        Period recent = new(today.AddDays(-GroupYear.DaysWithKnownDates), today);
         var recentDays = programme
-            .PlannedIn(new(today.AddDays(-GroupYear.DaysWithKnownDates), today))
+            .PlannedIn(recent)
             .Where(it => it is { IsCancelled: false, Offering: not null, Activity: null or { Days.IsEmpty: true } })
             .Where(it => it.Starts <= now)
             .ToLookup(it => it.Offering!.Id, it => it.Day);
@@ -33,8 +34,10 @@ internal sealed class YearFiguresReader(
         foreach (var offering in items.Offerings.Where(it => it.State != OfferingState.Draft))
         {
             GroupYear group = new(offering, query.Year, byGroup[offering.Id]);
-            var existed = group.HasVisits || await WasEnteredBefore(offering, year.Ends, cancellation);
-            if (existed && group.ToFigures(recentDays[offering.Id], today) is { } figures)
+            var entered = await ReadDayEntered(offering, cancellation);
+            var existed = group.HasVisits || entered <= year.LastDay;
+            var changes = await grains.Offering(offering.Id).ComparePastDates(by, recent.FirstDay, cancellation);
+            if (existed && group.ToFigures(changes.Correct(recentDays[offering.Id]), entered, today) is { } figures)
             {
                 groups.Add(figures);
             }
@@ -89,11 +92,9 @@ internal sealed class YearFiguresReader(
         return counted is null or { Physical: null, Digital: null } ? null : 0;
     }
 
-    private async Task<bool> WasEnteredBefore(
-        OfferingView offering,
-        DateTimeOffset time,
-        CancellationToken cancellation
-    ) =>
-        offering.Changed < time
-        || (await store.Read($"offering/v:{offering.Id}", after: 0, limit: 1, cancellation)).Any(it => it.At < time);
+    private async Task<DateOnly> ReadDayEntered(OfferingView offering, CancellationToken cancellation)
+    {
+        var firstEvents = await store.Read($"offering/v:{offering.Id}", after: 0, limit: 1, cancellation);
+        return Oslo.DayOf(firstEvents.Select(it => it.At).FirstOrDefault(offering.Changed));
+    }
 }

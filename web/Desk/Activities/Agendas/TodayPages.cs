@@ -8,50 +8,99 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Agendas;
 
-/// <summary>Takes the number of people who came to a row of the first page's programme.</summary>
+/// <summary>Takes the numbers of people who came to the rows of the first page's programme.</summary>
 internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : IDeskSection
 {
     /// <summary>The field with the id of the group or the activity.</summary>
     public const string ItemField = "hva";
+    public const string DayField = "dag";
+    public const string PeopleField = "antall";
 
     public ImmutableArray<DeskPage> Pages =>
         [new("countToday", "POST", DeskLinks.Routes.CountToday, Role.Editor, Count)];
 
-    private async Task<DeskResponse> Count(DeskRequest request, CancellationToken cancellation) =>
-        await SaveCount(request, cancellation) is { } refusal
-            ? await firstPage.Show(request.WithError(refusal), cancellation)
-            : DeskResponse.Redirect(request.Context.HomePath, OfferingMessages.AttendanceSaved);
+    /// <summary>A figure that is refused does not keep the others from being saved.</summary>
+    private async Task<DeskResponse> Count(DeskRequest request, CancellationToken cancellation)
+    {
+        var typed = ReadCounts(request);
+        var refusal =
+            typed.Length == 0 ? DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople) : null;
+        foreach (var count in typed)
+        {
+            var refused = await SaveCount(request, count, cancellation);
+            refusal ??= refused;
+        }
 
-    private async Task<Refusal?> SaveCount(DeskRequest request, CancellationToken cancellation)
+        return refusal is null
+            ? DeskResponse.Redirect(request.Context.HomePath, OfferingMessages.AttendanceSaved)
+            : await firstPage.Show(request.WithError(refusal), cancellation);
+    }
+
+    /// <summary>Each row sends the same three fields. Rows without a figure are left out.</summary>
+    private static TypedCount[] ReadCounts(DeskRequest request)
+    {
+        var fields = request.SubmittedFields;
+        return
+        [
+            .. from row in fields[ItemField].Zip(fields[DayField], fields[PeopleField])
+            where !string.IsNullOrWhiteSpace(row.Third)
+            select new TypedCount(
+                row.First ?? "",
+                HoursForm.ParseDate(row.Second),
+                DeskRequest.ParseNumber(row.Third!.Trim())
+            ),
+        ];
+    }
+
+    private async Task<Refusal?> SaveCount(DeskRequest request, TypedCount count, CancellationToken cancellation)
     {
         var words = request.Context.Words;
-        if (request.ReadNumber("antall") is not ({ } people and <= OfferingForm.MaxPeople))
+        if (count.People is not ({ } people and <= OfferingForm.MaxPeople))
         {
             return DeskWords.InvalidInputRefusal(words.NotANumberOfPeople);
         }
 
-        var item = request.ReadText(ItemField);
-        if (ActivityId.TryFrom(item, out var activity))
+        if (ActivityId.TryFrom(count.Item, out var activity))
         {
-            return await CountActivity(request, grains.Activity(activity), people, cancellation);
+            return await CountActivity(request, activity, people, cancellation);
         }
 
-        if (!OfferingId.TryFrom(item, out var offering) || HoursForm.ParseDate(request.ReadLine("dag")) is not { } day)
+        if (!OfferingId.TryFrom(count.Item, out var offering) || count.Day is not { } day)
         {
             return DeskWords.InvalidInputRefusal(words.NoSuchDay);
         }
 
-        var counted = await grains.Offering(offering).Count(request.CreateCommand(), day, people, cancellation);
+        return await CountGroup(request, offering, new(day, people), cancellation);
+    }
+
+    private async Task<Refusal?> CountGroup(
+        DeskRequest request,
+        OfferingId id,
+        OfferingCount count,
+        CancellationToken cancellation
+    )
+    {
+        var offering = grains.Offering(id);
+        var stored = await offering.Get(request.By, cancellation);
+        if (stored.Value?.Counts.FirstOrDefault(it => it.Day == count.Day) is { } other && other != count)
+        {
+            var title = request.Context.ChooseTranslation(stored.Value.Facts.Texts)?.Title;
+            return CountedMeanwhile(request, title ?? "…", other.People);
+        }
+
+        var command = request.CreateCommand($":{id}@{count.Day:O}");
+        var counted = await offering.Count(command, count.Day, count.People, cancellation);
         return counted.Refusal;
     }
 
-    private static async Task<Refusal?> CountActivity(
+    private async Task<Refusal?> CountActivity(
         DeskRequest request,
-        IActivityGrain activity,
+        ActivityId id,
         int people,
         CancellationToken cancellation
     )
     {
+        var activity = grains.Activity(id);
         var stored = await activity.Get(request.By, cancellation);
         if (!stored.Succeeded)
         {
@@ -62,7 +111,24 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
             stored.Value.Format == ActivityFormat.Digital
                 ? new HeadCount(Physical: null, people)
                 : new HeadCount(people, Digital: null);
-        var held = await activity.MarkAsHeld(request.CreateCommand(), new(BasedOn: null, count), cancellation);
+        if (stored.Value.Counted is { } other and not { Physical: null, Digital: null } && other != count)
+        {
+            return CountedMeanwhile(request, stored.Value.Profile.Title, (other.Physical ?? 0) + (other.Digital ?? 0));
+        }
+
+        var held = await activity.MarkAsHeld(request.CreateCommand($":{id}"), new(BasedOn: null, count), cancellation);
         return held.Refusal;
     }
+
+    /// <summary>The page asks only for missing figures, so one that is stored has come since it was opened.</summary>
+    private static Refusal CountedMeanwhile(DeskRequest request, string title, int people)
+    {
+        var words = request.Context.Words;
+        return DeskWords.InvalidInputRefusal(
+            $"{words.CountWasSavedMeanwhile(title, people)} {words.OpenItToCorrectCount}"
+        );
+    }
+
+    /// <summary>A row's figure. The day and the number are null if they are invalid.</summary>
+    private sealed record TypedCount(string Item, DateOnly? Day, int? People);
 }

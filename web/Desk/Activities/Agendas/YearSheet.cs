@@ -27,7 +27,7 @@ internal static class YearSheet
         [
             .. figures.Groups.Select(it => GroupRow(it, at)),
             .. figures.Activities.Select(it => ActivityRow(it, at)),
-            Remark($"{words.YearsFiguresFor(model.Year)}: {at.OrganisationOrSiteName}. {words.OpenHouseIsNotCounted}"),
+            Remark($"{words.YearsFiguresFor(model.Year)}: {at.OrganisationOrSiteName}. {words.WhatYearIncludes}"),
             Remark($"{words.WeeklyVisitsHeading(figures.Visits)}. {words.VisitsAreNotPeople}"),
             Remark(words.ActivitiesAreNotSummed),
         ];

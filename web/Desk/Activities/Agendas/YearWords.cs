@@ -18,10 +18,10 @@ internal static class YearWords
             $"Tala for {year}",
             $"Figures for {year}"];
 
-        public string OpenHouseIsNotCounted => words[
-            "Besøk i åpningstiden er ikke med.",
-            "Besøk i opningstida er ikkje med.",
-            "Drop-in visits during opening hours are not included."];
+        public string WhatYearIncludes => words[
+            "Besøk i åpningstiden er ikke med. Et kurs står på året da det begynte.",
+            "Besøk i opningstida er ikkje med. Eit kurs står på året då det byrja.",
+            "Drop-in visits during opening hours are not included. A course is listed under the year in which it began."];
 
         public string DownloadFigures => words["Last ned for Excel", "Last ned for Excel", "Download for Excel"];
 
@@ -90,8 +90,12 @@ internal static class YearWords
             [
                 .. runs.Select(run => string.Join('–', new[] { run.First(), run.Last() }.Distinct().Select(NameOfMonth))),
                 .. group.UnknownDays.Select(it => NorwegianDates.FormatDateRange(it, it, words)),
+                .. group.UnknownBefore is { } first ? [DescribeTimeBefore(first)] : Array.Empty<string>(),
             ];
             return gaps is [] ? null : $"{words["Ukjent for", "Ukjent for", "Unknown for"]} {words.JoinWithAnd(gaps)}";
+
+            string DescribeTimeBefore(DateOnly day) =>
+                $"{words["tiden før", "tida før", "the time before"]} {NorwegianDates.FormatDateRange(day, day, words)}";
 
             string NameOfMonth(int month) => NorwegianDates.MonthName(new DateTime(YearModel.FirstYear, month, 1), words);
         }

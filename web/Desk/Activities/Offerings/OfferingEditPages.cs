@@ -292,7 +292,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             );
     }
 
-    /// <summary>Notes how many people came on the days that the page lists. An empty field changes nothing.</summary>
+    /// <summary>
+    /// Notes how many people came on the days that the page lists. An empty or unchanged field changes nothing.
+    /// </summary>
     private async Task<DeskResponse> Count(
         DeskRequest request,
         OfferingView savedOffering,
@@ -302,15 +304,41 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         ImmutableArray<OfferingCount> counts =
         [
             .. from day in (await LoadFormModel(request, cancellation))?.RecentDaysForAttendance ?? []
-            where request.ReadLine(OfferingForm.AttendanceFieldName(day)).Length > 0
-            select new OfferingCount(day, request.ReadNumber(OfferingForm.AttendanceFieldName(day)) ?? -1),
+            let typed = request.ReadLine(OfferingForm.AttendanceFieldName(day))
+            where typed.Length > 0 && typed != request.ReadLine(OfferingForm.ShownAttendanceFieldName(day))
+            select new OfferingCount(day, DeskRequest.ParseNumber(typed) ?? -1),
         ];
-        var done = counts.Any(count => count.People is < 0 or > OfferingForm.MaxPeople)
-            ? DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople)
-            : await grains.Offering(savedOffering.Id).CountDays(request.CreateCommand(), counts, cancellation);
+        if (CheckCounts(request, savedOffering, counts) is { } refusal)
+        {
+            return await Show(request.WithError(refusal), cancellation);
+        }
+
+        var done = await grains.Offering(savedOffering.Id).CountDays(request.CreateCommand(), counts, cancellation);
         return done.Succeeded
             ? RedirectToOffering(request, OfferingMessages.AttendanceSaved)
             : await Show(request.WithError(done.Refusal), cancellation);
+    }
+
+    /// <summary>A count that a colleague has saved since the page was opened is replaced only after it was shown.</summary>
+    private static Refusal? CheckCounts(DeskRequest request, OfferingView offering, ImmutableArray<OfferingCount> typed)
+    {
+        var words = request.Context.Words;
+        if (typed.Any(it => it.People is < 0 or > OfferingForm.MaxPeople))
+        {
+            return DeskWords.InvalidInputRefusal(words.NotANumberOfPeople);
+        }
+
+        string[] unseen =
+        [
+            .. from stored in offering.Counts.IntersectBy(typed.Select(it => it.Day), it => it.Day).Except(typed)
+            let shownField = OfferingForm.ShownAttendanceFieldName(stored.Day)
+            where request.SubmittedFields.ContainsKey(shownField) && request.ReadNumber(shownField) != stored.People
+            let day = NorwegianDates.FormatDateRange(stored.Day, stored.Day, words)
+            select words.CountWasSavedMeanwhile(day, stored.People),
+        ];
+        return unseen is []
+            ? null
+            : DeskWords.InvalidInputRefusal($"{string.Join(' ', unseen)} {words.SaveAgainToReplace}");
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
@@ -417,21 +445,30 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         var now = request.Context.Site.Now;
         var next = ReadOfferingDates(request, now, DaysAhead, MaxDates, cancellation);
-        var past = await ReadOfferingDates(request, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
         return new OfferingForm(savedOffering.Facts, savedOffering)
         {
             CentreLanguage = request.Context.WrittenLanguage,
             NextDates = [.. (await next).Dates.Where(occurrence => occurrence.Offering!.Id == id)],
-            RecentDatesForAttendance =
-            [
-                .. past.Dates.Where(occurrence =>
-                    occurrence.Offering!.Id == id && occurrence.Starts <= now && !occurrence.IsCancelled
-                ),
-            ],
+            RecentDays = await ReadRecentDays(request, savedOffering, cancellation),
         }.WithFormFields(
             request,
             await NetworkChoice.Load(request, request.Organisation, savedOffering.Facts.ShownIn ?? [], cancellation)
         );
+    }
+
+    private async Task<ImmutableArray<DateOnly>> ReadRecentDays(
+        DeskRequest request,
+        OfferingView offering,
+        CancellationToken cancellation
+    )
+    {
+        var now = request.Context.Site.Now;
+        var first = request.Context.Site.Today.AddDays(-DaysCounted);
+        var past = await ReadOfferingDates(request, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
+        var held = past.Dates.Where(it => it.Offering!.Id == offering.Id && it.Starts <= now && !it.IsCancelled);
+        var changes = await grains.Offering(offering.Id).ComparePastDates(request.By, first, cancellation);
+        var counted = offering.Counts.Select(it => it.Day).Where(it => it >= first);
+        return [.. changes.Correct(held.Select(OfferingForm.DayOf)).Union(counted)];
     }
 
     /// <summary>The dates of the centre's published offerings.</summary>

@@ -53,6 +53,21 @@ internal static class OfferingEditWords
         public string Undo => words["Angre", "Angre", "Undo"];
         public string ExtraDate => words["En ekstra dag", "Ein ekstra dag", "Add an extra date"];
         public string HowManyCame => words["Hvor mange kom?", "Kor mange kom?", "How many people came?"];
+        public string CountWasSavedMeanwhile(string subject, int people) => words[
+            $"Noen har nettopp lagret {people} for {subject}, så tallet ditt er ikke lagret.",
+            $"Nokon har nettopp lagra {people} for {subject}, så talet ditt er ikkje lagra.",
+            $"Someone has just saved {people} for {subject}, so your figure was not saved."];
+
+        public string SaveAgainToReplace => words[
+            "Er ditt riktig, så lagre på nytt.",
+            "Er ditt rett, så lagre på nytt.",
+            "If yours is correct, save again."];
+
+        public string OpenItToCorrectCount => words[
+            "Er ditt riktig, så trykk på navnet og rett det der.",
+            "Er ditt rett, så trykk på namnet og rett det der.",
+            "If yours is correct, open the item and change it there."];
+
         public string AboutCounting => words[
             "Tallet for hver dag er ikke offentlig.",
             "Talet for kvar dag er ikkje offentleg.",

@@ -48,12 +48,11 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     /// <summary>Its next dates.</summary>
     public ImmutableArray<Occurrence> NextDates { get; init; } = [];
 
-    /// <summary>Its dates of the last weeks, to count who came.</summary>
-    public ImmutableArray<Occurrence> RecentDatesForAttendance { get; init; } = [];
+    /// <summary>The days of the last weeks on which it took place, or that have a count.</summary>
+    public ImmutableArray<DateOnly> RecentDays { get; init; } = [];
 
     /// <summary>The last days on which it took place, latest first.</summary>
-    internal IEnumerable<DateOnly> RecentDaysForAttendance =>
-        RecentDatesForAttendance.Select(DayOf).Distinct().OrderDescending().Take(DaysToCount);
+    internal IEnumerable<DateOnly> RecentDaysForAttendance => RecentDays.OrderDescending().Take(DaysToCount);
 
     /// <summary>The language that the centre writes in.</summary>
     public required string CentreLanguage { get; init; }
@@ -382,6 +381,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
 
     /// <summary>The field for the number of people on a day.</summary>
     internal static string AttendanceFieldName(DateOnly day) => $"antall-{FormatDateInput(day)}";
+
+    /// <summary>The field with the count that the page showed for a day.</summary>
+    internal static string ShownAttendanceFieldName(DateOnly day) => $"vist-{AttendanceFieldName(day)}";
 
     /// <summary>The dates of an offering by day, because a day is cancelled as a whole.</summary>
     internal static IEnumerable<ImmutableArray<Occurrence>> GroupByDay(IEnumerable<Occurrence> occurrences) =>

@@ -117,7 +117,8 @@ public sealed record DeskRequest(
     public OrganisationId Organisation =>
         Context.Organisation ?? throw new InvalidOperationException("the page is no organisation's");
 
-    private static int? ParseNumber(string? text) =>
+    /// <summary>Returns a whole number without a sign; null if it is invalid.</summary>
+    public static int? ParseNumber(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Parses an id in the path; null if it is invalid.</summary>

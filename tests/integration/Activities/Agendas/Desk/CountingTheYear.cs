@@ -38,6 +38,88 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task one_button_saves_the_figures_of_all_rows_and_skips_the_empty_ones()
+    {
+        await _day.AddGroup("Frokost", 9);
+        await _day.AddGroup("Tur", 10);
+        await _day.AddGroup("Kafé", 11);
+        await _day.AddActivity("Kino", 12);
+        await _day.SetClockTo(15);
+
+        await Staff.Press("Lagre", ("antall", new object[] { "5", "", "12", "6" }));
+
+        var rows = Staff.Page.QuerySelectorAll(".day > li").Select(it => it.QuerySelector(".by")?.TextContent);
+        Assert.Equal(["5 kom", null, "12 kom", "6 kom"], rows);
+    }
+
+    [Fact]
+    public async Task the_year_names_no_date_from_before_a_group_was_entered()
+    {
+        await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13);
+        await Staff.Press("Lagre", ("antall", "5"));
+
+        await Staff.Follow("Årets tall");
+
+        var gaps = Staff.Page.QuerySelector(".figures small")!.TextContent;
+        Assert.Matches($@"^Ukjent for tiden før {_day.Today.Day}\. \w+$", gaps);
+    }
+
+    [Fact]
+    public async Task a_count_from_an_older_page_does_not_replace_a_colleagues_unseen()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13);
+        var firstPage = Staff.Page;
+        await Staff.Open($"{_day.Home}/tilbud/{group}");
+        var groupsPage = Staff.Page;
+        await gateway.Operator.Put($"/v1/offerings/{group}/dates/{_day.Today:O}", new { came = 14 }).IsStatus(200);
+
+        Staff.Page = firstPage;
+        await Staff.Press("Lagre", ("antall", "3"));
+        Staff.Shows("Noen har nettopp lagret 14 for Kafé");
+
+        Staff.Page = groupsPage;
+        await Staff.Press("Lagre", ($"antall-{_day.Today:O}", "3"));
+        Staff.Shows("Noen har nettopp lagret 14");
+
+        await Staff.Press("Lagre", ($"antall-{_day.Today:O}", "3"));
+        await Staff.Open(_day.Home);
+        Staff.Shows("3 kom");
+    }
+
+    [Fact]
+    public async Task a_new_weekday_neither_invents_nor_hides_past_dates()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13);
+        await Staff.Press("Lagre", ("antall", "5"));
+        await _day.SetClockTo(8, daysLater: 10);
+        var weekday = $"{_day.Today.AddDays(1).DayOfWeek}"[..3].ToLowerInvariant();
+        var times = new[]
+        {
+            new
+            {
+                days = new[] { weekday },
+                starts = "12:00",
+                ends = "14:00",
+            },
+        };
+
+        await gateway.Operator.Patch($"/v1/offerings/{group}", new { times }, IfMatch.Any).IsStatus(200);
+
+        await Staff.Open(_day.Home);
+        Staff.ShowsNo("Mangler tall");
+        await Staff.Follow("Årets tall");
+        Staff.Shows($"Ukjent for {_day.Today.AddDays(7).Day}. ");
+        await Staff.Open($"{_day.Home}/tilbud/{group}");
+        var asked = Enumerable
+            .Range(0, 10)
+            .Where(it => Staff.Page.QuerySelector($"[name='antall-{_day.Today.AddDays(it):O}']") is not null);
+        Assert.Equal([0, 7], asked);
+    }
+
+    [Fact]
     public async Task a_reader_sees_the_programme_without_buttons_or_names()
     {
         await _day.AddGroup("Kafé", 7);
