@@ -8,8 +8,8 @@ public interface ISmsQueries : IGrainWithStringKey
 {
     /// <summary>
     /// Returns a text for each recipient, in their order and language. It has only the subject of the e-mail that they
-    /// would have got, and the next time, because others can see a locked phone. Empty for an activity that is not
-    /// public.
+    /// would have got, the next time and the sender's name, because others can see a locked phone. Empty for an activity
+    /// that is not public.
     /// </summary>
     [Alias("compose")]
     Task<ImmutableArray<string>> Compose(SmsQuery query, CancellationToken cancellation);
@@ -18,8 +18,9 @@ public interface ISmsQueries : IGrainWithStringKey
 /// <summary>Asks for the text messages about an activity.</summary>
 /// <param name="Activity">The activity.</param>
 /// <param name="Recipients">Its participants who are to be told something.</param>
+/// <param name="Sender">The first name that signs each text; null for none.</param>
 [GenerateSerializer, Immutable, Alias("sms-query")]
-public sealed partial record SmsQuery(ActivityId Activity, ImmutableArray<SmsRecipient> Recipients);
+public sealed partial record SmsQuery(ActivityId Activity, ImmutableArray<SmsRecipient> Recipients, string? Sender);
 
 /// <summary>A participant, and what they have not heard.</summary>
 /// <param name="Registration">The registration.</param>

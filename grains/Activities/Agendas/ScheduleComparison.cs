@@ -23,14 +23,12 @@ internal static class ScheduleComparison
         PlacedActivity after,
         DateTimeOffset now,
         bool isPlaceCorrection = false
-    ) =>
-        new(
-            FindChangedAspects(before, after, now, isPlaceCorrection),
-            FindChangedDays(UpcomingOccurrences(before, now), UpcomingOccurrences(after, now))
-        );
+    ) => new(FindChangedAspects(before, after, now, isPlaceCorrection), FindChangedDays(before, after, now));
 
-    private static ChangedDays FindChangedDays(Occurrence[] earlier, Occurrence[] later)
+    private static ChangedDays FindChangedDays(PlacedActivity before, PlacedActivity after, DateTimeOffset now)
     {
+        var earlier = UpcomingOccurrences(before, now);
+        var later = UpcomingOccurrences(after, now);
         var changed = earlier.ExceptBy(later.Select(TimeAndState), TimeAndState).ToArray();
         var added = later.ExceptBy(earlier.Select(Time), Time).ToArray();
         var namedOccurrences = later.Length > earlier.Length ? changed.Concat(added) : changed;
@@ -38,13 +36,25 @@ internal static class ScheduleComparison
             [.. namedOccurrences.Select(it => it.Day).Distinct().Order()],
             [.. added.Select(it => it.Starts)],
             AreAll: changed.Length == earlier.Length
-        );
-
-        static (DateTimeOffset, DateTimeOffset) Time(Occurrence occurrence) => (occurrence.Starts, occurrence.Ends);
-
-        static (DateTimeOffset, DateTimeOffset, OccurrenceState) TimeAndState(Occurrence occurrence) =>
-            (occurrence.Starts, occurrence.Ends, occurrence.State);
+        )
+        {
+            AreRestored = OnlyRestoresDays(earlier, [.. ActivityOccurrences.DroppedDays(before, now)], later),
+        };
     }
+
+    private static bool OnlyRestoresDays(Occurrence[] earlier, Occurrence[] dropped, Occurrence[] later)
+    {
+        var news = later.ExceptBy(earlier.Select(TimeAndState), TimeAndState).ToArray();
+        var knownTimes = earlier.Concat(dropped).Select(Time).ToHashSet();
+        var losesDay = earlier.ExceptBy(later.Select(Time), Time).Any();
+        var areAllOn = news.All(it => it.State == OccurrenceState.On && knownTimes.Contains(Time(it)));
+        return news.Length > 0 && areAllOn && !losesDay;
+    }
+
+    private static (DateTimeOffset, DateTimeOffset) Time(Occurrence occurrence) => (occurrence.Starts, occurrence.Ends);
+
+    private static (DateTimeOffset, DateTimeOffset, OccurrenceState) TimeAndState(Occurrence occurrence) =>
+        (occurrence.Starts, occurrence.Ends, occurrence.State);
 
     private static ScheduleAspects FindChangedAspects(
         PlacedActivity before,

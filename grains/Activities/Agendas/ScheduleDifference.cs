@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Shared.Calendars;
 
@@ -11,7 +12,15 @@ internal sealed record ChangedDays(
     ImmutableArray<DateOnly> Dates,
     ImmutableArray<DateTimeOffset> NewStarts,
     bool AreAll
-);
+)
+{
+    /// <summary>
+    /// True if they were cancelled, postponed or in doubt, and now take place at the same times. False in events of
+    /// releases before 0.14.0.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AreRestored { get; init; }
+}
 
 /// <summary>What a change does to the coming days of an activity.</summary>
 internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays Days)
@@ -19,15 +28,30 @@ internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays D
     public static ScheduleDifference None { get; } =
         new(ScheduleAspects.None, new ChangedDays(Dates: [], NewStarts: [], AreAll: false));
 
+    /// <summary>True if the only news is that some days take place after all.</summary>
+    [JsonIgnore]
+    public bool IsRestoration => Days.AreRestored && ConcernsOnlyDays;
+
+    private bool ConcernsOnlyDays =>
+        (Aspects & ~(ScheduleAspects.State | ScheduleAspects.Time)) == ScheduleAspects.None;
+
+    /// <summary>True if a later change leaves everything as it was before this one.</summary>
+    public bool IsUndoneBy(ScheduleDifference later) =>
+        later.IsRestoration && ConcernsOnlyDays && Days.NewStarts.IsEmpty && Days.Dates.SequenceEqual(later.Days.Dates);
+
     /// <summary>Two changes as one, for somebody who was notified of neither, and so of no date in between.</summary>
     public ScheduleDifference CombineWith(ScheduleDifference later)
     {
         var known = later.Days.Dates.Except(Days.NewStarts.Select(it => Oslo.DayOf(it)));
+        var addsNoOtherNews = Aspects == ScheduleAspects.None || IsRestoration || IsUndoneBy(later);
         ChangedDays days = new(
             [.. Days.Dates.Union(known).Order()],
             [.. Days.NewStarts.Union(later.Days.NewStarts)],
             Days.AreAll || later.Days.AreAll
-        );
+        )
+        {
+            AreRestored = later.Days.AreRestored && addsNoOtherNews,
+        };
         return new(Aspects | later.Aspects, days);
     }
 }

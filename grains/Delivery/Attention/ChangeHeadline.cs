@@ -21,8 +21,24 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
             return HasSeveralDays(schedule) ? ForCancelledOrPostponed(schedule, say) : null;
         }
 
-        return schedule.UnmailedChanges.Aspects == ScheduleAspects.None ? null : ForChangedDays(schedule, say);
+        return schedule.UnmailedChanges switch
+        {
+            { Aspects: ScheduleAspects.None } => null,
+            { IsRestoration: true } => ForRestoredDays(schedule, say),
+            _ => ForChangedDays(schedule, say),
+        };
     }
+
+    private static ChangeHeadline ForRestoredDays(MailedSchedule schedule, PhraseSelector say)
+    {
+        var news = say["Blir noe av likevel", "Blir noko av likevel", "Going ahead after all"];
+        var subject = $"{news}: {DescribeChangedDays(schedule, say)}";
+        string[] sentences = [subject, .. NextOccurrenceSentence(schedule, say), SeeDetailsSentence(say)];
+        return new(subject, string.Join(". ", sentences));
+    }
+
+    private static string SeeDetailsSentence(PhraseSelector say) =>
+        say["Se hva som gjelder nå:", "Sjå kva som gjeld no:", "See the new details:"];
 
     private static ChangeHeadline ForCancelledOrPostponed(MailedSchedule schedule, PhraseSelector say)
     {
@@ -53,7 +69,7 @@ internal sealed record ChangeHeadline(string Subject, string FirstLine)
         var days = DescribeChangedDays(schedule, say);
         var moved = schedule.Occurrences.Where(it => changed.NewStarts.Contains(it.Starts)).ToArray();
         var standing = schedule.Occurrences.Where(it => changed.Dates.Contains(it.Day)).Union(moved).ToArray();
-        var see = say["Se hva som gjelder nå:", "Sjå kva som gjeld no:", "See the new details:"];
+        var see = SeeDetailsSentence(say);
         if (standing.Length == 0 && !AffectsAllDays(aspects))
         {
             var dropped = $"{say["Utgår", "Går ut", "Cancelled"]}: {days}";

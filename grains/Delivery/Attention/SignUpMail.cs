@@ -359,6 +359,17 @@ internal static class SignUpMail
             yield return say["Dette gjelder nå:", "Dette gjeld no:", "Updated details:"];
         }
 
+        if (type == Reshaped && !isHalted && schedule.NextOrLastOccurrence.Ends <= schedule.Now)
+        {
+            yield return say[
+                "Det er ingen flere ganger.",
+                "Det er ingen fleire gonger.",
+                "There are no more sessions."
+            ];
+            time = null;
+            place = null;
+        }
+
         if (time is not null && isHalted)
         {
             var outdated = say[

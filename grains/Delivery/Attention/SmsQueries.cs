@@ -22,31 +22,41 @@ internal sealed class SmsQueries(Registrants registrants, TimeProvider clock) : 
         foreach (var recipient in query.Recipients)
         {
             var registrant = await registrants.Find(recipient.Registration.Id, cancellation);
-            texts.Add(
-                ComposeText(schedule, recipient, registrant?.SignUpLanguage ?? schedule.Activity.Profile.Language)
-            );
+            var language = registrant?.SignUpLanguage ?? schedule.Activity.Profile.Language;
+            PhraseSelector say = new(language);
+            string?[] parts =
+            [
+                ComposeNews(schedule, recipient, language),
+                recipient.HasMessage ? RequestToCall(say) : null,
+                query.Sender is { } sender ? Signature(sender, say) : null,
+            ];
+            texts.Add(string.Join(' ', parts.OfType<string>()));
         }
 
         return [.. texts];
     }
 
-    private static string ComposeText(MailedSchedule schedule, SmsRecipient recipient, string language)
+    private static string ComposeNews(MailedSchedule schedule, SmsRecipient recipient, string language)
     {
         if (recipient.Change is { } change)
         {
-            ChangedDays days = new(change.Dates, change.NewStarts, change.AreAll);
+            ChangedDays days = new(change.Dates, change.NewStarts, change.AreAll)
+            {
+                AreRestored = change.IsRestoration,
+            };
             schedule = schedule with { UnmailedChanges = new(change.Aspects, days) };
         }
 
-        var subjects = MailTypesFor(recipient)
-            .Select(type =>
-                SignUpMail
-                    .Compose(type, schedule, recipient.Registration, code: "", site: "", language: language)
-                    .Subject
-            );
-        var news = $"{string.Join(". ", subjects)}.";
-
+        var (subject, _) = SignUpMail.Compose(
+            MailTypeFor(recipient),
+            schedule,
+            recipient.Registration,
+            code: "",
+            site: "",
+            language: language
+        );
         PhraseSelector say = new(language);
+        var news = $"{subject}.{CancelledDaysSentence(schedule, subject, say)}";
         var next = schedule.Occurrences.FirstOrDefault(it =>
             it.Starts > schedule.Now && it is { IsCancelled: false, Precision: TimePrecision.Exact }
         );
@@ -60,12 +70,36 @@ internal sealed class SmsQueries(Registrants registrants, TimeProvider clock) : 
         return $"{news} {label}: {MailDates.FormatSpan(next.Starts, next.Ends, say)}{doubt}.";
     }
 
-    private static string[] MailTypesFor(SmsRecipient recipient) =>
+    /// <summary>The subject about several changes does not say that one of them is a cancelled day.</summary>
+    private static string? CancelledDaysSentence(MailedSchedule schedule, string subject, PhraseSelector say)
+    {
+        var label = say["Utgår", "Går ut", "Cancelled"];
+        string[] days =
+        [
+            .. from date in schedule.Activity.History?.Dropped ?? []
+            where date.Ends > schedule.Now && schedule.UnmailedChanges.Days.Dates.Contains(date.Day)
+            select MailDates.FormatDay(date.Day, say),
+        ];
+        var isSaid = schedule.IsCancelledOrPostponed || subject.StartsWith(label, StringComparison.Ordinal);
+        return days is [] || isSaid ? null : $" {label}: {string.Join(", ", days)}.";
+    }
+
+    private static string MailTypeFor(SmsRecipient recipient) =>
         recipient switch
         {
-            { Change: not null, HasMessage: true } => [ParticipantMail.Reshaped, ParticipantMail.MessageTypeFor("")],
-            { Change: not null } => [ParticipantMail.Reshaped],
-            { HasMessage: true } => [ParticipantMail.MessageTypeFor("")],
-            _ => [ParticipantMail.SignedUp],
+            { Change: not null } => ParticipantMail.Reshaped,
+            { HasMessage: true } => ParticipantMail.MessageTypeFor(""),
+            _ => ParticipantMail.SignedUp,
         };
+
+    /// <summary>The organisers' message is not in the text, so the recipient has to ask for it.</summary>
+    private static string RequestToCall(PhraseSelector say) =>
+        say[
+            "Ring meg, så får du hele beskjeden.",
+            "Ring meg, så får du heile beskjeden.",
+            "Please call me for the full message."
+        ];
+
+    private static string Signature(string sender, PhraseSelector say) =>
+        $"{say["Hilsen", "Helsing", "From"]} {sender}";
 }

@@ -92,7 +92,8 @@ internal sealed class ParticipantTasks(
 
     private async Task<IEnumerable<WaitingTask>> ListFor(ActivityId id, Caller editor, CancellationToken cancellation)
     {
-        var open = await grains.Activity(id).ListParticipantsToContact(editor, mailSender.IsConfigured, cancellation);
+        var listed = await grains.Activity(id).ListParticipantsToContact(editor, mailSender.IsConfigured, cancellation);
+        var open = listed.RemoveAll(it => it.IsOptional);
         if (open.IsEmpty || (await grains.Activity(id).Get(editor, cancellation)).Value is not { } activity)
         {
             return [];

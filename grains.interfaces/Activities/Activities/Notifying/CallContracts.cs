@@ -13,7 +13,16 @@ public sealed partial record UntoldChange(
     ImmutableArray<DateOnly> Dates,
     ImmutableArray<DateTimeOffset> NewStarts,
     bool AreAll
-);
+)
+{
+    /// <summary>True if the only news is that these days take place after all.</summary>
+    [Id(0)]
+    public bool IsRestoration { get; init; }
+
+    /// <summary>True if it is a cancellation that was undone on the same day, before any call was recorded.</summary>
+    [Id(1)]
+    public bool IsUndone { get; init; }
+}
 
 /// <summary>A call that an organiser has recorded, and can undo.</summary>
 /// <param name="Id">The registration.</param>

@@ -66,6 +66,10 @@ public sealed partial record ParticipantFollowUp(RegistrationId Id, FollowUpKind
     /// <summary>When the organiser opened the list. A call settles no later e-mail. Null means now.</summary>
     [Id(0)]
     public DateTimeOffset? ListedAt { get; init; }
+
+    /// <summary>True if the change is <see cref="UntoldChange.IsUndone"/>, so that it matters only to those who heard of it.</summary>
+    [Id(1)]
+    public bool IsOptional { get; init; }
 }
 
 /// <summary>Moves or drops one day of a course, unless attendance is recorded for it.</summary>

@@ -78,11 +78,26 @@ internal sealed partial class ActivityGrain : IActivityNotifying
         }
     }
 
-    public Task<ImmutableArray<ParticipantFollowUp>> ListParticipantsToContact(
+    public async Task<ImmutableArray<ParticipantFollowUp>> ListParticipantsToContact(
         Caller by,
         bool hasMail,
         CancellationToken cancellation
-    ) => GetOrCreateParticipants().FollowUps.List(by, hasMail, cancellation);
+    )
+    {
+        var open = await GetOrCreateParticipants().FollowUps.List(by, hasMail, cancellation);
+        if (!open.Any(MayBeUndone))
+        {
+            return open;
+        }
+
+        var log = await ReadCallLog(by, cancellation);
+        var undone = log.Changes.Where(it => it.IsUndone).Select(it => it.Id).ToHashSet();
+        return [.. open.Select(it => it with { IsOptional = MayBeUndone(it) && undone.Contains(it.Id) })];
+
+        // The log is read from the whole history, and it takes two changes to undo one.
+        bool MayBeUndone(ParticipantFollowUp followUp) =>
+            followUp.Kind == FollowUpKind.Change && Committed.Seats.FindRegistration(followUp.Id)?.Changed?.Count > 1;
+    }
 
     public async Task<ImmutableArray<SentMessageView>> ListSentMessages(Caller by, CancellationToken cancellation)
     {

@@ -6,8 +6,9 @@ namespace NetworkBackend.Activities;
 /// <summary>Works out from an activity's events what each participant has not been told in a call.</summary>
 internal sealed class CallLogReader
 {
-    private readonly Dictionary<RegistrationId, ScheduleDifference> _untold = [];
+    private readonly Dictionary<RegistrationId, News> _untold = [];
     private readonly OrderedDictionary<RegistrationId, Call> _calls = [];
+    private readonly HashSet<(RegistrationId, DateOnly)> _toldDays = [];
 
     public static async Task<CallLog> Read(
         IJournal<Activity, ActivityEvent> journal,
@@ -34,6 +35,10 @@ internal sealed class CallLogReader
                 _calls.Clear();
                 AddChange(notified);
                 break;
+            case ActivityChanged when before.HaltState != ActivityHaltState.None:
+            case ActivityReshaped { HasOtherPlace: true }:
+                RequireCallsAfterUndoing();
+                break;
             case ActivityMessageSent or RegistrantsForgotten:
                 _calls.Clear();
                 break;
@@ -49,9 +54,25 @@ internal sealed class CallLogReader
     private void AddChange(ParticipantsNotified notified)
     {
         ScheduleDifference difference = new(notified.Aspects, notified.Days ?? ScheduleDifference.None.Days);
+        var day = Oslo.DayOf(notified.At);
         foreach (var id in notified.Registrations)
         {
-            _untold[id] = _untold.GetValueOrDefault(id, ScheduleDifference.None).CombineWith(difference);
+            // Somebody who was called about these days before may believe that they are off.
+            var wasCalled = difference.Days.Dates.Any(it => _toldDays.Contains((id, it)));
+            _untold[id] = _untold.GetValueOrDefault(id) switch
+            {
+                null or { IsUndone: true } => new News(difference, UndoableOn: wasCalled ? null : day),
+                var earlier => earlier.CombineWith(difference, day),
+            };
+        }
+    }
+
+    /// <summary>Nobody is notified of a new place while an activity is off, so its return is news to everybody.</summary>
+    private void RequireCallsAfterUndoing()
+    {
+        foreach (var (id, news) in _untold.ToArray())
+        {
+            _untold[id] = news with { UndoableOn = null };
         }
     }
 
@@ -69,6 +90,7 @@ internal sealed class CallLogReader
         else if (_untold.Remove(id, out var told))
         {
             call = call with { Change = told };
+            _toldDays.UnionWith(told.Difference.Days.Dates.Select(day => (id, day)));
         }
 
         _calls.Add(id, call);
@@ -92,17 +114,27 @@ internal sealed class CallLogReader
     }
 
     /// <summary>Days that have passed are no news, unless nothing else has changed.</summary>
-    private static UntoldChange ToView(RegistrationId id, ScheduleDifference difference, DateOnly today)
+    private static UntoldChange ToView(RegistrationId id, News news, DateOnly today)
     {
+        var difference = news.Difference;
         var (dates, newStarts, areAll) = difference.Days;
         var coming = dates.RemoveAll(it => it < today);
         var comingStarts = newStarts.RemoveAll(it => Oslo.DayOf(it) < today);
-        return new(id, difference.Aspects, coming.IsEmpty ? dates : coming, comingStarts, areAll);
+        return new(id, difference.Aspects, coming.IsEmpty ? dates : coming, comingStarts, areAll)
+        {
+            IsRestoration = difference.IsRestoration,
+            IsUndone = news.IsUndone,
+        };
     }
 
-    private sealed record Call(
-        ImmutableArray<FollowUpKind> Kinds,
-        ScheduleDifference? Change,
-        ImmutableArray<int> Messages
-    );
+    /// <param name="UndoableOn">
+    /// The day on which undoing it needs no call; null for none. Later, people have probably seen it on the site.
+    /// </param>
+    private sealed record News(ScheduleDifference Difference, DateOnly? UndoableOn, bool IsUndone = false)
+    {
+        public News CombineWith(ScheduleDifference later, DateOnly day) =>
+            new(Difference.CombineWith(later), UndoableOn, IsUndone: day == UndoableOn && Difference.IsUndoneBy(later));
+    }
+
+    private sealed record Call(ImmutableArray<FollowUpKind> Kinds, News? Change, ImmutableArray<int> Messages);
 }

@@ -34,10 +34,10 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                 .Page.QuerySelectorAll("[value=likevel]")
                 .Select(it => it.GetAttribute("name")!)
                 .ToArray();
-            await person.Press("Lagre og gi beskjed", [.. fields.Select(it => (it, (object?)"likevel"))]);
+            await person.Press("Lagre", [.. fields.Select(it => (it, (object?)"likevel"))]);
             Assert.Equal(["on", "on", "on"], await States(centre));
 
-            await person.Press("Lagre og gi beskjed", (fields[0], "avlys"));
+            await person.Press("Lagre", (fields[0], "avlys"));
             Assert.Equal(["cancelled", "on", "on"], await States(centre));
             var cafe = await gateway.Public.Get($"/v1/offerings/{fields[0]["valg-".Length..]}");
             Assert.Empty(cafe.Json.GetProperty("exceptions").EnumerateArray());

@@ -41,6 +41,22 @@ public class RunningACourse
     }
 
     [Fact]
+    public void a_guest_beyond_the_seats_costs_nobody_a_seat_when_days_or_the_place_change()
+    {
+        var overbooked = course.After(it => it.RecordAttendance(Editor(Sagatun), Id(3), Starts));
+        Activity[] changed =
+        [
+            overbooked.Reshaped(same with { Days = [Move(7, null)] }, monday),
+            overbooked.Reshaped(same with { Days = [Move(7, 8)] }, monday),
+            overbooked.Reshaped(same with { Place = "Elverum" }, monday),
+            overbooked.Reshaped(To(ActivityShape.Hybrid), monday),
+            overbooked.Reshaped(To(ActivityShape.Postponed), monday).Reshaped(same, monday),
+        ];
+
+        Assert.All(changed, it => Assert.Equal(RegistrationState.Registered, it.Of(2).State));
+    }
+
+    [Fact]
     public void an_attended_day_is_not_offered_for_cancelling()
     {
         AllowedActivityActions allowed = new(course, new(Editor(Sagatun), [], [], VenueLookup.None), monday);
@@ -299,7 +315,45 @@ public class RunningACourse
         Assert.Equal("Endret: avtale 22.9.2026, 29.9.2026 (tid)", Subject(dropped, moved));
         Assert.Equal("Endret: alle dager fra 22.9.2026 (tid)", Subject(same.At(Starts.AddDays(8))));
         Assert.Equal("Endret: alle dager fra 22.9.2026 (tid, sted)", Subject(moved with { Place = "Elverum" }));
-        Assert.Equal("Endret: alle dager fra 22.9.2026 (om det blir noe av)", Subject(cancelled, same));
+        Assert.Equal("Blir noe av likevel: alle dager fra 22.9.2026", Subject(cancelled, same));
+    }
+
+    [Fact]
+    public void the_mail_says_that_a_day_goes_ahead_only_if_it_returns_as_it_was()
+    {
+        var dropped = same with { Days = [Move(7, null)] };
+        var addedAgain = same with { AddedDay = Session(7) };
+
+        Assert.Equal("Blir noe av likevel: avtale 22.9.2026", Subject(dropped, addedAgain));
+        Assert.Equal("Utgår: avtale 22.9.2026", Subject(dropped, addedAgain, dropped));
+        Assert.All(
+            [
+                Subject(
+                    dropped,
+                    same with
+                    {
+                        AddedDay = Session(7) with { Starts = new(Starts.AddDays(7).AddHours(1), null) },
+                    }
+                ),
+                Subject(dropped, addedAgain with { Place = "Elverum" }),
+                Subject(dropped, same with { Days = [Move(14, 15)] }, addedAgain),
+                Subject(same with { AddedDay = Session(8) }),
+            ],
+            subject => Assert.StartsWith("Endret", subject, StringComparison.Ordinal)
+        );
+    }
+
+    [Theory, InlineData(7, -4, false), InlineData(7, -3, true), InlineData(21, -4, false), InlineData(21, 1, true)]
+    public void an_added_person_is_ticked_only_from_three_hours_before_a_days_start(int day, int hours, bool isTicked)
+    {
+        AllowedRegistrationActions allowed = new(
+            course,
+            Editor(Sagatun),
+            day: null,
+            Starts.AddDays(day).AddHours(hours)
+        );
+
+        Assert.Equal(isTicked, allowed.ChecksInAddedPeople);
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using NetworkBackend.Attention;
 using NetworkBackend.Keys;
-using NetworkBackend.Persons;
 using NetworkBackend.Web.Desk.Colleagues;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.SignIn;
@@ -23,8 +22,6 @@ public sealed record AccountModel(
 /// <summary>The account page of a signed-in person.</summary>
 internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, Passkeys passkeys) : IDeskSection
 {
-    private const int MaxColleagues = 200;
-
     public static DeskMenuEntry MenuEntry { get; } =
         new(11, links => links.Account, at => at.Words.Me)
         {
@@ -46,7 +43,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     /// <summary>Suggests the e-mail address from the person's registration until they choose one.</summary>
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var details = await ReadOwnDetails(request, cancellation);
+        var details = await OwnDetails.Read(request, cancellation);
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
         var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
         var signIn = await grains.SignInAddresses.Own(request.By, cancellation);
@@ -80,7 +77,8 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
         DeskResponse.FromPasskeyChallenge(
             await passkeys.BeginRegistration(
                 request,
-                (await ReadOwnDetails(request, cancellation))?.Name ?? request.Context.Words.RoleLabel(request.By.Role),
+                (await OwnDetails.Read(request, cancellation))?.Name
+                    ?? request.Context.Words.RoleLabel(request.By.Role),
                 cancellation
             )
         );
@@ -103,31 +101,5 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
         return ended is { Succeeded: false, Refusal: var refusal }
             ? await Show(request.WithError(refusal), cancellation)
             : DeskResponse.Redirect(request.Context.Links.Account, AccountMessages.SignInRevoked);
-    }
-
-    /// <summary>
-    /// The caller's name and e-mail address. A session cannot read a person who also acts for another organisation, but
-    /// it sees the colleagues, as they all do.
-    /// </summary>
-    private async Task<PersonDetails?> ReadOwnDetails(DeskRequest request, CancellationToken cancellation)
-    {
-        if (request.By.Person is not { } person)
-        {
-            return null;
-        }
-
-        if (await grains.Person(person).Get(request.By, cancellation) is { Succeeded: true } found)
-        {
-            return found.Value.Details;
-        }
-
-        var staff = await grains.PersonQueries.Staff(
-            request.By,
-            request.Organisation,
-            null,
-            MaxColleagues,
-            cancellation
-        );
-        return staff.Succeeded ? staff.Value.FirstOrDefault(colleague => colleague.Person == person)?.Details : null;
     }
 }

@@ -31,6 +31,9 @@ public sealed record ClosingQuestion(string FormPath, ProgrammeQuery Query, stri
     /// <summary>True if the form of the opening hours has led here, so that its fields are sent again.</summary>
     public bool RepeatsHoursForm { get; init; }
 
+    /// <summary>False if no choice would notify anybody.</summary>
+    internal bool HasParticipants => People.Values.Any(it => !it.AllParticipants.IsEmpty);
+
     /// <summary>The rows that need a choice.</summary>
     internal ImmutableArray<ProgrammeRow> OpenRows => ProgrammeRow.GroupEntries(Entries.Where(IsOffered));
 

@@ -50,6 +50,8 @@ internal static class ClosingWords
 
         public string RowGoesAhead => words["Går likevel", "Går likevel", "Go ahead"];
 
+        public string CloseHouse => words["Steng", "Steng", "Close"];
+
         public string CloseAndTell => words["Steng og gi beskjed", "Steng og gi beskjed", "Close and notify"];
 
         public string CancelAndTell => words["Avlys og gi beskjed", "Avlys og gi beskjed", "Cancel and notify"];
@@ -79,10 +81,11 @@ internal static class ClosingWords
             "Vi må diverre avlyse denne gongen.",
             "Unfortunately, we have to cancel this date."];
 
-        public string UsualRestorationReason => words[
-            "Det blir noe av likevel.",
-            "Det blir noko av likevel.",
-            "This is going ahead after all."];
+        /// <summary>It names the day, because it can stand below another day that is still cancelled.</summary>
+        public string UsualRestorationReason(string day) => words[
+            $"Det blir noe av likevel {day}.",
+            $"Det blir noko av likevel {day}.",
+            $"This is going ahead on {day} after all."];
 
         public string TodayCanBeUndone => words[
             "Du kan angre etterpå, og da får de påmeldte en ny beskjed. En aktivitet som skulle ha begynt, kan ikke hentes tilbake.",

@@ -135,8 +135,10 @@ internal sealed class ReopeningPages(IGrainFactory grains, PageRenderer renderer
 
     private Task<Refusal?> RestoreActivity(DeskRequest request, ActivityView activity, CancellationToken cancellation)
     {
-        var reason = DeskWords.ForLanguage(activity.Profile.Language).UsualRestorationReason;
+        var today = request.Context.Site.Today;
+        var words = DeskWords.ForLanguage(activity.Profile.Language);
+        var reason = words.UsualRestorationReason(NorwegianDates.FormatDateRange(today, today, words));
         var command = ClosingSteps.CreateCommand(request, activity.Id.Value, activity.Revision);
-        return grains.Activity(activity.Id).RestoreDay(command, new(request.Context.Site.Today, reason), cancellation);
+        return grains.Activity(activity.Id).RestoreDay(command, new(today, reason), cancellation);
     }
 }

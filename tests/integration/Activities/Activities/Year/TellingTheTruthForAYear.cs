@@ -191,7 +191,7 @@ public class TellingTheTruthForAYear
         var tasks = (await gateway.Operator.Get($"/v1/centres/{course.Centre}/waiting")).Items.Select(it =>
             it.GetProperty("type").GetString()
         );
-        Assert.Equal(!calls.IsEmpty, tasks.Contains("activity.untold"));
+        Assert.Equal(calls.Any(it => !it.IsOptional), tasks.Contains("activity.untold"));
         Assert.InRange(
             list.Values.Count(it => it is RegistrationState.Registered or RegistrationState.Offered),
             0,

@@ -12,6 +12,8 @@ namespace NetworkBackend.Tests.Agendas.Desk;
 [Trait("Size", "rest")]
 public class ClosingAndReopeningRandomDays(FailingCommands gateway)
 {
+    private const string SubmitButton = "main .send button";
+
     private readonly Random _random = new(Trials.Seed);
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
@@ -31,7 +33,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
             [
                 .. rows.Select(it => ($"valg-{it.Key}", (object?)(cancelled.Contains(it) ? "avlys" : "likevel"))),
             ];
-            await SubmitUntilDone(day, "Steng i dag", "Steng og gi beskjed", choices);
+            await SubmitUntilDone(day, "Steng i dag", choices);
             await AssertAllAgree(day, rows, cancelled, it => cancelled.Contains(it) ? 1 : 0);
             Assert.Equal("ring-first", await day.StateOf(hosted, owner: guest));
             await day.Staff.Open(day.Home);
@@ -39,12 +41,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
 
             // The closing alone has cancelled the group in the house, so it returns with the house.
             var restored = cancelled.Where(it => it == rows[0] || _random.Next(2) == 0).ToArray();
-            await SubmitUntilDone(
-                day,
-                "Åpne likevel",
-                "Åpne likevel",
-                ("tilbake", restored.Select(it => (object)it.Key).ToArray())
-            );
+            await SubmitUntilDone(day, "Åpne likevel", ("tilbake", restored.Select(it => (object)it.Key).ToArray()));
             await AssertAllAgree(day, rows, [.. cancelled.Except(restored)], it =>
                 cancelled.Concat(restored).Count(row => row == it)
             );
@@ -90,12 +87,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
     }
 
     /// <summary>After a failure, staff answer the page that reports it, or reload. After success, a reload changes nothing.</summary>
-    private async Task SubmitUntilDone(
-        StagedDay day,
-        string link,
-        string button,
-        params (string Name, object? Value)[] choices
-    )
+    private async Task SubmitUntilDone(StagedDay day, string link, params (string Name, object? Value)[] choices)
     {
         var staff = day.Staff;
         await day.FollowFromFirstPage(link);
@@ -106,7 +98,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
         if (staff.Status != 200)
         {
             staff.Shows("Ikke alt ble gjort");
-            var offersButton = staff.Page.QuerySelectorAll("main button").Any(it => it.TextContent == button);
+            var offersButton = staff.Page.QuerySelector(SubmitButton) is not null;
             staff.Page = offersButton && _random.Next(2) == 0 ? staff.Page : question;
             await Submit();
         }
@@ -117,7 +109,10 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
         Assert.Equal(200, staff.Status);
 
         Task Submit() =>
-            staff.Press(button, [.. choices.Where(it => staff.Page.QuerySelector($"[name='{it.Name}']") is not null)]);
+            staff.Press(
+                staff.Page.QuerySelector(SubmitButton)!.TextContent,
+                [.. choices.Where(it => staff.Page.QuerySelector($"[name='{it.Name}']") is not null)]
+            );
     }
 
     private async Task AssertAllAgree(StagedDay day, Row[] rows, Row[] cancelled, Func<Row, int> notifications)
@@ -183,7 +178,7 @@ public class ClosingAndReopeningRandomDays(FailingCommands gateway)
 
         await day.Staff.Open(day.Home);
         var hasTask = day.Staff.Page.QuerySelector($".tasks a[href*='{row.Activity}/folk']") is not null;
-        Assert.True(hasTask == notifications > 0, $"{row}: {day.Staff.Text}");
+        Assert.True(hasTask == isOff, $"{row}: {day.Staff.Text}");
         await day.OpenList(row.Activity!);
         Assert.Equal(notifications == 0 ? 0 : 1, day.Staff.Page.QuerySelectorAll(".to-tell li").Length);
     }

@@ -9,12 +9,15 @@ namespace NetworkBackend.Tests.Agendas.Desk;
 [Trait("Size", "rest")]
 public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
 {
-    private const string Close = "Steng og gi beskjed";
+    private const string Close = "Steng";
+    private const string CloseAndNotify = "Steng og gi beskjed";
     private const string Reopen = "Åpne likevel";
 
     private StagedDay _day = null!;
 
     private Visitor Staff => _day.Staff;
+
+    private string CallsHeading => Staff.Page.QuerySelector("#ring h2")!.TextContent;
 
     public async Task InitializeAsync() => _day = await StagedDay.Create(gateway, gateway.Clock);
 
@@ -111,13 +114,70 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         await _day.SetClockTo(11, daysLater: 7);
         await _day.FollowFromFirstPage("Steng i dag");
 
-        await Staff.Press(Close);
+        await Staff.Press(CloseAndNotify);
 
         await Staff.Open(_day.Home);
         Staff.Shows("Avlyst");
         Staff.ShowsNo("1 kom");
         await Staff.Follow("Åpne listen");
         Assert.Single(Staff.Page.QuerySelectorAll(".to-tell li"));
+    }
+
+    [Fact]
+    public async Task hours_that_the_site_no_longer_shows_are_not_promised_for_a_reopening()
+    {
+        await _day.SetClockTo(8, daysLater: 60);
+        await _day.FollowFromFirstPage("Steng i dag");
+        await Staff.Press(Close);
+
+        await Staff.Follow(Reopen);
+
+        Staff.Shows("Nettsiden sier «Ring før du kommer»");
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task a_closing_in_the_afternoon_leaves_a_group_that_has_met_to_be_counted(bool usesHoursForm)
+    {
+        var group = await _day.AddGroup("Kafé", 10);
+        await _day.SetClockTo(13);
+
+        await Staff.Open($"{_day.Home}/{(usesHoursForm ? "apningstider" : "i-dag/steng")}");
+        await (usesHoursForm ? Staff.Press("Stengt", ("dag-fra", $"{_day.Today:O}")) : Staff.Press(Close));
+
+        Assert.Equal("on", await _day.StateOf(group));
+        await _day.SetClockTo(8, daysLater: 1);
+        Staff.Shows("Mangler tall");
+    }
+
+    [Fact]
+    public async Task a_cancelled_evening_is_named_also_among_other_changes()
+    {
+        var course = await _day.AddActivity("Kurs", 18, [0, 7, 14]);
+        await _day.AddParticipant(course, "Per Prøve", "400 00 010");
+        await gateway.Operator.Patch($"/v1/activities/{course}", new { place = "Loftet" }, IfMatch.Any).IsStatus(200);
+
+        await CancelToday();
+
+        Assert.StartsWith("Si at dette er endret", CallsHeading, StringComparison.Ordinal);
+        Assert.Contains(Staff.Page.QuerySelectorAll("#ring p > b"), it => it.TextContent == "Utgår:");
+        Staff.Shows(FormattableString.Invariant($"). Utgår: {_day.Today:d.M.yyyy}. Neste gang"));
+    }
+
+    [Fact]
+    public async Task a_cancelled_last_evening_leaves_no_past_time_in_the_mail_and_no_reason_on_the_next_day()
+    {
+        var mailbox = gateway.Mailbox("liv");
+        await _day.AddParticipant(await _day.AddActivity("Kurs", 18, [-7, 0]), "Liv Prøve", mailbox);
+        var link = await gateway.WaitForMailedLink(mailbox);
+
+        await CancelToday();
+
+        var mail = await gateway.WaitForMail(mailbox, 2);
+        Assert.Contains("Dette gjelder nå:\nDet er ingen flere ganger.", mail.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Tid:", mail.Text, StringComparison.Ordinal);
+        Assert.Contains("denne gangen", await gateway.ReadPageBehind(link), StringComparison.Ordinal);
+        await _day.SetClockTo(8, daysLater: 1);
+        Assert.DoesNotContain("denne gangen", await gateway.ReadPageBehind(link), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -154,7 +214,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
 
         await Staff.Open($"{_day.Home}/apningstider/stengt/{date}/{date}");
         Staff.ShowsNo("Frokost");
-        await Staff.Press("Lagre og gi beskjed", ($"valg-{late}", "avlys"));
+        await Staff.Press("Lagre", ($"valg-{late}", "avlys"));
 
         Assert.Equal("cancelled", await _day.StateOf(late));
     }
@@ -164,7 +224,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     {
         var course = await _day.AddActivity("Kurs", 18, [0, 7, 14]);
         await _day.FollowFromFirstPage("Avlys");
-        await Staff.Press("Avlys og gi beskjed");
+        await Staff.Press("Avlys");
         if (erases)
         {
             await gateway
@@ -192,14 +252,66 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     {
         var course = await _day.AddActivity("Kurs", 18, [0, 7, 14]);
         await _day.AddParticipant(course, "Per Prøve", "400 00 010");
-        await _day.FollowFromFirstPage("Avlys");
-        await Staff.Press("Avlys og gi beskjed");
+        await CancelToday();
         await Staff.Press("Har fått beskjed");
-        await _day.FollowFromFirstPage("Angre");
 
-        await Staff.Press("Angre avlysningen");
+        await UndoCancellation();
 
-        Assert.Equal("Si at det blir noe av likevel", Staff.Page.QuerySelector("#ring h2")!.TextContent);
+        Assert.Equal("Si at det blir noe av likevel", CallsHeading);
+        Staff.Shows($"«Det blir noe av likevel {_day.Today.Day}. ");
+        var link = Staff.Page.QuerySelector("#ring a[href^='sms:']")!.GetAttribute("href")!;
+        Assert.Contains("body=Blir noe av likevel: avtale", Uri.UnescapeDataString(link), StringComparison.Ordinal);
+
+        await CancelToday();
+        Assert.Equal("Si at det utgår i dag", CallsHeading);
+    }
+
+    [Theory, InlineData(0, false), InlineData(1, true)]
+    public async Task an_undone_cancellation_needs_no_call_unless_it_stood_overnight(int daysAhead, bool needsCall)
+    {
+        var activity = await _day.AddActivity("Kino", 18, [daysAhead]);
+        await _day.AddParticipant(activity, "Per Prøve", "400 00 010");
+        await gateway
+            .Operator.Post($"/v1/activities/{activity}/shape", new { to = "cancelled", reason = "Regn" }, IfMatch.Any)
+            .IsStatus(200);
+        await _day.SetClockTo(9, daysAhead);
+
+        await UndoCancellation();
+
+        Assert.Equal(needsCall ? "Si at det blir noe av likevel" : "Disse trenger ingen ny beskjed", CallsHeading);
+        Staff.Shows("Per Prøve");
+        await Staff.Open(_day.Home);
+        Assert.Equal(needsCall, Staff.Text.Contains("Ring og si fra", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task somebody_who_was_told_of_the_first_cancellation_is_called_after_a_second_is_undone()
+    {
+        await _day.AddParticipant(await _day.AddActivity("Kino", 18), "Per Prøve", "400 00 010");
+        await CancelToday();
+        await Staff.Press("Har fått beskjed");
+        await UndoCancellation();
+        await CancelToday();
+
+        await UndoCancellation();
+
+        Assert.Equal("Si at det blir noe av likevel", CallsHeading);
+    }
+
+    [Theory, InlineData(0, 7), InlineData(-7, 0)]
+    public async Task the_sites_lists_show_a_cancelled_evening_as_cancelled(int firstDay, int lastDay)
+    {
+        await _day.AddActivity("Kurs", 18, [firstDay, lastDay]);
+        await _day.FollowFromFirstPage("Avlys");
+
+        await Staff.Press("Avlys");
+
+        foreach (var path in new[] { "/sentre/", "/tilbud?senter=", "/aktiviteter?senter=" })
+        {
+            using var visitor = await gateway.Visit($"{path}{_day.Centre}");
+            var evening = Assert.Single(visitor.Page.QuerySelectorAll(".days li.off"));
+            Assert.Contains("Avlyst", evening.TextContent, StringComparison.Ordinal);
+        }
     }
 
     [Fact]
@@ -233,7 +345,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_text_message_has_only_the_subject_of_the_email_and_the_next_time()
+    public async Task a_text_message_has_only_the_subject_of_the_email_the_next_time_and_a_first_name()
     {
         var course = await _day.AddActivity("Mestringskurs", 18, [0, 7, 14]);
         var mailbox = gateway.Mailbox("liv");
@@ -244,17 +356,16 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         await _day.FollowFromFirstPage("Steng i dag");
         Staff.Shows("1 får e-post. 2 må få beskjed");
 
-        await Staff.Press(Close, ("grunn", "Vannlekkasje"));
+        await Staff.Press(CloseAndNotify, ("grunn", "Vannlekkasje"));
 
-        Assert.Equal("Si at det utgår i dag", Staff.Page.QuerySelector("#ring h2")!.TextContent);
+        Assert.Equal("Si at det utgår i dag", CallsHeading);
         Assert.Equal(2, Staff.Text.Split("Vannlekkasje").Length);
         var mail = await gateway.WaitForMail(mailbox, 2);
         var link = Assert.Single(Staff.Page.QuerySelectorAll("#ring a[href^='sms:']")).GetAttribute("href")!;
         var next = FormattableString.Invariant($"{_day.Today.AddDays(7):d.M.yyyy}");
-        Assert.Equal(
-            $"sms:+4740000010?&body={mail.Subject}. Neste gang: {next} kl. 18.00–20.00.",
-            Uri.UnescapeDataString(link)
-        );
+        var parts = Uri.UnescapeDataString(link).Split(" Hilsen ");
+        Assert.Equal($"sms:+4740000010?&body={mail.Subject}. Neste gang: {next} kl. 18.00–20.00.", parts[0]);
+        Assert.Matches(@"^Kari-\d+$", parts[1]);
     }
 
     [Fact]
@@ -264,7 +375,8 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         await _day.AddParticipant(course, "Per Prøve", "400 00 010");
         await Staff.Press("Send til alle", ("beskjed", "Ta med permen."));
         await _day.FollowFromFirstPage("Steng i dag");
-        await Staff.Press(Close);
+        await Staff.Press(CloseAndNotify);
+        Staff.Shows("Ring meg, så får du hele beskjeden.");
         var before = Staff.Page.QuerySelector("#ring")!.TextContent;
         await Staff.Press("Har fått beskjed");
         Assert.Equal($"#{Staff.Page.QuerySelector(".told")!.Id}", Staff.Fragment);
@@ -274,6 +386,18 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         Assert.Equal(before, Staff.Page.QuerySelector("#ring")!.TextContent);
         await Staff.Open(_day.Home);
         Staff.Shows("Ring og si fra");
+    }
+
+    private async Task CancelToday()
+    {
+        await _day.FollowFromFirstPage("Avlys");
+        await Staff.Press("Avlys og gi beskjed");
+    }
+
+    private async Task UndoCancellation()
+    {
+        await _day.FollowFromFirstPage("Angre");
+        await Staff.Press("Angre avlysningen");
     }
 
     private IEnumerable<string?> Preselected() =>

@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
+using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities.Attendance;
@@ -22,6 +23,9 @@ public sealed record PendingCall(
     public string? SmsText { get; init; }
 
     internal ImmutableArray<FollowUpKind> News => Kinds.RemoveAll(AttendanceListModel.IsAboutDuplicate);
+
+    /// <summary>True if their only news is a cancellation that was undone before they were called.</summary>
+    internal bool IsOptional => Change is { IsUndone: true } && News is [FollowUpKind.Change];
 
     /// <summary>Equal for people who are to hear of the same changes.</summary>
     internal object? ChangeKey => Change is { } change ? (change with { Id = default }, Person.Changed?.At) : null;
@@ -56,10 +60,17 @@ internal static class CallList
 
         SmsQuery query = new(
             list.Activity.Id,
-            [.. calls.Select(it => new SmsRecipient(it.Person, it.Change, !it.Messages.IsEmpty))]
+            [.. calls.Select(it => new SmsRecipient(it.Person, it.Change, !it.Messages.IsEmpty))],
+            await FindSenderName(request, cancellation)
         );
         var texts = await grains.SmsQueries.Compose(query, cancellation);
         return [.. calls.Select((call, index) => call with { SmsText = texts.ElementAtOrDefault(index) })];
+    }
+
+    private static async Task<string?> FindSenderName(DeskRequest request, CancellationToken cancellation)
+    {
+        var details = await OwnDetails.Read(request, cancellation);
+        return SmsSignature.Choose(details?.Name, request.Context.OrganisationOrSiteName);
     }
 
     private static PendingCall ToPending(RegistrationView person, AttendanceListModel list, CallLog log)

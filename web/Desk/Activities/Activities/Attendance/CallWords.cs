@@ -32,6 +32,16 @@ internal static class CallWords
             "Sei at det blir noko av likevel",
             "Tell them it is going ahead after all"];
 
+        public string NoCallIsNeeded => words[
+            "Disse trenger ingen ny beskjed",
+            "Desse treng inga ny beskjed",
+            "These people do not need a call"];
+
+        public string CallOnlyIfTheyHeard => words[
+            "Det går som planlagt, og de ble ikke krysset av da det var avlyst eller usikkert. Har noen hørt det likevel, så si at det blir noe av.",
+            "Det går som planlagt, og dei vart ikkje kryssa av då det var avlyst eller usikkert. Har nokon høyrt det likevel, så sei at det blir noko av.",
+            "It goes ahead as planned, and they were not ticked off while it was cancelled or in doubt. If anyone did hear about that, tell them it is going ahead."];
+
         public string SayChanged(string aspects) => words[
             $"Si at dette er endret: {aspects}",
             $"Sei at dette er endra: {aspects}",
