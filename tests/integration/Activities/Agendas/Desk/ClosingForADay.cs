@@ -285,6 +285,20 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_place_that_changed_during_the_cancellation_needs_a_call_that_names_it()
+    {
+        var activity = await _day.AddActivity("Kino", 18);
+        await _day.AddParticipant(activity, "Per Prøve", "400 00 010");
+        await CancelToday();
+        await gateway.Operator.Patch($"/v1/activities/{activity}", new { place = "Loftet" }, IfMatch.Any).IsStatus(200);
+
+        await UndoCancellation();
+
+        Assert.Equal("Si at det blir noe av likevel", CallsHeading);
+        Assert.Contains("Loftet", Staff.Page.QuerySelector("#ring .news")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task somebody_who_was_told_of_the_first_cancellation_is_called_after_a_second_is_undone()
     {
         await _day.AddParticipant(await _day.AddActivity("Kino", 18), "Per Prøve", "400 00 010");
