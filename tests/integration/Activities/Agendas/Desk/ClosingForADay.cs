@@ -142,8 +142,11 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
         await _day.SetClockTo(13);
 
         await Staff.Open($"{_day.Home}/{(usesHoursForm ? "apningstider" : "i-dag/steng")}");
-        await (usesHoursForm ? Staff.Press("Stengt", ("dag-fra", $"{_day.Today:O}")) : Staff.Press(Close));
+        var date = $"{_day.Today:O}";
+        await (usesHoursForm ? Staff.Press("Stengt", ("dag-fra", date), ("dag-til", date)) : Staff.Press(Close));
 
+        await Staff.Open(_day.Home);
+        Staff.Shows("Stengt i dag");
         Assert.Equal("on", await _day.StateOf(group));
         await _day.SetClockTo(8, daysLater: 1);
         Staff.Shows("Mangler tall");
