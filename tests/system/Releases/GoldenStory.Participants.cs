@@ -53,6 +53,9 @@ internal sealed partial class GoldenStory
         await organiser.Press("Har fått beskjed");
         await organiser.Press("Angre");
         await organiser.Press("Har fått beskjed");
+
+        await Send(HttpMethod.Post, $"{walk}/shape", new { to = "cancelled", reason = "Uvær" });
+        await Send(HttpMethod.Post, $"{walk}/shape", new { to = "physical", reason = "Været ble fint" });
     }
 
     /// <summary>It took place yesterday, because nobody can be added after the retention period.</summary>
