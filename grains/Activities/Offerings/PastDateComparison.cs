@@ -16,29 +16,32 @@ internal static class PastDateComparison
             return PastDateChanges.None;
         }
 
+        // Staff may count a date from before it was published on the same day.
+        var firstDay = new[] { first, Oslo.DayOf(versions[0].Changed) }.Max();
         var present = versions[^1].Facts!.Times;
-        var ends = versions.Skip(1).Select(it => it.Changed).Append(now);
-        DateOnly[] had =
-        [
-            .. from span in versions.Zip(ends, (version, until) => (Version: version, Until: until))
-            where span.Version.State == OfferingState.Published
-            let times = WithPresentExceptions(span.Version.Facts!.Times)
-            from day in DaysBegun(times, LaterOf(first, span.Version.Changed), span.Until)
-            select day,
-        ];
+        List<DateOnly> heldDays = [];
+        foreach (var (index, version) in versions.Index().Where(it => it.Item.State == OfferingState.Published))
+        {
+            var since = index == 0 ? DateTimeOffset.MinValue : version.Changed;
+            var until = versions.ElementAtOrDefault(index + 1)?.Changed ?? now;
 
-        // Staff may count dates from before it was published.
-        var given = DaysBegun(present, LaterOf(first, versions[0].Changed), now).ToArray();
-        return new(Added: [.. given.Except(had)], Removed: [.. had.Except(given)]);
+            // Staff can also cancel or add a single date afterwards.
+            var times = version.Facts!.Times with { Exceptions = present.Exceptions };
+            heldDays.AddRange(DaysBegun(times, firstDay, since, until));
+        }
 
-        // Staff can also cancel or add a single date afterwards.
-        WeeklyTimes WithPresentExceptions(WeeklyTimes times) => times with { Exceptions = present.Exceptions };
+        var scheduledDays = DaysBegun(present, firstDay, DateTimeOffset.MinValue, now).ToArray();
+        return new(Added: [.. scheduledDays.Except(heldDays)], Removed: [.. heldDays.Except(scheduledDays)]);
     }
 
-    private static DateOnly LaterOf(DateOnly day, DateTimeOffset time) => new[] { day, Oslo.DayOf(time) }.Max();
-
-    private static IEnumerable<DateOnly> DaysBegun(WeeklyTimes times, DateOnly first, DateTimeOffset until) =>
+    private static IEnumerable<DateOnly> DaysBegun(
+        WeeklyTimes times,
+        DateOnly first,
+        DateTimeOffset since,
+        DateTimeOffset until
+    ) =>
         from day in times.ScheduledDaysBetween(first, Oslo.DayOf(until))
-        where WeeklyDates.StartAndEndInstants(day.Date, day.Times[0]).Starts <= until
+        let starts = WeeklyDates.StartAndEndInstants(day.Date, day.Times[0]).Starts
+        where starts > since && starts <= until
         select day.Date;
 }

@@ -418,12 +418,14 @@ internal sealed partial record Activity
     private IEnumerable<AttendanceMode> ModesWithLessRoom(PlannedSeats seats)
     {
         var current = CurrentSeatPlan;
-        if (MayReduceSeats(seats.Physical, current.Physical) || (current.Digital, seats.Digital) is (not null, null))
+        var removesPhysical = current.Physical is not null && seats.Physical is null;
+        var removesDigital = current.Digital is not null && seats.Digital is null;
+        if (MayReduceSeats(seats.Physical, current.Physical) || removesDigital)
         {
             yield return AttendanceMode.Physical;
         }
 
-        if (MayReduceSeats(seats.Digital, current.Digital) || (current.Physical, seats.Physical) is (not null, null))
+        if (MayReduceSeats(seats.Digital, current.Digital) || removesPhysical)
         {
             yield return AttendanceMode.Digital;
         }

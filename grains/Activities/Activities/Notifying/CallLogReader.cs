@@ -6,7 +6,7 @@ namespace NetworkBackend.Activities;
 /// <summary>Works out from an activity's events what each participant has not been told in a call.</summary>
 internal sealed class CallLogReader
 {
-    private readonly Dictionary<RegistrationId, News> _untold = [];
+    private readonly Dictionary<RegistrationId, PendingChange> _untold = [];
     private readonly OrderedDictionary<RegistrationId, Call> _calls = [];
     private readonly HashSet<(RegistrationId, DateOnly)> _toldDays = [];
 
@@ -61,7 +61,7 @@ internal sealed class CallLogReader
             var wasCalled = difference.Days.Dates.Any(it => _toldDays.Contains((id, it)));
             _untold[id] = _untold.GetValueOrDefault(id) switch
             {
-                null or { IsUndone: true } => new News(difference, UndoableOn: wasCalled ? null : day),
+                null or { IsUndone: true } => new PendingChange(difference, UndoableOn: wasCalled ? null : day),
                 var earlier => earlier.CombineWith(difference, day),
             };
         }
@@ -70,9 +70,9 @@ internal sealed class CallLogReader
     /// <summary>Nobody is notified of a new place while an activity is off, so its return is news to everybody.</summary>
     private void RequireCallsAfterUndoing()
     {
-        foreach (var (id, news) in _untold.ToArray())
+        foreach (var (id, pending) in _untold.ToArray())
         {
-            _untold[id] = news with { UndoableOn = null };
+            _untold[id] = pending with { UndoableOn = null };
         }
     }
 
@@ -114,27 +114,27 @@ internal sealed class CallLogReader
     }
 
     /// <summary>Days that have passed are no news, unless nothing else has changed.</summary>
-    private static UntoldChange ToView(RegistrationId id, News news, DateOnly today)
+    private static UntoldChange ToView(RegistrationId id, PendingChange pending, DateOnly today)
     {
-        var difference = news.Difference;
+        var difference = pending.Difference;
         var (dates, newStarts, areAll) = difference.Days;
         var coming = dates.RemoveAll(it => it < today);
         var comingStarts = newStarts.RemoveAll(it => Oslo.DayOf(it) < today);
         return new(id, difference.Aspects, coming.IsEmpty ? dates : coming, comingStarts, areAll)
         {
             IsRestoration = difference.IsRestoration,
-            IsUndone = news.IsUndone,
+            IsUndone = pending.IsUndone,
         };
     }
 
     /// <param name="UndoableOn">
     /// The day on which undoing it needs no call; null for none. Later, people have probably seen it on the site.
     /// </param>
-    private sealed record News(ScheduleDifference Difference, DateOnly? UndoableOn, bool IsUndone = false)
+    private sealed record PendingChange(ScheduleDifference Difference, DateOnly? UndoableOn, bool IsUndone = false)
     {
-        public News CombineWith(ScheduleDifference later, DateOnly day) =>
+        public PendingChange CombineWith(ScheduleDifference later, DateOnly day) =>
             new(Difference.CombineWith(later), UndoableOn, IsUndone: day == UndoableOn && Difference.IsUndoneBy(later));
     }
 
-    private sealed record Call(ImmutableArray<FollowUpKind> Kinds, News? Change, ImmutableArray<int> Messages);
+    private sealed record Call(ImmutableArray<FollowUpKind> Kinds, PendingChange? Change, ImmutableArray<int> Messages);
 }

@@ -20,7 +20,6 @@ internal static class CrisisWordings
         ("leve", "leva læv"),
         ("dø", "daue daua"),
         ("mer", "meir mere"),
-        ("slår", "slå"),
     ];
 
     /// <summary>
@@ -44,6 +43,7 @@ internal static class CrisisWordings
         .. "avskjedsbrev,avskjedsbrevet,avskilsbrev,goodbye letter,delirium,krampeanfall,seizure".Split(','),
         // Violence is told by who does it, because the victim can be named in any way, or not at all.
         .. Pairs("han hun ho min mi pappa", "slår truer trugar"),
+        .. Pairs("han hun mann kone pappa", "slå"),
         .. Pairs("he she husband wife boyfriend girlfriend partner father dad", "hits beats threatens hurts"),
     ];
 

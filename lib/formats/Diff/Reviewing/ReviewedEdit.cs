@@ -91,7 +91,7 @@ internal sealed class ReviewedEdit
         }
 
         var above = _before.Blocks.TakeWhile(it => it.From < steps[0].Passage.From);
-        return new(key, DoubtAbout(steps), [.. steps.Select(it => it.Passage)])
+        return new(key, ChooseWarning(steps), [.. steps.Select(it => it.Passage)])
         {
             Heading = above.LastOrDefault(it => it.IsHeading)?.Body,
             MovedAfter = steps[0].MovedAfter,
@@ -99,10 +99,19 @@ internal sealed class ReviewedEdit
     }
 
     /// <summary>Words of her own must not look like an older copy's, or she leaves them unticked.</summary>
-    private ChangeDoubt DoubtAbout(List<EditStep> steps)
+    private ChangeDoubt ChooseWarning(List<EditStep> steps)
     {
-        var doubt = steps is [var only] ? only.Doubt : ChangeDoubt.MovesText;
+        var doubt = steps is [var only] ? only.Doubt : ChooseWarningForMove(steps);
         var losesOwnWords = doubt != ChangeDoubt.None && steps.Exists(it => _history.HasNewSentence(it.Written));
         return losesOwnWords ? ChangeDoubt.BuildsOnEarlierWording : doubt;
+    }
+
+    /// <summary>A sentence can arrive at its new place in an older wording.</summary>
+    private static ChangeDoubt ChooseWarningForMove(List<EditStep> steps)
+    {
+        var restoresWording = steps.Exists(it =>
+            it.Doubt is ChangeDoubt.RestoresEarlierWording or ChangeDoubt.RestoresRemovedText
+        );
+        return restoresWording ? ChangeDoubt.RestoresEarlierWording : ChangeDoubt.MovesText;
     }
 }

@@ -96,6 +96,12 @@ public class ReviewingAnEdit
         $"{Seven}§{Raffle} {Thanks}",
         ChangeDoubt.BuildsOnEarlierWording
     )]
+    [InlineData(
+        "Frivillige gjør en stor del av arbeidet. De bør få opplæring betalt av staten.",
+        "Frivillige gjør en stor del av arbeidet. De bør få opplæring betalt av kommunen.",
+        "Frivillige gjør en stor del av arbeidet.§De bør få opplæring betalt av staten.",
+        ChangeDoubt.RestoresEarlierWording
+    )]
     public void a_change_names_its_doubt(string first, string today, string pasted, ChangeDoubt doubt) =>
         Assert.Equal(doubt, Assert.Single(Review([first, today], pasted).Changes).Doubt);
 

@@ -97,6 +97,7 @@ public class FindingHelp
     [InlineData("mann slå meg", true)]
     [InlineData("vil slutte med piller", false)]
     [InlineData("hoppe tau", false)]
+    [InlineData("et sted å slå seg ned", false)]
     [InlineData("æ får itj sove", false)]
     public void a_crisis_is_recognised_in_dialect_and_by_what_was_done(string typed, bool isCrisis) =>
         Assert.Equal(isCrisis, HelpWordMatches.IsCrisis(typed));

@@ -323,11 +323,6 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     private static Refusal? CheckCounts(DeskRequest request, OfferingView offering, ImmutableArray<OfferingCount> typed)
     {
         var words = request.Context.Words;
-        if (typed.Any(it => it.People is < 0 or > OfferingForm.MaxPeople))
-        {
-            return DeskWords.InvalidInputRefusal(words.NotANumberOfPeople);
-        }
-
         string[] unseen =
         [
             .. from stored in offering.Counts.IntersectBy(typed.Select(it => it.Day), it => it.Day).Except(typed)
@@ -336,9 +331,13 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             let day = NorwegianDates.FormatDateRange(stored.Day, stored.Day, words)
             select words.CountWasSavedMeanwhile(day, stored.People),
         ];
-        return unseen is []
-            ? null
-            : DeskWords.InvalidInputRefusal($"{string.Join(' ', unseen)} {words.SaveAgainToReplace}");
+        if (unseen.Length > 0)
+        {
+            return DeskWords.InvalidInputRefusal($"{string.Join(' ', unseen)} {words.SaveAgainToReplace}");
+        }
+
+        var hasInvalidCount = typed.Any(it => it.People is < 0 or > OfferingForm.MaxPeople);
+        return hasInvalidCount ? DeskWords.InvalidInputRefusal(words.NotANumberOfPeople) : null;
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>

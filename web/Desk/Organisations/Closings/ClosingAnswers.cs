@@ -90,19 +90,26 @@ internal sealed class ClosingAnswers(IGrainFactory grains, PageRenderer renderer
         await grains.Mailer.LookNow(cancellation);
         var hasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable;
         List<ActivityId> withCalls = [];
+        List<ActivityId> withOptionalCalls = [];
         foreach (var activity in activities)
         {
             var followUps = await grains
                 .Activity(activity.Id)
                 .ListParticipantsToContact(request.By, hasMail, cancellation);
-            if (followUps.Any(it => it.Kind == FollowUpKind.Change))
+            var calls = followUps.Where(it => it.Kind == FollowUpKind.Change).ToArray();
+            if (calls.Any(it => !it.IsOptional))
             {
                 withCalls.Add(activity.Id);
+            }
+            else if (calls.Length > 0)
+            {
+                withOptionalCalls.Add(activity.Id);
             }
         }
 
         var path = withCalls switch
         {
+            [] when withOptionalCalls is [var only] => request.Context.Links.Activity(only).AttendanceList,
             [] => returnPath,
             [var only] => request.Context.Links.Activity(only).AttendanceList,
             _ => request.Context.HomePath,

@@ -126,7 +126,8 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     [Fact]
     public async Task hours_that_the_site_no_longer_shows_are_not_promised_for_a_reopening()
     {
-        await _day.SetClockTo(8, daysLater: 60);
+        var outdated = new { @checked = $"{_day.Today.AddDays(-60):O}" };
+        await gateway.Operator.Patch($"/v1/centres/{_day.Centre}/hours", outdated, IfMatch.Any).IsStatus(200);
         await _day.FollowFromFirstPage("Steng i dag");
         await Staff.Press(Close);
 

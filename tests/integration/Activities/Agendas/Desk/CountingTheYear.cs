@@ -66,7 +66,7 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_count_from_an_older_page_does_not_replace_a_colleagues_unseen()
+    public async Task a_stale_page_replaces_a_colleagues_count_only_after_showing_it()
     {
         var group = await _day.AddGroup("Kafé", 12);
         await _day.SetClockTo(13);
@@ -86,6 +86,48 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         await Staff.Press("Lagre", ($"antall-{_day.Today:O}", "3"));
         await Staff.Open(_day.Home);
         Staff.Shows("3 kom");
+    }
+
+    [Fact]
+    public async Task saving_again_keeps_a_colleagues_correction_of_another_day()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13);
+        await Staff.Press("Lagre", ("antall", "5"));
+        await _day.SetClockTo(13, daysLater: 7);
+        await Staff.Open($"{_day.Home}/tilbud/{group}");
+        var nextWeek = _day.Today.AddDays(7);
+        await gateway.Operator.Put($"/v1/offerings/{group}/dates/{_day.Today:O}", new { came = 8 }).IsStatus(200);
+        await gateway.Operator.Put($"/v1/offerings/{group}/dates/{nextWeek:O}", new { came = 14 }).IsStatus(200);
+
+        await Staff.Press("Lagre", ($"antall-{nextWeek:O}", "3"));
+        await Staff.Press("Lagre");
+
+        Assert.Equal("3", ShownCount(nextWeek));
+        Assert.Equal("8", ShownCount(_day.Today));
+
+        string? ShownCount(DateOnly day) => Staff.Page.QuerySelector($"[name='antall-{day:O}']")?.GetAttribute("value");
+    }
+
+    [Fact]
+    public async Task moving_a_group_to_a_time_that_has_passed_today_asks_for_no_count()
+    {
+        var group = await _day.AddGroup("Kafé", 16);
+        await _day.SetClockTo(15);
+        var weekday = $"{_day.Today.DayOfWeek}"[..3].ToLowerInvariant();
+        var morning = new
+        {
+            days = new[] { weekday },
+            starts = "10:00",
+            ends = "12:00",
+        };
+
+        await gateway
+            .Operator.Patch($"/v1/offerings/{group}", new { times = new[] { morning } }, IfMatch.Any)
+            .IsStatus(200);
+
+        await Staff.Open($"{_day.Home}/tilbud/{group}");
+        Assert.Null(Staff.Page.QuerySelector($"[name='antall-{_day.Today:O}']"));
     }
 
     [Fact]

@@ -6,6 +6,9 @@ namespace NetworkBackend.Web.Desk.Activities.Attendance;
 /// </summary>
 internal static class SmsSignature
 {
+    /// <summary>Shorter words, such as "i" and "og", are part of many names.</summary>
+    private const int MinWordLength = 3;
+
     /// <summary>Null without a name, and for a shared account that is named after its organisation.</summary>
     public static string? Choose(string? accountName, string organisationName)
     {
@@ -15,11 +18,8 @@ internal static class SmsSignature
             return null;
         }
 
-        var organisationWords = organisationName.Split([' ', ',', '-']);
-        var namesOrganisation = firstName
-            .Split('-')
-            .Intersect(organisationWords, StringComparer.OrdinalIgnoreCase)
-            .Any();
+        var organisationWords = organisationName.Split([' ', ',', '-']).Where(it => it.Length >= MinWordLength);
+        var namesOrganisation = organisationWords.Any(it => firstName.Contains(it, StringComparison.OrdinalIgnoreCase));
         return namesOrganisation ? null : firstName;
     }
 }
