@@ -106,7 +106,10 @@ internal sealed record Schedule(
             announced = announced.Where(it => it.Ends <= times.Starts || it.Starts >= times.Ends);
         }
 
+        // A first day that has returned holds the activity's id again, which no other day takes over.
+        var returnedFirstDay = MeetingDays.Where(it => it.Day == droppedFirstDay);
         var dropped = announced
+            .Union(returnedFirstDay)
             .Select(it => new DroppedDate(it.Day, it.Starts, it.Ends))
             .Concat(History?.Dropped ?? []);
         CourseHistory history = new(

@@ -152,6 +152,20 @@ public class RunningACourse
     }
 
     [Fact]
+    public void a_dropped_first_day_that_returns_and_moves_again_is_cancelled_in_calendars()
+    {
+        var changed = Propose(plan)
+            .Reshaped(same.At(Starts.AddDays(14)), Noon)
+            .Reshaped(same with { Days = [Move(14, null)] }, Noon)
+            .Reshaped(same.At(Starts.AddDays(7)), Noon)
+            .Reshaped(same.At(Starts.AddDays(35)), Noon);
+
+        var former = ActivityOccurrences.FormerDays(Placed(changed), Noon);
+
+        Assert.Contains(("act-aaaaaaaa", first.AddDays(14)), former.Select(it => (it.Id, it.Day)));
+    }
+
+    [Fact]
     public void an_imported_calendar_has_exactly_the_days_that_take_place_after_random_changes()
     {
         Random random = new(Trials.Seed);
