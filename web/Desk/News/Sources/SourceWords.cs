@@ -24,6 +24,10 @@ internal static class SourceWords
             "Website address"];
         public string IsImportedPost => words[
             "Saken er hentet fra en annen nettside.", "Saka er henta frå ei anna nettside.", "This update was imported from another website."];
+        public string OriginalLinkStays(string link) => words[
+            $"Lenken til originalen er offentlig: {link} Står det et navn i den, må den rettes på nettsiden før dere retter noe her. Ellers må dere slette hele saken for godt.",
+            $"Lenka til originalen er offentleg: {link} Står det eit namn i henne, må ho rettast på nettsida før de rettar noko her. Elles må de slette heile saka for godt.",
+            $"The link to the original is public: {link} If it contains a name, correct it on the website before you edit anything here. Otherwise you must erase the whole update."];
         public string MissingPostStays => words[
             "Vi finner den ikke der lenger. Den står her til dere trekker den tilbake, og rettelser må dere gjøre her.",
             "Vi finn henne ikkje der lenger. Ho står her til de trekkjer henne tilbake, og rettingar må de gjere her.",
