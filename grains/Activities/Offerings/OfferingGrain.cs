@@ -290,7 +290,10 @@ internal sealed partial class OfferingGrain(
         }
 
         var history = await Journal.ReadHistory(cancellation).Select(it => it.After).ToListAsync(cancellation);
-        return PastDateComparison.Compare(history, first, Clock.GetUtcNow());
+        var hours = offering.Facts?.Place.Location?.Centre is { } house
+            ? await GrainFactory.Hours(house).Get(cancellation)
+            : null;
+        return PastDateComparison.Compare(history, first, hours?.Value?.Hours.Week, Clock.GetUtcNow());
     }
 
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>

@@ -8,7 +8,13 @@ internal static class PastDateComparison
 {
     /// <param name="history">Its state after each event, oldest first.</param>
     /// <param name="first">The first day to compare.</param>
-    public static PastDateChanges Compare(IEnumerable<Offering> history, DateOnly first, DateTimeOffset now)
+    /// <param name="houseHours">The opening hours of the house in which it meets; null for none.</param>
+    public static PastDateChanges Compare(
+        IEnumerable<Offering> history,
+        DateOnly first,
+        WeeklyTimes? houseHours,
+        DateTimeOffset now
+    )
     {
         Offering[] versions = [.. history.SkipWhile(it => it.State == OfferingState.Draft)];
         if (versions.Length == 0)
@@ -31,7 +37,14 @@ internal static class PastDateComparison
         }
 
         var scheduledDays = DaysBegun(present, firstDay, DateTimeOffset.MinValue, now).ToArray();
-        return new(Added: [.. scheduledDays.Except(heldDays)], Removed: [.. heldDays.Except(scheduledDays)]);
+        var removed = heldDays.Except(scheduledDays).Where(it => !WasCancelledByClosing(it));
+        return new(Added: [.. scheduledDays.Except(heldDays)], Removed: [.. removed]);
+
+        bool WasCancelledByClosing(DateOnly day)
+        {
+            var wasClosed = houseHours?.ScheduleOn(day).Exception is { IsClosing: true };
+            return wasClosed && !present.Exceptions.Any(it => it.DespiteClosing && it.Covers(day));
+        }
     }
 
     private static IEnumerable<DateOnly> DaysBegun(

@@ -36,9 +36,6 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
 
     internal const int MaxPeople = 100_000;
 
-    /// <summary>More fields would make the page long on a telephone.</summary>
-    private const int DaysToCount = 5;
-
     /// <summary>Its fields; see <see cref="WithFormFields"/>.</summary>
     public Form<OfferingFacts> Form { get; private init; } = new(Facts);
 
@@ -51,8 +48,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffer
     /// <summary>The days of the last weeks on which it took place, or that have a count.</summary>
     public ImmutableArray<DateOnly> RecentDays { get; init; } = [];
 
-    /// <summary>The last days on which it took place, latest first.</summary>
-    internal IEnumerable<DateOnly> RecentDaysForAttendance => RecentDays.OrderDescending().Take(DaysToCount);
+    /// <summary>Those days, latest first.</summary>
+    internal IEnumerable<DateOnly> RecentDaysForAttendance => RecentDays.OrderDescending();
 
     /// <summary>The language that the centre writes in.</summary>
     public required string CentreLanguage { get; init; }

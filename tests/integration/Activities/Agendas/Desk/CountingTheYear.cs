@@ -114,20 +114,37 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
     {
         var group = await _day.AddGroup("Kafé", 16);
         await _day.SetClockTo(15);
-        var weekday = $"{_day.Today.DayOfWeek}"[..3].ToLowerInvariant();
-        var morning = new
-        {
-            days = new[] { weekday },
-            starts = "10:00",
-            ends = "12:00",
-        };
 
-        await gateway
-            .Operator.Patch($"/v1/offerings/{group}", new { times = new[] { morning } }, IfMatch.Any)
-            .IsStatus(200);
+        await MoveGroup(group, starts: "10:00", ends: "12:00", daysFromToday: [0]);
 
         await Staff.Open($"{_day.Home}/tilbud/{group}");
-        Assert.Null(Staff.Page.QuerySelector($"[name='antall-{_day.Today:O}']"));
+        Assert.Empty(DaysAskedAbout());
+    }
+
+    [Fact]
+    public async Task a_group_that_meets_daily_can_be_counted_for_every_day_that_the_year_lacks()
+    {
+        var group = await _day.AddGroup("Frokost", 9);
+        await MoveGroup(group, starts: "09:00", ends: "10:00", daysFromToday: [0, 1, 2, 3, 4, 5, 6]);
+        await _day.SetClockTo(13, daysLater: 9);
+
+        await Staff.Open($"{_day.Home}/tilbud/{group}");
+
+        Assert.Equal(Enumerable.Range(0, 10), DaysAskedAbout());
+    }
+
+    [Fact]
+    public async Task a_closed_day_needs_no_count_after_a_change_of_weekday()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.FollowFromFirstPage("Steng i dag");
+        await Staff.Press("Steng");
+        await _day.SetClockTo(8, daysLater: 10);
+
+        await MoveGroup(group, starts: "12:00", ends: "14:00", daysFromToday: [1]);
+
+        await Staff.Open($"{_day.Home}/tilbud/{group}");
+        Assert.Equal([7], DaysAskedAbout());
     }
 
     [Fact]
@@ -137,28 +154,15 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         await _day.SetClockTo(13);
         await Staff.Press("Lagre", ("antall", "5"));
         await _day.SetClockTo(8, daysLater: 10);
-        var weekday = $"{_day.Today.AddDays(1).DayOfWeek}"[..3].ToLowerInvariant();
-        var times = new[]
-        {
-            new
-            {
-                days = new[] { weekday },
-                starts = "12:00",
-                ends = "14:00",
-            },
-        };
 
-        await gateway.Operator.Patch($"/v1/offerings/{group}", new { times }, IfMatch.Any).IsStatus(200);
+        await MoveGroup(group, starts: "12:00", ends: "14:00", daysFromToday: [1]);
 
         await Staff.Open(_day.Home);
         Staff.ShowsNo("Mangler tall");
         await Staff.Follow("Årets tall");
         Staff.Shows($"Ukjent for {_day.Today.AddDays(7).Day}. ");
         await Staff.Open($"{_day.Home}/tilbud/{group}");
-        var asked = Enumerable
-            .Range(0, 10)
-            .Where(it => Staff.Page.QuerySelector($"[name='antall-{_day.Today.AddDays(it):O}']") is not null);
-        Assert.Equal([0, 7], asked);
+        Assert.Equal([0, 7], DaysAskedAbout());
     }
 
     [Fact]
@@ -255,4 +259,25 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         await Staff.Press("Lagre, og ta dem bort");
         Assert.Equal(("cancelled", "on"), (await _day.StateOf(group, 7), await _day.StateOf(group, 14)));
     }
+
+    private async Task MoveGroup(string group, string starts, string ends, int[] daysFromToday)
+    {
+        var days = daysFromToday.Select(it => $"{_day.Today.AddDays(it).DayOfWeek}"[..3].ToLowerInvariant());
+        var times = new[]
+        {
+            new
+            {
+                days,
+                starts,
+                ends,
+            },
+        };
+        await gateway.Operator.Patch($"/v1/offerings/{group}", new { times }, IfMatch.Any).IsStatus(200);
+    }
+
+    /// <summary>The days with a field on a group's page, counted from the staged day.</summary>
+    private IEnumerable<int> DaysAskedAbout() =>
+        Enumerable
+            .Range(0, 10)
+            .Where(it => Staff.Page.QuerySelector($"[name='antall-{_day.Today.AddDays(it):O}']") is not null);
 }
