@@ -135,7 +135,14 @@ public sealed class DoingTheOperatorsChores : DebianCopyTest
         foreach (var target in new[] { "/srv/copy", "rsync://localhost/copy", "localhost::copy", "localhost:" })
         {
             await Fail($"systemctl reset-failed\necho NETWORK_COPY_TO={target} >>{Settings}\n{CopyNow}", "failed");
-            await Machine.Do("journalctl -I -u network-backend-copy | grep 'must be a folder that SSH reaches'");
+
+            // A busy journal lacks the invocation of a run that has ended, so a cursor marks the new lines.
+            await Machine.Do(
+                """
+                journalctl --sync
+                journalctl -u network-backend-copy --cursor-file=/run/cursor | grep 'must be a folder that SSH reaches'
+                """
+            );
         }
     }
 

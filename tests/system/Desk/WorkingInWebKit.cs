@@ -66,7 +66,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
         await browser.Find("//main[contains(., '1 av 1 har signert')]");
         await browser.Click("//a[. = 'Endre hele teksten']");
         await browser.Type(Editor, " Takk. ");
-        await browser.Press("Lagre");
+        await browser.Click("//*[@class='bar']//button");
         await browser.Find("//ins[contains(., 'Takk')]");
         await browser.Press("Gi svar");
         await browser.Press("Lag det ferdige svaret");
