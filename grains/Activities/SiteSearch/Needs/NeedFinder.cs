@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using NetworkBackend.Agendas;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search;
@@ -11,6 +12,14 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         new Clause.Term(SearchLabelTerms.KindTerm(ThingKind.Offering)),
         new Clause.Term(SearchLabelTerms.KindTerm(ThingKind.Activity)),
     ]);
+
+    /// <summary>They say how much of a need somebody has, and name no other subject: "har ingen venner".</summary>
+    private static readonly FrozenSet<string> wordsOfDegree = (
+        "ingen ikke ikkje itj aldri alltid ofte mye mykje lite flere fleire nok uten utan "
+        + "no not never always often much little few more enough without"
+    )
+        .Split(' ')
+        .ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>Returns the hits of the words, unless the needs have better ones.</summary>
     /// <param name="typed">The hits of the words as they were typed.</param>
@@ -67,7 +76,8 @@ internal sealed class NeedFinder(SearchScope scope, AgendaSources sources, Asked
         }
 
         var hasOnlyTexts = local.IsEmpty && !hits.Others.IsEmpty;
-        return hasOnlyTexts && !needs.UnknownAmong(question.Words).IsEmpty;
+        var hasOtherSubject = needs.UnknownAmong(question.Words).Any(it => !wordsOfDegree.Contains(it.Key));
+        return hasOnlyTexts && hasOtherSubject;
     }
 
     private async Task<ImmutableArray<LocalHit>> FindOfferings(ParsedQuestion question, CancellationToken cancellation)

@@ -46,6 +46,15 @@ public partial class AskingTheSite
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task news_with_a_word_of_degree_hides_no_offering_of_the_need(DatabaseKind kind)
+    {
+        var site = await sites.On(kind);
+        await site.AddNews("regnbyen", "Ofte hjertebank");
+
+        await site.Finds("har ofte hjertebank", "Sosial angst", "Ofte hjertebank");
+    }
+
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_relative_gets_the_offerings_for_her_kind_of_relative_first(DatabaseKind kind)
     {
         const string General = "Når noen ruser seg";
