@@ -2,9 +2,9 @@ using NetworkBackend.Tests.Pictures;
 
 namespace NetworkBackend.Tests.Desk;
 
-[Collection("desk")]
+/// <summary>On a server of its own, because a form that lists the centres grows with those of other tests.</summary>
 [Trait("Size", "rest")]
-public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
+public sealed class LoadingPagesOnAPhone(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     [Fact]
     public async Task the_desk_compresses_only_requests_that_no_other_site_can_have_caused()
@@ -33,26 +33,29 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
         }
     }
 
-    [Theory, InlineData(""), InlineData("/saker"), InlineData("/saker/ny"), InlineData("/aktiviteter/ny")]
-    [InlineData("/hjelp")]
-    public async Task a_first_visit_to_a_desk_page_downloads_at_most_70_kilobytes(string page)
+    [Fact]
+    public async Task a_first_visit_to_a_desk_page_downloads_at_most_70_kilobytes_among_65_centres()
     {
-        var centre = await gateway.CreateCentre();
-        using var leader = await Visitor.SignInAt(gateway, centre, "leader");
+        var centres = await Task.WhenAll(Enumerable.Range(0, 65).Select(_ => gateway.CreateCentre()));
+        using var leader = await Visitor.SignInAt(gateway, centres[0], "leader");
         using HttpClient browser = new(new SocketsHttpHandler(), disposeHandler: true);
         browser.BaseAddress = gateway.Public.Http.BaseAddress;
         browser.DefaultRequestHeaders.Add("Cookie", leader.Cookies);
         browser.DefaultRequestHeaders.Add("Sec-Fetch-Site", "same-origin");
         browser.DefaultRequestHeaders.Add("Accept-Encoding", "gzip"); // it compresses less than Brotli
-        await leader.Open($"/desk/{centre}{page}");
-
-        var linked = leader.Page.QuerySelectorAll("link, [src]");
-        var files = linked.Select(it => it.GetAttribute("href") ?? it.GetAttribute("src")!).ToList();
         var styles = await gateway.Public.Http.GetStringAsync("/site/desk.css");
-        files.AddRange(styles.Split("url(").Skip(1).Select(it => $"/site/{it.Split(')')[0]}"));
-        var downloads = await Task.WhenAll(files.Append(leader.Path).Distinct().Select(browser.GetByteArrayAsync));
+        string[] pages = ["", "/saker", "/saker/ny", "/aktiviteter/ny", "/hjelp"];
 
-        Assert.InRange(downloads.Sum(it => it.Length), 20_000, 70_000);
+        await Assert.AllAsync(pages, async page =>
+        {
+            await leader.Open($"/desk/{centres[0]}{page}");
+            var linked = leader.Page.QuerySelectorAll("link, [src]");
+            var files = linked.Select(it => it.GetAttribute("href") ?? it.GetAttribute("src")!).ToList();
+            files.AddRange(styles.Split("url(").Skip(1).Select(it => $"/site/{it.Split(')')[0]}"));
+            var downloads = await Task.WhenAll(files.Append(leader.Path).Distinct().Select(browser.GetByteArrayAsync));
+
+            Assert.InRange(downloads.Sum(it => it.Length), 20_000, 70_000);
+        });
     }
 
     [Fact]

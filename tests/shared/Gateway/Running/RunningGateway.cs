@@ -63,7 +63,7 @@ public partial class RunningGateway : IAsyncLifetime
     [GeneratedRegex(@":[^}]*\}")]
     private static partial Regex Constraint();
 
-    internal virtual GatewayOptions Options => new() { SignUpsPerMinute = 0 };
+    internal virtual GatewayOptions Options => new() { SignUpsPerMinute = 0, RejectionsPerMinute = 0 };
 
     /// <summary>What it has at its start; null for nothing.</summary>
     internal virtual string? DemoFile => null;
