@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 [Trait("Size", "rest")]
 public class KeepingADocumentsMeaning(RunningGateway gateway)
 {
-    private const string Link = "[kurset](https://kurs.example/?data=05%7Ctone%40post.example)";
+    private const string Link = "[kurset](https://kurs.example/?epost=tone%40post.example)";
     private const string GoOn = "Dette kan stå, gå videre";
 
     [Fact]

@@ -18,8 +18,8 @@ internal static class ConsultationListWords
             "Har de funne ei høyring de vil svare på? Skriv ho inn her, så kan sentera svare saman.",
             "Add a consultation so that the centres can respond to it together."];
         public string ConsultationDetailsArePublic => words[
-            "Alle kan lese disse opplysningene på nettstedet når du har lagret. Utkastet deres er ikke offentlig.",
-            "Alle kan lese desse opplysningane på nettstaden når du har lagra. Utkastet dykkar er ikkje offentleg.",
+            "Alle kan lese disse opplysningene på nettstedet når du har lagret. Teksten dere skriver sammen, er ikke offentlig.",
+            "Alle kan lese desse opplysningane på nettstaden når du har lagra. Teksten de skriv saman, er ikkje offentleg.",
             "Once you save, anyone can read these details on the site. Your draft is not public."];
         public string IsItThisOne => words["Er det denne?", "Er det denne?", "Is this the same consultation?"];
         public string AnswerThereInstead => words[
