@@ -18,6 +18,9 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
 
     private const int StepsPerMoment = 6;
 
+    /// <summary>The first is only on the forms of public items.</summary>
+    private static readonly string[] conflictWarnings = ["eller du får velge", "Noen andre har endret teksten"];
+
     private readonly Dictionary<string, int> _pressesByButton = [];
     private readonly List<string> _history = [];
 
@@ -138,10 +141,8 @@ internal sealed class FormWalk(AgeingSessions gateway, WalkingStaff staff, Rando
     {
         var suggestsTitle = alert.Contains("første setning som tittel", StringComparison.Ordinal);
         var showsConflict = alert.Contains("lagret her", StringComparison.Ordinal);
-        var foretoldConflict = pressed.Owner!.Body!.TextContent.Contains(
-            "eller du får velge",
-            StringComparison.Ordinal
-        );
+        var page = pressed.Owner!.Body!.TextContent;
+        var foretoldConflict = conflictWarnings.Any(it => page.Contains(it, StringComparison.Ordinal));
         return suggestsTitle || (showsConflict && foretoldConflict);
     }
 
