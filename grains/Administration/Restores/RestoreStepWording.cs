@@ -82,7 +82,7 @@ internal static class RestoreStepWording
                 "Items removed from a network"
             ],
             "picture-hidden" => say["Bilder som er tatt bort", "Bilete som er tekne bort", "Removed photos"],
-            "withdrawn" or "withdrawn-at-source" or "password-set" or "original-removed" => say[
+            "withdrawn" or "withdrawn-at-source" or "password-set" or "original-removed" or "source-text-erased" => say[
                 "Saker som er trukket tilbake",
                 "Saker som er trekte tilbake",
                 "Withdrawn updates"

@@ -21,6 +21,15 @@ internal sealed partial record Update
     [JsonIgnore]
     public bool AwaitsRepublication => IsWithdrawnForAbsence && !UnredactedTexts.IsEmpty;
 
+    /// <summary>True if the last text that it took from its source is erased. It then takes no other.</summary>
+    [JsonIgnore]
+    public bool IsSourceTextErased => ImportOrigin is not null && IsRedacted(ImportOrigin.Said.Hash);
+
+    /// <summary>True if it has a text from its source that is public, or can become so.</summary>
+    [JsonIgnore]
+    public bool HasUnerasedSourceText =>
+        ImportOrigin is not null && !IsSourceTextErased && !HasEnded && State != UpdateState.Deleted;
+
     [JsonIgnore]
     private bool AwaitsItsOriginal => AwaitsPasswordRemoval || AwaitsRepublication;
 

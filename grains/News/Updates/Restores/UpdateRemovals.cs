@@ -23,6 +23,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string MembersOnly = "members-only";
     private const string PasswordSet = "password-set";
     private const string OriginalRemoved = "original-removed";
+    private const string SourceTextErased = "source-text-erased";
     private const string PictureHidden = "picture-hidden";
 
     /// <summary>The steps by which staff take a whole update away.</summary>
@@ -77,6 +78,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. Removal.ForFlagChange(MembersOnly, before.IsForMembers, after.IsForMembers),
             .. Removal.ForFlagChange(PasswordSet, before.AwaitsPasswordRemoval, after.AwaitsPasswordRemoval),
             .. Removal.ForFlagChange(OriginalRemoved, before.AwaitsRepublication, after.AwaitsRepublication),
+            .. Removal.ForFlagChange(SourceTextErased, before.IsSourceTextErased, after.IsSourceTextErased),
             .. Removal.RemovalsAndReversalsBetween(RemovalsForHiddenPictures(before), RemovalsForHiddenPictures(after)),
         ];
     }
@@ -95,6 +97,12 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
                 state.CreateContentEvent(state.Hashes, context.Now),
             PasswordSet => state.WithdrawForPassword(RemovalContext.PlaceholderReason.Hash, context.Now),
             OriginalRemoved => state.WithdrawForAbsence(RemovalContext.PlaceholderReason.Hash, context.Now),
+
+            // The erasures are repeated first. A text that escaped them came from a poll after the server went back.
+            SourceTextErased when state.HasUnerasedSourceText => new UpdateWithdrawn(
+                RemovalContext.PlaceholderReason.Hash,
+                context.Now
+            ),
             PictureHidden => state.HideImportedPicture(new(removal.AffectedIdsOrDates), context.Now),
             Deleted => state.Delete(state.SystemEditor, context.Now),
             Unscheduled => state.Unschedule(state.SystemEditor),

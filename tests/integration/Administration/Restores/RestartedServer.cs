@@ -27,7 +27,9 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 
     public RunningGateway Gateway => _run!;
 
-    public string Log => File.ReadAllText(Path.Combine(database.Folder, DataFiles.Erased));
+    public string Log => File.ReadAllText(LogFile);
+
+    private string LogFile => Path.Combine(database.Folder, DataFiles.Erased);
 
     public static async Task<RestartedServer> Start(DatabaseKind kind)
     {
@@ -55,6 +57,25 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         await Stop();
         await _putBack!();
         Clock.Jump(later);
+        await Begin(isRestored: true);
+    }
+
+    /// <summary>Goes back as a snapshot does, and returns the <c>erased.log</c> that is lost.</summary>
+    public async Task<string> RestoreWithoutErasures()
+    {
+        await Service<ErasureLog>().WriteMissingEntries(default);
+        await Stop();
+        var erasures = Log;
+        File.Delete(LogFile);
+        await _putBack!();
+        await Begin(isRestored: true);
+        return erasures;
+    }
+
+    public async Task RestartWithErasures(string erasures)
+    {
+        await Stop();
+        await File.WriteAllTextAsync(LogFile, erasures);
         await Begin(isRestored: true);
     }
 

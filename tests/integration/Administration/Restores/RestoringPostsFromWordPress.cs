@@ -95,6 +95,44 @@ public sealed class RestoringPostsFromWordPress : IAsyncLifetime
     }
 
     [Fact]
+    public async Task a_changed_story_with_an_erased_name_is_withdrawn_if_it_was_polled_before_the_erasures_came()
+    {
+        var story = Site.Publish("Min vei", "<p>Tordis forteller.</p>");
+        await Poll();
+        var path = $"/v1/updates/{(await ReadIdsByTitle())["Min vei"]}";
+        await _server.BackUp();
+        var correction = new { texts = ExampleItems.InBokmal("Min vei", "En gjest forteller."), eraseEarlier = true };
+        await _server.Do("PATCH", path, correction);
+        story.Save("<p>Tordis forteller.</p><p>Takk til alle.</p>");
+
+        var erasures = await _server.RestoreWithoutErasures();
+        await Poll();
+        Assert.Contains("Takk til alle", await _server.ReadText(path), StringComparison.Ordinal);
+        await _server.RestartWithErasures(erasures);
+        await Poll();
+
+        Assert.Equal(["Dugnad"], (await ReadIdsByTitle()).Keys);
+        await _server.Gateway.Public.Get(path).IsStatus(410);
+    }
+
+    [Fact]
+    public async Task a_story_that_its_website_corrected_stays_when_its_first_version_is_erased_again()
+    {
+        var story = Site.Publish("Min vei", "<p>Tordis forteller.</p>");
+        await Poll();
+        story.Save("<p>En gjest forteller.</p>");
+        await Poll();
+        var path = $"/v1/updates/{(await ReadIdsByTitle())["Min vei"]}";
+        await _server.BackUp();
+        await _server.Do("PATCH", path, new { eraseEarlier = true });
+
+        await _server.Restore();
+
+        Assert.Contains("Min vei", await ReadIdsByTitle());
+        Assert.DoesNotContain("Tordis", await _server.ReadText($"{path}/revisions/1"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task a_correction_that_the_backup_lacks_is_read_again_without_a_request()
     {
         var story = Site.Publish("Min vei", "<p>Tordis forteller.</p>");
