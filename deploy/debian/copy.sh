@@ -74,6 +74,7 @@ has_centre() {
 
 # Prints "erased LINE" for the receiver's lines. Those in this machine's other subfolders count too, which the file
 # "machine" marks: a restore that missed an erasure begins a new subfolder, and must not end the trouble.
+# Prints "mine NAME" for each of the subfolders, because a snapshot can be older than the restore that began one.
 fetch_erasures() {
   local log
   head -n 1 "$data/anchors.log" | cat /etc/machine-id - <(uname -n) | sha256sum >"$outgoing/machine" || return
@@ -81,6 +82,7 @@ fetch_erasures() {
   for log in "$fetched"/*/erased.log; do
     if [ "$log" = "$fetched/$subfolder/erased.log" ] || cmp -s "${log%/*}/machine" "$outgoing/machine"; then
       awk '{ print "erased " $0 }' "$log" || return
+      echo "mine $(basename "${log%/*}")"
     fi
   done
 }

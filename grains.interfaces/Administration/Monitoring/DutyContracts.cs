@@ -58,7 +58,12 @@ public sealed partial record GoneBackFacts(
     bool LacksErasures,
     ImmutableArray<string> NewerBackups,
     DateTimeOffset? LastAgreed
-);
+)
+{
+    /// <summary>The subfolder with the newer backups, if a later restore began it; otherwise null.</summary>
+    [Id(0)]
+    public string? LaterCopy { get; init; }
+}
 
 /// <summary>The undone duties that are no troubles yet, in the first week after an upgrade.</summary>
 /// <param name="Kinds">The troubles that they will be.</param>

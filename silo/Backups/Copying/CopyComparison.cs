@@ -26,6 +26,9 @@ internal sealed record CopyComparison(
 
     private static readonly TimeSpan minTimeKept = TimeSpan.FromDays(7);
 
+    /// <inheritdoc cref="CopyReport.ListLaterCopies" path="/summary"/>
+    public ImmutableArray<ReceivedCopy> LaterCopies { get; init; } = [];
+
     private bool LacksErasures => HasUnknownErasures || Memory is { LacksErasures: true };
 
     private IEnumerable<ReceivedBackup> GoneHere => Received.ExceptBy(Here.Select(it => it.Name), it => it.Name);
@@ -34,9 +37,17 @@ internal sealed record CopyComparison(
     public GoneBackFacts? FindGoneBack()
     {
         var history = ListHistory();
+        foreach (var later in LaterCopies)
+        {
+            var unknown = ListNewestFirst(later.Backups.ExceptBy(history, it => it.Name));
+            if (!unknown.IsEmpty)
+            {
+                return new(Copy, LacksErasures, unknown, Memory?.LastAgreed) { LaterCopy = later.Copy };
+            }
+        }
+
         var newestHere = LastIndexOfAny(history, Here);
-        var newer = GoneHere.Where(it => it.HasManifest && IsNewer(it)).OrderByDescending(it => it.Made);
-        ImmutableArray<string> names = [.. newer.Select(it => it.Name)];
+        var names = ListNewestFirst(GoneHere.Where(IsNewer));
         return LacksErasures || !names.IsEmpty ? new(Copy, LacksErasures, names, Memory?.LastAgreed) : null;
 
         // The operator is told to delete the backups that she has named, also the newest.
@@ -65,6 +76,10 @@ internal sealed record CopyComparison(
         var lastAgreed = FindGoneBack() is null ? now : Memory?.LastAgreed;
         return new(Copy, [.. ListHistory().TakeLast(MaxRemembered)], LacksErasures, lastAgreed);
     }
+
+    /// <summary>The names of those that have a manifest.</summary>
+    private static ImmutableArray<string> ListNewestFirst(IEnumerable<ReceivedBackup> backups) =>
+        [.. backups.Where(it => it.HasManifest).OrderByDescending(it => it.Made).Select(it => it.Name)];
 
     private static int LastIndexOfAny(List<string> history, IEnumerable<LocalBackup> backups) =>
         backups.Select(it => history.IndexOf(it.Name)).DefaultIfEmpty(-1).Max();

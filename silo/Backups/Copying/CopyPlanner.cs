@@ -34,7 +34,10 @@ internal sealed class CopyPlanner(string dataFolder, IDatabaseCopy original, Tim
         var received = report.Listing.ListBackups(report.Subfolder);
         var here = await LocalBackup.ListAll(backups, received, now, say);
         var memory = CopyMemory.TryRead(dataFolder, report.Copy);
-        CopyComparison comparison = new(report.Copy, here, received, memory, erasures.HasUnknownLines);
+        CopyComparison comparison = new(report.Copy, here, received, memory, erasures.HasUnknownLines)
+        {
+            LaterCopies = report.ListLaterCopies(now),
+        };
         TryRemember(comparison.ToMemory(now));
 
         var goneBack = comparison.FindGoneBack();
@@ -56,7 +59,9 @@ internal sealed class CopyPlanner(string dataFolder, IDatabaseCopy original, Tim
     private static string Describe(GoneBackFacts facts)
     {
         var erasures = facts.LacksErasures ? " It lacks erasures that the copy has." : "";
-        var backups = facts.NewerBackups.IsEmpty ? "" : $" Newer backups: {string.Join(", ", facts.NewerBackups)}.";
+        var place = facts.LaterCopy is null ? "" : $" in {facts.LaterCopy}";
+        var names = string.Join(", ", facts.NewerBackups);
+        var backups = facts.NewerBackups.IsEmpty ? "" : $" Newer backups{place}: {names}.";
         return $"This machine has gone back, so nothing is deleted in {facts.Copy}.{erasures}{backups} "
             + "See docs/operate/runbook.md#the-machine-has-gone-back";
     }

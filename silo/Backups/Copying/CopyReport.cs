@@ -1,3 +1,4 @@
+using System.Globalization;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Backups.Copying;
@@ -16,7 +17,12 @@ internal sealed record CopyReport(
 {
     public string Copy => $"{Target}/{Subfolder}";
 
-    /// <summary>Reads lines that begin with <c>target</c>, <c>subfolder</c>, <c>file</c> or <c>erased</c>.</summary>
+    /// <summary>The names of all subfolders that this machine has written. They begin with a time in UTC.</summary>
+    public ImmutableArray<string> MachineSubfolders { get; init; } = [];
+
+    /// <summary>
+    /// Reads lines that begin with <c>target</c>, <c>subfolder</c>, <c>file</c>, <c>erased</c> or <c>mine</c>.
+    /// </summary>
     /// <exception cref="StartRefusedException">They have another form.</exception>
     public static CopyReport Parse(IEnumerable<string> lines)
     {
@@ -29,6 +35,22 @@ internal sealed record CopyReport(
             );
         }
 
-        return new(target, subfolder, ReceiverListing.Parse(values["file"]), [.. values["erased"]]);
+        return new(target, subfolder, ReceiverListing.Parse(values["file"]), [.. values["erased"]])
+        {
+            MachineSubfolders = [.. values["mine"]],
+        };
+    }
+
+    /// <summary>The subfolders of restores that the machine has forgotten, latest first.</summary>
+    /// <param name="now">A subfolder that begins after this was named by a wrong clock, and proves nothing.</param>
+    public ImmutableArray<ReceivedCopy> ListLaterCopies(DateTimeOffset now)
+    {
+        var nextSecond = now.UtcDateTime.AddSeconds(1);
+        var firstFutureName = nextSecond.ToString("yyyy-MM-ddTHH-mm-ss", CultureInfo.InvariantCulture);
+        var later = MachineSubfolders.Where(it => IsBefore(Subfolder, it) && IsBefore(it, firstFutureName));
+        var latestFirst = later.OrderDescending(StringComparer.Ordinal);
+        return [.. latestFirst.Select(it => new ReceivedCopy($"{Target}/{it}", Listing.ListBackups(it)))];
+
+        static bool IsBefore(string first, string second) => string.CompareOrdinal(first, second) < 0;
     }
 }

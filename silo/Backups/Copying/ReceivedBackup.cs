@@ -25,3 +25,8 @@ internal sealed record ReceivedBackup(string Name, ImmutableDictionary<string, F
 
     public DateTimeOffset Made => BackupOrder.TimeFromName(Name) ?? LastWritten;
 }
+
+/// <summary>A subfolder at the receiver.</summary>
+/// <param name="Copy">The subfolder, as rsync takes it.</param>
+/// <param name="Backups">The backups in it.</param>
+internal sealed record ReceivedCopy(string Copy, ImmutableArray<ReceivedBackup> Backups);

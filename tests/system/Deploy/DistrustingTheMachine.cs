@@ -54,6 +54,28 @@ public sealed class DistrustingTheMachine : DebianCopyTest
     }
 
     [DebianFact]
+    public async Task a_snapshot_from_before_a_restore_is_offered_the_backup_from_after_it()
+    {
+        await InstallWithCopy();
+        await Machine.Do($"systemctl stop network-backend\ntar -Pcf /root/snapshot.tar {MachineFolders}");
+        await StartOnceAsRestored();
+        await Publish("Fjelltur");
+        await Machine.Do($"{PackageManual.BackUpNow}\n{CopyNow}");
+        await Machine.Do($"systemctl stop network-backend\nrm -r {MachineFolders}\ntar -Pxf /root/snapshot.tar");
+        await Restart();
+
+        await Machine.Do(CopyNow);
+        Assert.Equal([WentBack], await ReadTroubles());
+        await SignInAtDesk();
+        var variables = await ReadVariablesAtDesk();
+        await Machine.Do($"{variables}\n{PackageManual.MergeErasures}\n{PackageManual.RestoreNewerBackup}");
+
+        await AssertNews("Fjelltur");
+        await Machine.Do($"{PackageManual.BackUpNow}\n{CopyNow}");
+        Assert.Empty(await ReadTroubles());
+    }
+
+    [DebianFact]
     public async Task the_runbook_restores_a_newer_backup_with_a_nested_name()
     {
         await InstallWithCopy();
@@ -209,7 +231,7 @@ public sealed class DistrustingTheMachine : DebianCopyTest
 
     private async Task<string> ReadVariablesAtDesk()
     {
-        var assignments = Regex.Matches(await ReadOperatorsPage(), "<code>((?:copy|backup)=.*?)</code>");
+        var assignments = Regex.Matches(await ReadOperatorsPage(), "<code>((?:copy|later|backup)=.*?)</code>");
         return string.Join('\n', assignments.Select(it => WebUtility.HtmlDecode(it.Groups[1].Value)));
     }
 

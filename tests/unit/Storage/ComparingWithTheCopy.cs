@@ -65,6 +65,27 @@ public class ComparingWithTheCopy
         Assert.Empty(second.ListExpired(now));
     }
 
+    [Theory]
+    [InlineData(8, true)]
+    [InlineData(30, false)]
+    [InlineData(-300, false)]
+    public void the_backups_after_a_forgotten_restore_are_newer(int daysSinceRestore, bool isForgotten)
+    {
+        var other = SubfolderOf(daysSinceRestore);
+        int[] ages = [10, 7, 6];
+        var files = ages.Select(it => $"file {Line(it, $"{other}/backups/{NameOf(it)}/{Manifest.Name}")}");
+        var report = CopyReport.Parse(["target nas:copy", $"subfolder {SubfolderOf(20)}", $"mine {other}", .. files]);
+        var comparison = Compare(received: [10, 9], here: [10, 9]) with { LaterCopies = report.ListLaterCopies(now) };
+
+        var facts = comparison.FindGoneBack();
+
+        Assert.Equal(isForgotten ? $"nas:copy/{other}" : null, facts?.LaterCopy);
+        Assert.Equal(isForgotten ? [NameOf(6), NameOf(7)] : null, facts?.NewerBackups.ToArray());
+
+        static string SubfolderOf(int age) =>
+            FormattableString.Invariant($"{now.AddDays(-age):yyyy-MM-ddTHH-mm-ss}-vm");
+    }
+
     [Fact]
     public void the_first_run_compares_the_times()
     {
