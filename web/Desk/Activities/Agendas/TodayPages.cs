@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -27,7 +28,7 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
             typed.Length == 0 ? DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople) : null;
         foreach (var count in typed)
         {
-            var refused = await SaveCount(request, count, cancellation);
+            var refused = await StaleWrites.Retry(() => SaveCount(request, count, cancellation));
             refusal ??= refused;
         }
 
@@ -82,13 +83,18 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
     {
         var offering = grains.Offering(id);
         var stored = await offering.Get(request.By, cancellation);
-        if (stored.Value?.Counts.FirstOrDefault(it => it.Day == count.Day) is { } other && other != count)
+        if (!stored.Succeeded)
+        {
+            return stored.Refusal;
+        }
+
+        if (stored.Value.Counts.FirstOrDefault(it => it.Day == count.Day) is { } other && other != count)
         {
             var title = request.Context.ChooseTranslation(stored.Value.Facts.Texts)?.Title;
             return CountedMeanwhile(request, title ?? "…", other.People);
         }
 
-        var command = request.CreateCommand($":{id}@{count.Day:O}");
+        var command = request.CreateCommand($":{id}@{count.Day:O}", stored.Value.Version);
         var counted = await offering.Count(command, count.Day, count.People, cancellation);
         return counted.Refusal;
     }
@@ -116,7 +122,8 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
             return CountedMeanwhile(request, stored.Value.Profile.Title, (other.Physical ?? 0) + (other.Digital ?? 0));
         }
 
-        var held = await activity.MarkAsHeld(request.CreateCommand($":{id}"), new(BasedOn: null, count), cancellation);
+        ActivityCompletion completion = new(BasedOn: stored.Value.Revision, count);
+        var held = await activity.MarkAsHeld(request.CreateCommand($":{id}"), completion, cancellation);
         return held.Refusal;
     }
 

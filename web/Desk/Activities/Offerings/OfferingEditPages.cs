@@ -308,15 +308,34 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             where typed.Length > 0 && typed != request.ReadLine(OfferingForm.ShownAttendanceFieldName(day))
             select new OfferingCount(day, DeskRequest.ParseNumber(typed) ?? -1),
         ];
-        if (CheckCounts(request, savedOffering, counts) is { } refusal)
+        var refusal = await StaleWrites.Retry(() => SaveCounts(request, savedOffering.Id, counts, cancellation));
+        return refusal is null
+            ? RedirectToOffering(request, OfferingMessages.AttendanceSaved)
+            : await Show(request.WithError(refusal), cancellation);
+    }
+
+    private async Task<Refusal?> SaveCounts(
+        DeskRequest request,
+        OfferingId id,
+        ImmutableArray<OfferingCount> counts,
+        CancellationToken cancellation
+    )
+    {
+        var offering = grains.Offering(id);
+        var stored = await offering.Get(request.By, cancellation);
+        if (!stored.Succeeded)
         {
-            return await Show(request.WithError(refusal), cancellation);
+            return stored.Refusal;
         }
 
-        var done = await grains.Offering(savedOffering.Id).CountDays(request.CreateCommand(), counts, cancellation);
-        return done.Succeeded
-            ? RedirectToOffering(request, OfferingMessages.AttendanceSaved)
-            : await Show(request.WithError(done.Refusal), cancellation);
+        if (CheckCounts(request, stored.Value, counts) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var command = request.CreateCommand(expected: stored.Value.Version);
+        var counted = await offering.CountDays(command, counts, cancellation);
+        return counted.Refusal;
     }
 
     /// <summary>A count that a colleague has saved since the page was opened is replaced only after it was shown.</summary>

@@ -55,9 +55,6 @@ internal sealed class FormEditor(
     /// <summary>The hidden field of a form that was opened while its text was not public.</summary>
     public const string ShownAsDraft = "vist-utkast";
 
-    /// <summary>How often a form is merged again when others save between reading and writing.</summary>
-    private const int Attempts = 5;
-
     /// <summary>How many versions are searched for the text that two people began with.</summary>
     private const int RecentVersions = 10;
 
@@ -121,7 +118,7 @@ internal sealed class FormEditor(
                     return isHeld ? HeldPublication.WithNotice(outcome.Value) : outcome.Value;
                 }
 
-                if (hasConflicts || outcome.Refusal.Kind != RefusalKind.Stale || attempt == Attempts)
+                if (hasConflicts || outcome.Refusal.Kind != RefusalKind.Stale || attempt == StaleWrites.MaxAttempts)
                 {
                     var isConflict = hasConflicts && outcome.Refusal.Kind == RefusalKind.Stale;
                     var at = isConflict

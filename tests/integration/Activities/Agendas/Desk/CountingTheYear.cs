@@ -88,6 +88,50 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         Staff.Shows("3 kom");
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_groups_count_that_a_colleague_saves_at_the_same_moment_is_kept(bool isOnFirstPage)
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13);
+        await Staff.Open(isOnFirstPage ? _day.Home : $"{_day.Home}/tilbud/{group}");
+        gateway.RunBeforeNextCount(() => CountAsColleague(group, _day.Today, 14));
+
+        await Staff.Press("Lagre", (isOnFirstPage ? "antall" : $"antall-{_day.Today:O}", "3"));
+
+        Staff.Shows("Noen har nettopp lagret 14");
+        await Staff.Open(_day.Home);
+        Staff.Shows("14 kom");
+    }
+
+    [Fact]
+    public async Task an_activitys_count_that_a_colleague_saves_at_the_same_moment_is_kept()
+    {
+        await _day.AddActivity("Kino", 12);
+        await _day.SetClockTo(15);
+        using var colleague = await Visitor.SignInAt(gateway, _day.Centre);
+        gateway.RunBeforeNextCount(() => colleague.Press("Lagre", ("antall", "14")));
+
+        await Staff.Press("Lagre", ("antall", "3"));
+
+        Staff.Shows("Noen har nettopp lagret 14 for Kino");
+        await Staff.Open(_day.Home);
+        Staff.Shows("14 kom");
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_count_is_saved_while_a_colleague_counts_another_day(bool isOnFirstPage)
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13, daysLater: 7);
+        await Staff.Open(isOnFirstPage ? _day.Home : $"{_day.Home}/tilbud/{group}");
+        gateway.RunBeforeNextCount(() => CountAsColleague(group, _day.Today, 14));
+
+        await Staff.Press("Lagre", (isOnFirstPage ? "antall" : $"antall-{_day.Today.AddDays(7):O}", "3"));
+
+        await _day.FollowFromFirstPage("Årets tall");
+        Staff.Shows("17 besøk");
+    }
+
     [Fact]
     public async Task saving_again_keeps_a_colleagues_correction_of_another_day()
     {
@@ -259,6 +303,9 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         await Staff.Press("Lagre, og ta dem bort");
         Assert.Equal(("cancelled", "on"), (await _day.StateOf(group, 7), await _day.StateOf(group, 14)));
     }
+
+    private Task<Reply> CountAsColleague(string group, DateOnly day, int people) =>
+        gateway.Operator.Put($"/v1/offerings/{group}/dates/{day:O}", new { came = people }).IsStatus(200);
 
     private async Task MoveGroup(string group, string starts, string ends, int[] daysFromToday)
     {

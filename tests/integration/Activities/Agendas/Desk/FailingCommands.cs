@@ -3,8 +3,10 @@ using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Agendas.Desk;
 
-/// <summary>A gateway with a clock that tests set, on which one command of a closing or a reopening can fail.</summary>
-public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter
+/// <summary>
+/// A gateway with a clock that tests set. One command of a closing or a reopening can fail, and a count can be overtaken.
+/// </summary>
+public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, IOutgoingGrainCallFilter
 {
     private static readonly string[] commands =
     [
@@ -18,8 +20,11 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter
         "Reopen",
     ];
 
+    private static readonly string[] countCommands = ["Count", "CountDays", "MarkAsHeld"];
+
     private int _commandsUntilFailure;
     private bool _failsAfterCommit;
+    private Func<Task>? _beforeCount;
 
     internal SetClock Clock { get; } = new(TestClock.Now);
 
@@ -28,6 +33,20 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter
     {
         _commandsUntilFailure = number;
         _failsAfterCommit = afterCommit;
+    }
+
+    /// <summary>Lets somebody else act after a page has read an item, and before its count reaches the grain.</summary>
+    internal void RunBeforeNextCount(Func<Task> action) => _beforeCount = action;
+
+    async Task IOutgoingGrainCallFilter.Invoke(IOutgoingGrainCallContext context)
+    {
+        if (countCommands.Contains(context.InterfaceMethod.Name))
+        {
+            var action = Interlocked.Exchange(ref _beforeCount, null);
+            await (action?.Invoke() ?? Task.CompletedTask);
+        }
+
+        await context.Invoke();
     }
 
     async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
@@ -49,6 +68,7 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter
     {
         Clock.Set(services);
         services.AddSingleton<IIncomingGrainCallFilter>(this);
+        services.AddSingleton<IOutgoingGrainCallFilter>(this);
     }
 }
 

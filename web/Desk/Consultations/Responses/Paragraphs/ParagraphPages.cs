@@ -1,4 +1,5 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Responses.Erasures;
@@ -11,9 +12,6 @@ namespace NetworkBackend.Web.Desk.Responses.Paragraphs;
 /// <summary>Saves or suggests the change of one paragraph of a joint text.</summary>
 internal sealed class ParagraphPages(IGrainFactory grains, JointTextPage page, SectionCommands commands) : IDeskSection
 {
-    /// <summary>How often a correction is merged again when others save between reading and writing.</summary>
-    private const int Attempts = 5;
-
     public ImmutableArray<DeskPage> Pages =>
         [
             new(
@@ -46,7 +44,7 @@ internal sealed class ParagraphPages(IGrainFactory grains, JointTextPage page, S
                 return outcome.Value;
             }
 
-            if (outcome.Refusal.Kind != RefusalKind.Stale || attempt == Attempts)
+            if (outcome.Refusal.Kind != RefusalKind.Stale || attempt == StaleWrites.MaxAttempts)
             {
                 return await page.Show(request.WithError(outcome.Refusal), cancellation);
             }
