@@ -37,7 +37,7 @@ public static class RestoreTaskTypes
     /// <summary>Enter again the changes that a restore from a backup has lost.</summary>
     public const string Check = "restore.check";
 
-    /// <summary>Fill in the fields that a restore has emptied.</summary>
+    /// <summary>Fill in the fields that a restore has emptied, or erase a post that it has withdrawn.</summary>
     public const string Texts = "restore.texts";
 
     /// <summary>Ask participants for contact details that were removed, or give them a new link.</summary>

@@ -131,7 +131,7 @@ internal sealed class RestoresGrain(
             : new(RestoreTaskTypes.Contacts, activity.Profile.Title, $"aktiviteter/{id}/folk", registration, id);
     }
 
-    /// <summary>Null if the item has ended or is gone, so that nobody needs the text.</summary>
+    /// <summary>Null if the item is gone, or nothing is left to do.</summary>
     private async Task<RestoreNote?> EmptiedFieldNote(
         Caller by,
         string stream,
@@ -140,12 +140,21 @@ internal sealed class RestoresGrain(
         CancellationToken cancellation
     )
     {
-        if (await items.Find(by, stream, say, cancellation) is not { HasEnded: false, DeskPath: { } page } item)
+        if (await items.Find(by, stream, say, cancellation) is not { DeskPath: { } page } item)
         {
             return null;
         }
 
-        var name = await items.DescribeByKindAndDate(item, stream, say, cancellation);
+        var mayHaveErasedWords = field == FieldText.Withdrawn;
+        var isSettled = mayHaveErasedWords ? item.IsErased : item.HasEnded;
+        if (isSettled)
+        {
+            return null;
+        }
+
+        // Tasks are sent by e-mail, and the title can have the erased name.
+        var namedItem = mayHaveErasedWords ? item with { Title = "" } : item;
+        var name = await items.DescribeByKindAndDate(namedItem, stream, say, cancellation);
         return new RestoreNote(RestoreTaskTypes.Texts, $"{name}: {RestoreWording.FieldName(field, say)}", page);
     }
 }

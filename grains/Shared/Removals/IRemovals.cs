@@ -12,6 +12,9 @@ internal interface IRemovals<TState, TEvent>
     /// <summary>Takes a step again. The state can be any earlier one, in which there may be nothing to take.</summary>
     Decision<TEvent> DecideRepeatedRemoval(TState state, Removal removal, RemovalContext context);
 
+    /// <summary>The text that is stored with a repeated step, for events that name a reason.</summary>
+    StoredText ReasonFor(Removal removal) => RemovalContext.PlaceholderReason;
+
     /// <summary>A centre that has to be open for the step to be repeated. The backup may lack it.</summary>
     OrganisationId? RequiredOpenCentre(Removal removal) => null;
 

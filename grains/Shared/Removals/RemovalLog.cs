@@ -102,7 +102,8 @@ internal sealed class RemovalLog<TState, TEvent>(
         if (edited is null || removal.ActionCode is not (WordsRemoved or VersionsErased))
         {
             var decision = removals?.DecideRepeatedRemoval(state, removal, context) ?? Decision.AlreadySo;
-            return new(decision, AppendExtras.SkipIfNoEvents with { Texts = [RemovalContext.PlaceholderReason] });
+            var reason = removals?.ReasonFor(removal) ?? RemovalContext.PlaceholderReason;
+            return new(decision, AppendExtras.SkipIfNoEvents with { Texts = [reason] });
         }
 
         string[] hashes = [.. edited.TextHashesOf(state)];

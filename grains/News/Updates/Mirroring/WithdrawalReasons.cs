@@ -11,5 +11,7 @@ internal static class WithdrawalReasons
 
     public const string OfCopy = "Den samme saken fra nettstedet er trukket tilbake eller slettet her.";
 
+    public const string ErasedWordsReturned = "Ord som var slettet, kan ha kommet tilbake ved en teknisk feil.";
+
     public static bool IsAutomatic(string reason) => reason is AtSource or OfCopy;
 }

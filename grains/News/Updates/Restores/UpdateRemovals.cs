@@ -1,6 +1,8 @@
 using NetworkBackend.Networks;
+using NetworkBackend.Restores;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Removals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Updates;
 
@@ -87,21 +89,22 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         removal.ActionCode switch
         {
             _ when state.IsPermanentlyWithdrawn => Decision.AlreadySo,
-            Withdrawn => new UpdateWithdrawn(RemovalContext.PlaceholderReason.Hash, context.Now),
+            Withdrawn => new UpdateWithdrawn(ReasonFor(removal).Hash, context.Now),
 
             // The backup can be older than the mirror's takeover, so neither step asks for an external id.
             WithdrawnAtSource
                 when state.State is not (UpdateState.Unknown or UpdateState.Withdrawn or UpdateState.Deleted) =>
-                new UpdateWithdrawn(RemovalContext.PlaceholderReason.Hash, context.Now, AtSource: true),
+                new UpdateWithdrawn(ReasonFor(removal).Hash, context.Now, AtSource: true),
             MirroringEnded when state is { State: not UpdateState.Unknown, Mirror: not { IsTakenOver: true } } =>
                 state.CreateContentEvent(state.Hashes, context.Now),
-            PasswordSet => state.WithdrawForPassword(RemovalContext.PlaceholderReason.Hash, context.Now),
-            OriginalRemoved => state.WithdrawForAbsence(RemovalContext.PlaceholderReason.Hash, context.Now),
+            PasswordSet => state.WithdrawForPassword(ReasonFor(removal).Hash, context.Now),
+            OriginalRemoved => state.WithdrawForAbsence(ReasonFor(removal).Hash, context.Now),
 
             // The erasures are repeated first. A text that escaped them came from a poll after the server went back.
-            SourceTextErased when state.HasUnerasedSourceText => new UpdateWithdrawn(
-                RemovalContext.PlaceholderReason.Hash,
-                context.Now
+            SourceTextErased when state.HasUnerasedSourceText => WithdrawAndTellStaff(
+                state,
+                ReasonFor(removal),
+                context
             ),
             PictureHidden => state.HideImportedPicture(new(removal.AffectedIdsOrDates), context.Now),
             Deleted => state.Delete(state.SystemEditor, context.Now),
@@ -120,6 +123,16 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.AffectedIdsOrDates), CommentHash: null),
             NetworkRemoved => LeaveNetwork(state, new NetworkId(removal.AffectedIdsOrDates), context.Now),
             _ => Decision.AlreadySo,
+        };
+
+    /// <summary>Only the reasons that staff wrote are lost.</summary>
+    public StoredText ReasonFor(Removal removal) =>
+        removal.ActionCode switch
+        {
+            WithdrawnAtSource or OriginalRemoved => StoredTextFactory.FromBody(WithdrawalReasons.AtSource),
+            PasswordSet => StoredTextFactory.FromBody(WithdrawalReasons.Password),
+            SourceTextErased => StoredTextFactory.FromBody(WithdrawalReasons.ErasedWordsReturned),
+            _ => RemovalContext.PlaceholderReason,
         };
 
     public OrganisationId? OrganisationThatMustRewrite(Update state, ImmutableArray<string> hashes, string id)
@@ -141,6 +154,19 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 
     private static Removal[] RemovalsForScheduledPublication(Update update) =>
         update.PublishAt is { } time ? [new(Delayed, $"{time.ToUnixTimeSeconds()}")] : [];
+
+    /// <summary>The text stays stored, because only a person can tell whether it has the erased words.</summary>
+    private static Decision<UpdateEvent> WithdrawAndTellStaff(Update update, StoredText reason, RemovalContext context)
+    {
+        Decision<UpdateEvent> withdrawal = new UpdateWithdrawn(reason.Hash, context.Now);
+        var task = RemovalRows.StaffTaskStatement(
+            update.Owner,
+            RestoreTaskTypes.Texts,
+            context.Stream,
+            FieldText.Withdrawn
+        );
+        return withdrawal with { ExtraStatements = [task] };
+    }
 
     private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) =>
         update.CoPublisherConsents.ConsentOf(party) switch

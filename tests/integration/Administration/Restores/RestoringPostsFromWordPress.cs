@@ -1,5 +1,7 @@
+using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Sources.Fetching;
 using NetworkBackend.Tests.Sources.WordPress;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Restores;
 
@@ -97,22 +99,48 @@ public sealed class RestoringPostsFromWordPress : IAsyncLifetime
     [Fact]
     public async Task a_changed_story_with_an_erased_name_is_withdrawn_if_it_was_polled_before_the_erasures_came()
     {
-        var story = Site.Publish("Min vei", "<p>Tordis forteller.</p>");
-        await Poll();
-        var path = $"/v1/updates/{(await ReadIdsByTitle())["Min vei"]}";
-        await _server.BackUp();
-        var correction = new { texts = ExampleItems.InBokmal("Min vei", "En gjest forteller."), eraseEarlier = true };
-        await _server.Do("PATCH", path, correction);
-        story.Save("<p>Tordis forteller.</p><p>Takk til alle.</p>");
-
-        var erasures = await _server.RestoreWithoutErasures();
-        await Poll();
-        Assert.Contains("Takk til alle", await _server.ReadText(path), StringComparison.Ordinal);
-        await _server.RestartWithErasures(erasures);
-        await Poll();
+        var path = await PollErasedStoryBeforeErasuresAreRepeated();
 
         Assert.Equal(["Dugnad"], (await ReadIdsByTitle()).Keys);
         await _server.Gateway.Public.Get(path).IsStatus(410);
+    }
+
+    [Fact]
+    public async Task a_story_that_is_withdrawn_for_an_erased_name_is_a_task_until_staff_erase_it()
+    {
+        var path = await PollErasedStoryBeforeErasuresAreRepeated();
+        var tasksPath = $"/desk/{_centre}/gjenoppretting";
+        using var staff = await Visitor.SignInAt(_server.Gateway, _centre);
+
+        await staff.Open(tasksPath);
+        staff.ShowsNo("Tordis");
+        var task = Assert.Single(staff.Page.QuerySelectorAll(".tasks a"));
+        Assert.Contains("trukket tilbake, men ikke tømt", task.TextContent, StringComparison.Ordinal);
+        await staff.Open(task.GetAttribute("href")!);
+        staff.Shows("Ord som var slettet, kan ha kommet tilbake");
+
+        await _server.Do("POST", $"{path}/redactions", new { revision = 2, reason = "Et navn" });
+        await staff.Open(tasksPath);
+        staff.ShowsNo("ikke tømt");
+    }
+
+    [Theory, InlineData(true, WithdrawalReasons.Password), InlineData(false, WithdrawalReasons.AtSource)]
+    public async Task a_withdrawal_by_the_website_keeps_its_reason(bool hasPassword, string reason)
+    {
+        var story = Site.Publish("Min vei");
+        await Poll();
+        var path = $"/v1/updates/{(await ReadIdsByTitle())["Min vei"]}";
+        story.IsInFeed = false;
+        await Poll();
+        await _server.BackUp();
+        story.HasPassword = hasPassword;
+        story.IsPublic = hasPassword;
+        story.Save();
+        await Poll();
+
+        await _server.Restore();
+
+        Assert.Equal(reason, (await _server.Gateway.Operator.Get(path)).Text("reason"));
     }
 
     [Fact]
@@ -151,6 +179,25 @@ public sealed class RestoringPostsFromWordPress : IAsyncLifetime
             var shown = await _server.Gateway.Public.Get(path);
             return shown.Json.GetRawText().Contains("En gjest forteller", StringComparison.Ordinal);
         });
+    }
+
+    /// <summary>Returns the path of a story that its website changed after staff had erased a name from it.</summary>
+    private async Task<string> PollErasedStoryBeforeErasuresAreRepeated()
+    {
+        var story = Site.Publish("Tordis sin vei", "<p>Tordis forteller.</p>");
+        await Poll();
+        var path = $"/v1/updates/{(await ReadIdsByTitle())["Tordis sin vei"]}";
+        await _server.BackUp();
+        var correction = new { texts = ExampleItems.InBokmal("Min vei", "En gjest forteller."), eraseEarlier = true };
+        await _server.Do("PATCH", path, correction);
+        story.Save("<p>Tordis forteller.</p><p>Takk til alle.</p>");
+
+        var erasures = await _server.RestoreWithoutErasures();
+        await Poll();
+        Assert.Contains("Takk til alle", await _server.ReadText(path), StringComparison.Ordinal);
+        await _server.RestartWithErasures(erasures);
+        await Poll();
+        return path;
     }
 
     private Task<Reply> Poll() => _server.Do("POST", $"{_sourcePath}/poll");
