@@ -5,4 +5,9 @@ namespace NetworkBackend.Activities;
 /// <param name="EndsActivity">True to mark the activity as held even while it is running.</param>
 /// <param name="Publishes">True to publish the report, which also ends the activity.</param>
 [GenerateSerializer, Immutable, Alias("report-step")]
-public sealed partial record ReportStep(HeadCount Counted, bool EndsActivity = false, bool Publishes = false);
+public sealed partial record ReportStep(HeadCount Counted, bool EndsActivity = false, bool Publishes = false)
+{
+    /// <summary>The expected revision; null for any.</summary>
+    [Id(0)]
+    public long? BasedOn { get; init; }
+}

@@ -264,7 +264,8 @@ internal sealed partial record Activity
     /// <inheritdoc cref="IActivityReporting.SaveReport"/>
     public Decision<ActivityEvent> SaveReport(Caller by, ReportStep report, DateTimeOffset now)
     {
-        if (CheckIsOrganiser(by) is { } refusal)
+        var refusal = CheckIsOrganiser(by) ?? CheckRevision(report.BasedOn);
+        if (refusal is not null)
         {
             return refusal;
         }

@@ -24,17 +24,20 @@ internal sealed class TodayPages(IGrainFactory grains, TaskPages firstPage) : ID
     private async Task<DeskResponse> Count(DeskRequest request, CancellationToken cancellation)
     {
         var typed = ReadCounts(request);
-        var refusal =
-            typed.Length == 0 ? DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople) : null;
+        var words = request.Context.Words;
+        List<string> errors = typed.Length == 0 ? [words.NotANumberOfPeople] : [];
         foreach (var count in typed)
         {
-            var refused = await StaleWrites.Retry(() => SaveCount(request, count, cancellation));
-            refusal ??= refused;
+            var refusal = await StaleWrites.Retry(() => SaveCount(request, count, cancellation));
+            if (refusal is not null)
+            {
+                errors.Add(words.RefusalMessageFor(refusal));
+            }
         }
 
-        return refusal is null
+        return errors.Count == 0
             ? DeskResponse.Redirect(request.Context.HomePath, OfferingMessages.AttendanceSaved)
-            : await firstPage.Show(request.WithError(refusal), cancellation);
+            : await firstPage.Show(request.WithError(string.Join(' ', errors.Distinct())), cancellation);
     }
 
     /// <summary>Each row sends the same three fields. Rows without a figure are left out.</summary>

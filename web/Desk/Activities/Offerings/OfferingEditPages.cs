@@ -352,7 +352,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         ];
         if (unseen.Length > 0)
         {
-            return DeskWords.InvalidInputRefusal($"{string.Join(' ', unseen)} {words.SaveAgainToReplace}");
+            string[] others = typed.Length > unseen.Length ? [words.OtherCountsAreNotSaved] : [];
+            return DeskWords.InvalidInputRefusal(string.Join(' ', [.. unseen, .. others, words.SaveAgainToReplace]));
         }
 
         var hasInvalidCount = typed.Any(it => it.People is < 0 or > OfferingForm.MaxPeople);

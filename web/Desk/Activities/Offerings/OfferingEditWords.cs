@@ -58,6 +58,11 @@ internal static class OfferingEditWords
             $"Nokon har nettopp lagra {people} for {subject}, så talet ditt er ikkje lagra.",
             $"Someone has just saved {people} for {subject}, so your figure was not saved."];
 
+        public string OtherCountsAreNotSaved => words[
+            "De andre tallene dine er heller ikke lagret.",
+            "Dei andre tala dine er heller ikkje lagra.",
+            "Your other figures were not saved either."];
+
         public string SaveAgainToReplace => words[
             "Er ditt riktig, så lagre på nytt.",
             "Er ditt rett, så lagre på nytt.",

@@ -118,6 +118,53 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
         Staff.Shows("14 kom");
     }
 
+    [Theory, InlineData("", false), InlineData("3", true)]
+    public async Task a_report_keeps_a_count_that_a_colleague_saves_at_the_same_moment(string typed, bool isConflict)
+    {
+        var path = $"{_day.Home}/aktiviteter/{await _day.AddActivity("Kino", 12)}";
+        await _day.SetClockTo(15);
+        using var colleague = await Visitor.SignInAt(gateway, _day.Centre);
+        await Staff.Open(path);
+        gateway.RunBeforeNextCount(() => colleague.Press("Lagre", ("antall", "14")));
+
+        await Staff.Press("Publiser rapporten", ("kom", typed), ("tekst-tekst", "Fin film."));
+
+        Assert.Equal(isConflict, Staff.Page.QuerySelector(".theirs") is not null);
+        Staff.ShowsNo("Rapporten er publisert");
+        await Staff.Open(path);
+        Assert.Contains("Fin film.", Staff.Page.Body!.TextContent, StringComparison.Ordinal);
+        await Staff.Open(_day.Home);
+        Staff.Shows("14 kom");
+    }
+
+    [Fact]
+    public async Task the_first_page_names_every_figure_that_was_not_saved()
+    {
+        var breakfast = await _day.AddGroup("Frokost", 9);
+        var cafe = await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(15);
+        await CountAsColleague(breakfast, _day.Today, 8);
+        await CountAsColleague(cafe, _day.Today, 14);
+
+        await Staff.Press("Lagre", ("antall", new object[] { "5", "3" }));
+
+        Staff.Shows("lagret 8 for Frokost");
+        Staff.Shows("lagret 14 for Kafé");
+    }
+
+    [Fact]
+    public async Task a_groups_page_says_that_a_conflict_has_kept_all_figures_from_being_saved()
+    {
+        var group = await _day.AddGroup("Kafé", 12);
+        await _day.SetClockTo(13, daysLater: 7);
+        await Staff.Open($"{_day.Home}/tilbud/{group}");
+        await CountAsColleague(group, _day.Today, 14);
+
+        await Staff.Press("Lagre", ($"antall-{_day.Today:O}", "3"), ($"antall-{_day.Today.AddDays(7):O}", "5"));
+
+        Staff.Shows("De andre tallene dine er heller ikke lagret");
+    }
+
     [Theory, InlineData(true), InlineData(false)]
     public async Task a_count_is_saved_while_a_colleague_counts_another_day(bool isOnFirstPage)
     {

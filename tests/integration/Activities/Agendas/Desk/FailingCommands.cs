@@ -20,7 +20,7 @@ public sealed class FailingCommands : RunningGateway, IIncomingGrainCallFilter, 
         "Reopen",
     ];
 
-    private static readonly string[] countCommands = ["Count", "CountDays", "MarkAsHeld"];
+    private static readonly string[] countCommands = ["Count", "CountDays", "MarkAsHeld", "SaveReport"];
 
     private int _commandsUntilFailure;
     private bool _failsAfterCommit;

@@ -26,6 +26,9 @@ public sealed record ReportFormModel(ActivityFormModel ActivityPageModel, Form<P
 /// </remarks>
 internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
 {
+    /// <summary>No activity has this revision, so only a repeated command gets past it.</summary>
+    private const long NoRevision = -1;
+
     public async Task<Outcome<DeskResponse>> Save(
         SubmittedEdit edit,
         IReportFormModel model,
@@ -47,8 +50,8 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         // A refused form returns with its old version, so a draft's count is decided before its minutes are saved.
         var isRunningDraft = !activity.IsOver(request.Context.Site.Now) && !ReportForm.EndsActivity(request);
         var refusal = isRunningDraft
-            ? await SaveReport(request, activity.Id) ?? await SaveMinutes(edit, model, cancellation)
-            : await SaveMinutes(edit, model, cancellation) ?? await SaveReport(request, activity.Id);
+            ? await SaveReport(request, activity) ?? await SaveMinutes(edit, model, cancellation)
+            : await SaveMinutes(edit, model, cancellation) ?? await SaveReport(request, activity);
         if (refusal is not null)
         {
             return refusal;
@@ -105,14 +108,19 @@ internal sealed class ReportWriter(IGrainFactory grains) : ISingleton
         return written.Refusal;
     }
 
-    private async Task<Refusal?> SaveReport(DeskRequest request, ActivityId id)
+    /// <summary>Is refused as stale if the activity has changed since the form was merged with it.</summary>
+    private async Task<Refusal?> SaveReport(DeskRequest request, ActivityView activity)
     {
+        var hasConflicts = !request.Context.MergeConflicts.IsEmpty;
         var publishes = request.PressedButton == ActivityButtons.PublishReport;
-        ReportStep report = new(HeadCountFields.Read(request), ReportForm.EndsActivity(request), publishes);
+        ReportStep report = new(HeadCountFields.Read(request), ReportForm.EndsActivity(request), publishes)
+        {
+            BasedOn = hasConflicts ? NoRevision : activity.Revision,
+        };
 
         // Not the caller's token: a browser that leaves must not stop the form halfway.
         var saved = await grains
-            .Activity(id)
+            .Activity(activity.Id)
             .SaveReport(request.CreateCommand("report"), report, CancellationToken.None);
         return saved.Refusal;
     }
