@@ -10,7 +10,7 @@ public sealed partial record LostPeriod(DateTimeOffset From, DateTimeOffset Unti
 
 /// <summary>One thing that staff have to look at after a restore.</summary>
 /// <param name="Type">The type of its task, one of <see cref="RestoreTaskTypes"/>.</param>
-/// <param name="Title">The period, the item with its emptied field, or the activity.</param>
+/// <param name="Title">The period, the item with its emptied field, the post, or the activity.</param>
 /// <param name="Page">Its address within the organisation's desk.</param>
 /// <param name="Registration">The participant whose contact detail or link was removed.</param>
 /// <param name="Activity">The activity of that participant.</param>
@@ -37,15 +37,18 @@ public static class RestoreTaskTypes
     /// <summary>Enter again the changes that a restore from a backup has lost.</summary>
     public const string Check = "restore.check";
 
-    /// <summary>Fill in the fields that a restore has emptied, or erase a post that it has withdrawn.</summary>
+    /// <summary>Fill in the fields that a restore has emptied.</summary>
     public const string Texts = "restore.texts";
 
     /// <summary>Ask participants for contact details that were removed, or give them a new link.</summary>
     public const string Contacts = "restore.contacts";
 
+    /// <summary>Erase a withdrawn post if a restore has brought erased words back into it.</summary>
+    public const string ErasedWords = "restore.erased_words";
+
     /// <summary>The address of their page within an organisation's desk.</summary>
     public const string Page = "gjenoppretting";
 
     /// <summary>All of them.</summary>
-    public static ImmutableArray<string> All { get; } = [Check, Contacts, Texts];
+    public static ImmutableArray<string> All { get; } = [Check, Contacts, Texts, ErasedWords];
 }

@@ -304,6 +304,10 @@ public sealed class TaskPhrases(string language)
             "Noen tekster har gått tapt. Skriv dem på nytt",
             "Nokre tekstar har gått tapt. Skriv dei på nytt",
             "Some text was lost and needs to be re-entered"],
+        RestoreTaskTypes.ErasedWords => this[
+            "Et navn som dere slettet, kan være tilbake. Les saken, og slett teksten",
+            "Eit namn som de sletta, kan vere tilbake. Les saka, og slett teksten",
+            "A name that you erased may be back. Read the update, and erase its text"],
         RestoreTaskTypes.Contacts => this[
             "Deltakere mangler lenke eller kontaktopplysninger. Snakk med dem",
             "Deltakarar manglar lenke eller kontaktopplysningar. Snakk med dei",

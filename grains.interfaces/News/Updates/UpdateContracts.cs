@@ -145,6 +145,13 @@ public sealed partial record UpdateView(
     [Id(60)]
     public bool AwaitsRepublication { get; init; }
 
+    /// <summary>
+    /// True if a restore has withdrawn it, and its text may have words that were erased. Only for its owner. False in
+    /// lists.
+    /// </summary>
+    [Id(62)]
+    public bool MayHaveErasedWords { get; init; }
+
     /// <summary>True until the caller's centre has read of its removal as a co-publisher. False in lists.</summary>
     [Id(61)]
     public bool IsRemovalUnread { get; init; }

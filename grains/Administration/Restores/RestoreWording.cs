@@ -34,11 +34,6 @@ internal static class RestoreWording
             [FieldText.Body, var language] => say["tekst", "text"] + LanguageSuffix("nb", language),
             [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
             [FieldText.Erased] => say["det dere rettet", "det de retta", "corrected text"],
-            [FieldText.Withdrawn] => say[
-                "trukket tilbake, men ikke tømt. Se etter navn, og slett teksten",
-                "trekt tilbake, men ikkje tømd. Sjå etter namn, og slett teksten",
-                "withdrawn, but not cleared. Check it for names, and erase the text"
-            ],
             ["price"] => say["pris", "price"],
             ["place.venue"] => say["hus eller rom", "building or room"],
             ["place.address"] => say["adresse", "address"],

@@ -23,9 +23,6 @@ internal sealed record RestoredItem(
 {
     /// <summary>The day by which people know it, if that is not the day of its creation.</summary>
     public DateTimeOffset? IdentifyingDate { get; init; }
-
-    /// <summary>True for an update without any text.</summary>
-    public bool IsErased { get; init; }
 }
 
 /// <summary>
@@ -162,7 +159,6 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         return new(title, update.Owner, $"saker/{id}", HasEnded: update.State == UpdateState.Withdrawn)
         {
             IdentifyingDate = update.Published,
-            IsErased = update.Content.Texts.IsEmpty,
         };
     }
 

@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Attention;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
@@ -47,6 +48,7 @@ internal sealed class RestoresGrain(
                         RestoreTaskTypes.Page
                     ),
                     RestoreTaskTypes.Texts => await EmptiedFieldNote(by, stream, detail, say, cancellation),
+                    RestoreTaskTypes.ErasedWords => await CreateErasedWordsNote(by, stream, say, cancellation),
                     _ => await CreateContactParticipantNote(
                         by,
                         new ActivityId(GrainAccess.IdOfStream(stream)),
@@ -131,7 +133,26 @@ internal sealed class RestoresGrain(
             : new(RestoreTaskTypes.Contacts, activity.Profile.Title, $"aktiviteter/{id}/folk", registration, id);
     }
 
-    /// <summary>Null if the item is gone, or nothing is left to do.</summary>
+    /// <summary>Null once the post is erased. Its title can have the erased name, so the note has only its date.</summary>
+    private async Task<RestoreNote?> CreateErasedWordsNote(
+        Caller by,
+        string stream,
+        PhraseSelector say,
+        CancellationToken cancellation
+    )
+    {
+        var found = await GrainFactory.Update(new(GrainAccess.IdOfStream(stream))).Get(by, cancellation);
+        if (found.Value is not { MayHaveErasedWords: true } update)
+        {
+            return null;
+        }
+
+        var day = MailDates.FormatDay(update.Published ?? update.Created, say);
+        var name = $"{RestoreWording.DatedItemLabel("update", say)} {day}";
+        return new(RestoreTaskTypes.ErasedWords, name, $"saker/{update.Id}");
+    }
+
+    /// <summary>Null if the item has ended or is gone, so that nobody needs the text.</summary>
     private async Task<RestoreNote?> EmptiedFieldNote(
         Caller by,
         string stream,
@@ -140,21 +161,12 @@ internal sealed class RestoresGrain(
         CancellationToken cancellation
     )
     {
-        if (await items.Find(by, stream, say, cancellation) is not { DeskPath: { } page } item)
+        if (await items.Find(by, stream, say, cancellation) is not { HasEnded: false, DeskPath: { } page } item)
         {
             return null;
         }
 
-        var mayHaveErasedWords = field == FieldText.Withdrawn;
-        var isSettled = mayHaveErasedWords ? item.IsErased : item.HasEnded;
-        if (isSettled)
-        {
-            return null;
-        }
-
-        // Tasks are sent by e-mail, and the title can have the erased name.
-        var namedItem = mayHaveErasedWords ? item with { Title = "" } : item;
-        var name = await items.DescribeByKindAndDate(namedItem, stream, say, cancellation);
+        var name = await items.DescribeByKindAndDate(item, stream, say, cancellation);
         return new RestoreNote(RestoreTaskTypes.Texts, $"{name}: {RestoreWording.FieldName(field, say)}", page);
     }
 }

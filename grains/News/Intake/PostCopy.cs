@@ -36,10 +36,11 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
         View.MergedInto is null && (IsErased || (!IsDraftInvitingOrPublished && !IsDeletedAtSource));
 
     /// <summary>Staff may have discarded a draft only because another copy is published.</summary>
-    public bool RemovalAppliesToAllCopies => IsRemovedByStaff && (View.Published is not null || IsWithdrawnByRestore);
+    public bool RemovalAppliesToAllCopies =>
+        IsRemovedByStaff && (View.Published is not null || IsRemovalRepeatedByRestore);
 
-    private bool IsWithdrawnByRestore =>
-        View.Reason == RemovalContext.PlaceholderReason.Body || View.Reason == WithdrawalReasons.ErasedWordsReturned;
+    private bool IsRemovalRepeatedByRestore =>
+        History.Update.IsWithdrawnForErasedWords || View.Reason == RemovalContext.PlaceholderReason.Body;
 
     /// <summary>True if a mirror knows it by the external id from which this id is derived.</summary>
     public bool IsMirroredAs(UpdateId derived) => IsMirrored && (History.Update.Mirror!.Alias ?? Id) == derived;

@@ -52,6 +52,9 @@ internal sealed partial record Update
     /// <summary>The same for a post that has left its website.</summary>
     public bool IsWithdrawnForAbsence { get; init; }
 
+    /// <inheritdoc cref="UpdateWithdrawn.ForErasedWords"/>
+    public bool IsWithdrawnForErasedWords { get; init; }
+
     /// <summary>The update that this duplicate was merged into.</summary>
     public UpdateId? MergedInto { get; init; }
 
@@ -328,6 +331,7 @@ internal sealed partial record Update
             {
                 IsWithdrawnForPassword = false,
                 IsWithdrawnForAbsence = false,
+                IsWithdrawnForErasedWords = IsWithdrawnForErasedWords || withdrawn.ForErasedWords is true,
 
                 // Erasing an update gives its withdrawal and its redactions one reason.
                 ReasonHash = withdrawn.ReasonHash,
@@ -345,6 +349,7 @@ internal sealed partial record Update
                 Withdrawn = withdrawn.At,
                 IsWithdrawnForPassword = withdrawn.ForPassword is true,
                 IsWithdrawnForAbsence = withdrawn.ForAbsence is true,
+                IsWithdrawnForErasedWords = withdrawn.ForErasedWords is true,
                 ReasonHash = withdrawn.ReasonHash,
                 WithdrawalUnreadBy = withdrawn.IsNews is true ? [.. ConsentingCentres] : [],
             },

@@ -283,6 +283,9 @@ internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, boo
 
     /// <summary>True if the post left its website. The source undoes that when it is back.</summary>
     public bool? ForAbsence { get; init; }
+
+    /// <summary>True if its source may have sent erased words again, before a restore had repeated the erasure.</summary>
+    public bool? ForErasedWords { get; init; }
 }
 
 /// <summary>

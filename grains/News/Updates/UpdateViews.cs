@@ -68,6 +68,7 @@ internal static class UpdateViews
             IsRemovalUnread = isFull && update.RemovalUnreadBy.Any(it => it == by.Organisation),
             AwaitsPasswordRemoval = update.AwaitsPasswordRemoval,
             AwaitsRepublication = update.AwaitsRepublication,
+            MayHaveErasedWords = isForOwner && update.IsWithdrawnForErasedWords && !update.UnredactedTexts.IsEmpty,
             Answered = isForOwner ? update.CentresWithUnreadAnswer : [],
             UnreadAnswers = isForOwner ? update.UnreadAnswers : [],
         };

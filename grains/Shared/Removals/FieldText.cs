@@ -19,9 +19,6 @@ internal sealed partial record FieldText(string FieldKey, string Text)
     /// <summary>Stands for all that staff erased on request, which is not logged by field.</summary>
     public const string Erased = "erased";
 
-    /// <summary>Stands for a whole text that is withdrawn and still stored, although it may have erased words.</summary>
-    public const string Withdrawn = "withdrawn";
-
     /// <summary>The fields that have lost a word. Punctuation, case and the order of words do not count.</summary>
     public static IEnumerable<string> FieldsWithRemovedWords(
         IEnumerable<FieldText> before,

@@ -158,12 +158,12 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     /// <summary>The text stays stored, because only a person can tell whether it has the erased words.</summary>
     private static Decision<UpdateEvent> WithdrawAndTellStaff(Update update, StoredText reason, RemovalContext context)
     {
-        Decision<UpdateEvent> withdrawal = new UpdateWithdrawn(reason.Hash, context.Now);
+        Decision<UpdateEvent> withdrawal = new UpdateWithdrawn(reason.Hash, context.Now) { ForErasedWords = true };
         var task = RemovalRows.StaffTaskStatement(
             update.Owner,
-            RestoreTaskTypes.Texts,
+            RestoreTaskTypes.ErasedWords,
             context.Stream,
-            FieldText.Withdrawn
+            detail: ""
         );
         return withdrawal with { ExtraStatements = [task] };
     }

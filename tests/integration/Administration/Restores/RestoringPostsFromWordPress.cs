@@ -109,19 +109,19 @@ public sealed class RestoringPostsFromWordPress : IAsyncLifetime
     public async Task a_story_that_is_withdrawn_for_an_erased_name_is_a_task_until_staff_erase_it()
     {
         var path = await PollErasedStoryBeforeErasuresAreRepeated();
-        var tasksPath = $"/desk/{_centre}/gjenoppretting";
         using var staff = await Visitor.SignInAt(_server.Gateway, _centre);
-
-        await staff.Open(tasksPath);
+        staff.Shows("Et navn som dere slettet, kan være tilbake");
         staff.ShowsNo("Tordis");
-        var task = Assert.Single(staff.Page.QuerySelectorAll(".tasks a"));
-        Assert.Contains("trukket tilbake, men ikke tømt", task.TextContent, StringComparison.Ordinal);
-        await staff.Open(task.GetAttribute("href")!);
-        staff.Shows("Ord som var slettet, kan ha kommet tilbake");
 
-        await _server.Do("POST", $"{path}/redactions", new { revision = 2, reason = "Et navn" });
-        await staff.Open(tasksPath);
-        staff.ShowsNo("ikke tømt");
+        await staff.Open($"/desk/{_centre}/gjenoppretting");
+        await staff.Open(Assert.Single(staff.Page.QuerySelectorAll(".tasks a")).GetAttribute("href")!);
+        staff.Shows("teksten er fortsatt lagret her");
+        await staff.Follow("Slett teksten og bildet for godt");
+        await staff.Press("Slett for godt");
+
+        await staff.Open($"/desk/{_centre}");
+        staff.ShowsNo("Et navn som dere slettet");
+        Assert.DoesNotContain("Tordis", await _server.ReadText(path), StringComparison.Ordinal);
     }
 
     [Theory, InlineData(true, WithdrawalReasons.Password), InlineData(false, WithdrawalReasons.AtSource)]
