@@ -122,7 +122,7 @@ internal sealed class FormEditor(
                 {
                     var isConflict = hasConflicts && outcome.Refusal.Kind == RefusalKind.Stale;
                     var at = isConflict
-                        ? merged.Context.WithError(await LastEditorName(request, form, cancellation))
+                        ? merged.Context.WithError(await LastEditorName(merged, form, cancellation))
                         : merged.Context.WithError(outcome.Refusal);
                     return await RenderUnsaved(at);
                 }
@@ -210,6 +210,13 @@ internal sealed class FormEditor(
         var author = form.EventStreamKey is var (kind, id)
             ? await grains.VersionQueries.LastAuthor(request.By, kind, id, cancellation)
             : null;
+
+        // A text's history does not say who changed a number beside it.
+        if (author is null && request.Context.MergeConflicts.All(it => it.Field.Type == InputType.Number))
+        {
+            return request.Context.Words.NumberChangedMeanwhile;
+        }
+
         if (
             author is null
             && await histories.FindVersionedText(request, form.VersionHistoryKey, cancellation) is { } history

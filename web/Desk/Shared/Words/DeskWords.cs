@@ -117,6 +117,10 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
         "Noen andre har endret teksten mens du skrev.",
         "Nokon andre har endra teksten medan du skreiv.",
         "Someone else changed the text while you were editing."];
+    public string NumberChangedMeanwhile => this[
+        "Tallet er endret siden du åpnet siden.",
+        "Talet er endra sidan du opna sida.",
+        "The figure has changed since you opened this page."];
     public string TheirText => this["Dette står der nå:", "Dette står der no:", "It now says:"];
     public string Save => this["Lagre", "Lagre", "Save"];
     public string Add => this["Legg til", "Legg til", "Add"];

@@ -129,7 +129,7 @@ public sealed class CountingTheYear(FailingCommands gateway) : IAsyncLifetime
 
         await Staff.Press("Publiser rapporten", ("kom", typed), ("tekst-tekst", "Fin film."));
 
-        Assert.Equal(isConflict, Staff.Page.QuerySelector(".theirs") is not null);
+        Assert.Equal(isConflict, Staff.Text.Contains("Tallet er endret", StringComparison.Ordinal));
         Staff.ShowsNo("Rapporten er publisert");
         await Staff.Open(path);
         Assert.Contains("Fin film.", Staff.Page.Body!.TextContent, StringComparison.Ordinal);
