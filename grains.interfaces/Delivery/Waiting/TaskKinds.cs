@@ -71,7 +71,7 @@ public static class TaskKinds
         new(WaitingTypes.ServerTrouble, TaskGroup.Work, TaskPage.Item, ClearedBy.Anyone, MailedTo.Centre),
         new(WaitingTypes.MissingPosts, TaskGroup.Work, TaskPage.Sources, ClearedBy.Anyone, MailedTo.Staff),
         new(WaitingTypes.OnlyComments, TaskGroup.Work, TaskPage.Sources, ClearedBy.Anyone, MailedTo.Staff),
-        new(RestoreTaskTypes.ErasedWords, TaskGroup.Work, TaskPage.Restore, ClearedBy.Anyone, MailedTo.Staff),
+        new(RestoreTaskTypes.ErasedWords, TaskGroup.Work, TaskPage.Restore, ClearedBy.Person, MailedTo.Staff),
     ];
 
     private static readonly ImmutableDictionary<string, TaskKind> byType = All.ToImmutableDictionary(it => it.Type);
