@@ -159,7 +159,7 @@ find_newest_release() {
   local listing
   listing=$(git -C "$root" rev-list --all -1 -- 'tests/Releases/*/commit') || true
   [ -n "$listing" ] || { echo "--release needs Git, and a clone of the repository that has a release." >&2; exit 1; }
-  version=$(git -C "$root" ls-tree -r --name-only "$listing:tests/Releases" | sed -n 's|^\([^/]*\)/commit$|\1|p' | sort -V | tail -n 1)
+  version=$(git -C "$root" ls-tree -r --name-only "$listing:tests/Releases" | sed -n 's|^\([0-9]*\.[0-9]*\.[0-9]*\)/commit$|\1|p' | sort -V | tail -n 1)
   commit=$(git -C "$root" show "$listing:tests/Releases/$version/commit")
   git -C "$root" cat-file -e "$commit" 2>/dev/null ||
     { echo "This clone lacks the commit of release $version. Run: git fetch --unshallow" >&2; exit 1; }

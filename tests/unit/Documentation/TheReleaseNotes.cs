@@ -5,9 +5,13 @@ namespace NetworkBackend.Tests.Documentation;
 /// <summary>The two pages from which <c>deploy/release.sh</c> takes the notes of each version.</summary>
 public class TheReleaseNotes
 {
+    /// <summary>A folder with four numbers is of a commit between two releases, which has no notes.</summary>
     private static readonly string[] released =
     [
-        .. new DirectoryInfo(Path.Combine(Repository.Root, "tests", "Releases")).GetDirectories().Select(it => it.Name),
+        .. new DirectoryInfo(Path.Combine(Repository.Root, "tests", "Releases"))
+            .GetDirectories()
+            .Select(it => it.Name)
+            .Where(it => it.Split('.').Length == 3),
     ];
 
     private static readonly (string Version, string Text)[] notes =
