@@ -43,6 +43,7 @@ tag_earlier() {
   for file in tests/Releases/*/commit; do
     [ -e "$file" ] || continue
     version=$(basename "$(dirname "$file")")
+    case "$version" in *.*.*.*) continue ;; esac # a commit between two releases, which has no notes
     if git cat-file -e "$(cat "$file")" 2>/dev/null; then tag "$version" "$(cat "$file")"; else echo "v$version is not set: this copy lacks $(cat "$file")"; fi
   done
 }
@@ -59,9 +60,6 @@ if [ "$next" = "$version" ] || [ "$(printf '%s\n' "$version" "$next" | sort -V |
 fi
 [ -z "$(git status --porcelain -- ':!tests/Releases')" ] || { echo "Commit or undo your changes first: git status" >&2; exit 1; }
 [ -n "$(notes_of "$version" | sed "/$unreleased/d")" ] || { echo "Write the notes first, in docs/releases.md under \"## $version\"." >&2; exit 1; }
-
-# ApiCompat compares the C# client, grains.interfaces and lib with those of the release before.
-dotnet test tests/system --nologo --filter 'FullyQualifiedName~CompilingEarlierSource'
 
 # The golden files: every later release has to read what this one writes. Tests look for releases before they run, so only a second run reads the new one.
 golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long')

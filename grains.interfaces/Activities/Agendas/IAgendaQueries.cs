@@ -313,10 +313,6 @@ public interface IAgendaQueries : IGrainWithStringKey
         CancellationToken cancellation
     );
 
-    /// <summary>Returns the places of coming activities, as their organisers wrote them.</summary>
-    [Alias("venues")]
-    Task<ImmutableArray<string>> Venues(CancellationToken cancellation);
-
     /// <summary>
     /// Returns all occurrences of an activity, at least one, also of an unlisted one; or <c>activity.not_found</c>.
     /// </summary>
@@ -337,19 +333,6 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// <summary>Returns the days of these activities about which people should ring first.</summary>
     [Alias("in-doubt")]
     Task<ImmutableArray<Occurrence>> InDoubt(ImmutableArray<ActivityView> activities, CancellationToken cancellation);
-
-    /// <summary>
-    /// Returns what a centre has during some days as its staff see it: also what is unchecked, unlisted or for members.
-    /// Empty for others.
-    /// </summary>
-    [Alias("of-staff")]
-    Task<ImmutableArray<Occurrence>> OfStaff(
-        Caller by,
-        OrganisationId centre,
-        DateOnly from,
-        DateOnly until,
-        CancellationToken cancellation
-    );
 
     /// <summary>Returns a centre's offerings for calendars, without those that nobody has confirmed lately.</summary>
     [Alias("calendar")]

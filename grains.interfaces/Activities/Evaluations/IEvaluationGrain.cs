@@ -78,10 +78,6 @@ public interface IEvaluationGrain : IActsWhenDue
     [Alias("open-usual")]
     Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation);
 
-    /// <summary>As <see cref="OpenUsual"/>, but asks the activity, which therefore must not wait for it.</summary>
-    [Alias("ask-participants")]
-    Task AskParticipants(OrganisationId owner, CancellationToken cancellation);
-
     /// <summary>Erases free-text answers of a closed evaluation. The counts stay. For organisers. Idempotent.</summary>
     /// <param name="text">
     /// The answer as the results have it; null for all, also those that too few gave to be shown.

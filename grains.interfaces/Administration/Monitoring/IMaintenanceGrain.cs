@@ -17,12 +17,6 @@ public interface IMaintenanceGrain : IGrainWithStringKey
     [Alias("declare-backups")]
     Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
 
-    /// <summary>
-    /// Declares that the backups are no longer copied to another machine. The next recorded copy takes that back.
-    /// </summary>
-    [Alias("declare-copying-stopped")]
-    Task<Refusal?> DeclareCopyingStopped(Caller by, CancellationToken cancellation);
-
     /// <summary>Confirms that the two secrets are stored away from the server. It holds until one is replaced.</summary>
     [Alias("confirm-secrets-stored")]
     Task<Refusal?> ConfirmSecretsStored(Caller by, CancellationToken cancellation);

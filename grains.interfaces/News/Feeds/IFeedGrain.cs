@@ -6,7 +6,7 @@ namespace NetworkBackend.Feeds;
 
 /// <summary>A feed: an ordered list of updates. Keyed by <see cref="FeedId"/>.</summary>
 [Alias("feed"), GrainKey<FeedId>('f')]
-public interface IFeedGrain : IActsWhenDue, IFeedLeases
+public interface IFeedGrain : IActsWhenDue
 {
     /// <summary>The number of newest entries in a window; also the maximum page size.</summary>
     const int WindowSize = 100;
@@ -14,18 +14,9 @@ public interface IFeedGrain : IActsWhenDue, IFeedLeases
     /// <summary>The maximum number of pinned entries.</summary>
     const int MostPins = 10;
 
-    /// <summary>How long a lease (<see cref="IFeedLeases"/>) lasts after its last successful call was sent.</summary>
-    static readonly TimeSpan Lease = TimeSpan.FromSeconds(5);
-
-    /// <summary>
-    /// Wakes the long polls after a change of an update that is already recorded in the database. If a program holds a
-    /// lease (<see cref="IFeedLeases"/>), waits until it cannot serve the older state, and returns a version of the
-    /// feed that includes the change. Otherwise returns 0.
-    /// </summary>
-    /// <param name="position">A position in the event log that the transaction of the change wrote.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>Wakes the long polls after a change of an update that is already recorded in the database.</summary>
     [Alias("on-update-changed")]
-    Task<long> OnUpdateChanged(long position, CancellationToken cancellation);
+    Task OnUpdateChanged(CancellationToken cancellation);
 
     /// <summary>
     /// Pins an entry until a future time. Another time replaces the previous one; the same changes nothing. The pin

@@ -33,12 +33,6 @@ public interface IFeedQueries : IGrainWithStringKey
     );
 
     /// <summary>
-    /// Converts a place in a feed, which cursors of selections were before 0.5.0; null if the feed has no such place.
-    /// </summary>
-    [Alias("cursor-at")]
-    Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation);
-
-    /// <summary>
     /// Returns the entries that changed after a version of the feed, in the order of their last change and in their
     /// current state; at most <paramref name="limit"/>.
     /// </summary>
@@ -46,12 +40,9 @@ public interface IFeedQueries : IGrainWithStringKey
     Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, and without galleries.
+    /// Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, without galleries and without
+    /// the announcements of activities.
     /// </summary>
-    [Alias("newest")]
-    Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
-
-    /// <summary>Like <see cref="Newest"/>, but skips the announcements of activities.</summary>
     [Alias("newest-without-activities")]
     Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
         ImmutableArray<FeedId> feeds,

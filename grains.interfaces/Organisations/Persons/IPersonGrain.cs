@@ -145,12 +145,6 @@ public interface IPersonGrain : IGrainWithStringKey
     [Alias("role-for")]
     Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation);
 
-    /// <summary>
-    /// Returns the role for a link or session that comes from a sign-in address; none after the address has ended.
-    /// </summary>
-    [Alias("role-by-mail")]
-    Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation);
-
     /// <summary>Returns the person's current access to an organisation.</summary>
     [Alias("access-to")]
     Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation);

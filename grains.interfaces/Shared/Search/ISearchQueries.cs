@@ -19,16 +19,4 @@ public interface ISearchQueries : IGrainWithStringKey
         int limit,
         CancellationToken cancellation
     );
-
-    /// <summary>
-    /// The same, with what no centre stands behind although the selection names no member or network.
-    /// </summary>
-    [Alias("find-all")]
-    Task<ImmutableArray<FoundThing>> FindAll(
-        Caller by,
-        Selection selection,
-        SearchCursor? after,
-        int limit,
-        CancellationToken cancellation
-    );
 }

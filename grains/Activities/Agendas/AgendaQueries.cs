@@ -54,24 +54,6 @@ internal sealed class AgendaQueries(
         return await rows.WithCurrentSeats([.. occurrences], cancellation);
     }
 
-    public async Task<ImmutableArray<string>> Venues(CancellationToken cancellation)
-    {
-        var now = clock.GetUtcNow();
-        return
-        [
-            .. (await copy.CurrentDirectory(cancellation))
-                .Activities.Where(activity =>
-                    activity.HasOrganisingCentre
-                    && activity.Ends > now
-                    && activity.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
-                )
-                .Select(it => it.View.Profile.Place)
-                .OfType<string>()
-                .Distinct(StringComparer.OrdinalIgnoreCase)
-                .Order(StringComparer.Ordinal),
-        ];
-    }
-
     public async Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation) =>
         await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(async it =>
             ActivityOccurrences
@@ -117,46 +99,6 @@ internal sealed class AgendaQueries(
         var sources = await copy.CurrentDirectory(cancellation);
         var now = clock.GetUtcNow();
         return [.. expected.SelectMany(it => ActivityOccurrences.DaysInDoubt(sources.ResolvePlace(it), now))];
-    }
-
-    public async Task<ImmutableArray<Occurrence>> OfStaff(
-        Caller by,
-        OrganisationId centre,
-        DateOnly from,
-        DateOnly until,
-        CancellationToken cancellation
-    )
-    {
-        if (!by.MayReadFor(centre))
-        {
-            return [];
-        }
-
-        var ofCentre = await GrainFactory.OfferingQueries.DaysOf(
-            by,
-            centre,
-            clock.GetUtcNow(),
-            days: 0,
-            limit: 0,
-            cancellation
-        );
-        var offerings = ofCentre.Offerings;
-        var planned = await LoadPlannedActivities(by, centre, cancellation);
-        var sources = await copy.CurrentDirectory(cancellation);
-        PlacedActivity[] activities =
-        [
-            .. planned.Select(sources.ResolvePlace).Where(it => it.OrganisingCentres.Contains(centre)),
-        ];
-        return
-        [
-            .. Agenda.OccurrencesInPeriod(
-                [.. offerings.Select(sources.ResolvePlace)],
-                activities,
-                sources.DatesReplacedByActivities,
-                new Period(from, until),
-                clock.GetUtcNow()
-            ),
-        ];
     }
 
     public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)

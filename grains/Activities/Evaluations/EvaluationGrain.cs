@@ -178,17 +178,6 @@ internal sealed class EvaluationGrain(
         }
     }
 
-    public async Task AskParticipants(OrganisationId owner, CancellationToken cancellation)
-    {
-        Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
-        var activity = await GrainFactory.Activity(Id).Get(editor, cancellation);
-        var standing = await LoadActivityStatus(editor, cancellation);
-        if (activity.Succeeded && standing.Succeeded)
-        {
-            await OpenUsual(editor, activity.Value, standing.Value, cancellation);
-        }
-    }
-
     public Task<Outcome<EvaluationResults>> Redact(
         Command command,
         string? text,

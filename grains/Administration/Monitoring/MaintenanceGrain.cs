@@ -43,17 +43,6 @@ internal sealed class MaintenanceGrain(
         return null;
     }
 
-    public async Task<Refusal?> DeclareCopyingStopped(Caller by, CancellationToken cancellation)
-    {
-        if (!by.IsOperator)
-        {
-            return StatusRefusals.NotAnOperator;
-        }
-
-        await store.Write([InstallationTimes.ClearStatement(LastBackupCopy)], clock.Now(), cancellation);
-        return null;
-    }
-
     public async Task<Refusal?> ConfirmSecretsStored(Caller by, CancellationToken cancellation)
     {
         if (!by.IsOperator)

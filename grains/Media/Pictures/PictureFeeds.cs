@@ -28,7 +28,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
             if (outcome.Succeeded)
             {
                 await Task.WhenAll(
-                    shown.DistinctBy(it => it.Feed).Select(it => feeds.NotifyWatchers(it.Feed, outcome.Position))
+                    shown.DistinctBy(it => it.Feed).Select(it => feeds.NotifyWatchers(it.Feed))
                 );
             }
 

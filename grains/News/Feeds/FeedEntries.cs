@@ -185,22 +185,19 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return new(version, count, [.. entries.Take(limit)], IsWhole: merged.Length <= limit, [.. pinned]);
     }
 
-    /// <inheritdoc cref="IFeedQueries.Newest"/>
-    public async Task<ImmutableArray<FeedEntry>> Newest(
+    /// <inheritdoc cref="IFeedQueries.NewestWithoutActivities"/>
+    public async Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
         ImmutableArray<FeedId> feeds,
         int limit,
-        bool withoutActivities,
         CancellationToken cancellation
     )
     {
-        var filter = withoutActivities ? WithoutActivities : "";
-
         // The feeds are the parameters after @p0 and @p1.
         var parameters = Enumerable.Range(2, feeds.Length);
         var tops = parameters.Select(parameter =>
             $"""
                 SELECT update_id FROM (SELECT update_id FROM (
-                  SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{parameter} AND NOT e.gone {filter} {Top}) head
+                  SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{parameter} AND NOT e.gone {WithoutActivities} {Top}) head
                   LIMIT @p1) newest
                 """
         );

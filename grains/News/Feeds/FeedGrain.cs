@@ -11,7 +11,7 @@ namespace NetworkBackend.Feeds;
 /// pins are in <see cref="Feed"/>. Reentrant, so that long polls do not block other calls.
 /// </remarks>
 [GrainType("feed"), Reentrant, OnOldestSilo]
-internal sealed partial class FeedGrain(
+internal sealed class FeedGrain(
     FeedPinning pinning,
     FeedEntries entries,
     WatchedFeeds watched,
@@ -32,8 +32,11 @@ internal sealed partial class FeedGrain(
         return Task.CompletedTask;
     }
 
-    public Task<long> OnUpdateChanged(long position, CancellationToken cancellation) =>
-        WakeWatchersAndWaitForLeases(cancellation);
+    public Task OnUpdateChanged(CancellationToken cancellation)
+    {
+        WakeWatchers();
+        return Task.CompletedTask;
+    }
 
     public async Task<Outcome<FeedPin>> Pin(
         Command command,
@@ -57,33 +60,7 @@ internal sealed partial class FeedGrain(
     public Task<FeedWindow> GetNewestEntries(CancellationToken cancellation) =>
         entries.ReadNewestAndPinnedEntries(Id, IFeedGrain.WindowSize, cancellation);
 
-    public Task<FeedWindow?> WaitForChange(long known, CancellationToken cancellation) =>
-        WaitForNextVersion(known, watchFor, cancellation);
-
-    public async Task RunDueWork(CancellationToken cancellation)
-    {
-        var end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
-        if (end <= services.Clock.GetUtcNow())
-        {
-            await announcer.AnnounceAndWaitForGateways(await pinning.RemoveExpiredPins(Id, cancellation));
-            await WakeWatchersAndWaitForLeases(cancellation);
-            end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
-        }
-
-        SetPinExpiryTimer(end);
-    }
-
-    private Task<long> WakeWatchersAndWaitForLeases(CancellationToken cancellation)
-    {
-        _changed.SetResult();
-        _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        return WaitForLeaseHolders(cancellation);
-    }
-
-    /// <summary>
-    /// Waits for another version than the known one and returns the newest entries; null after the time-out.
-    /// </summary>
-    private async Task<FeedWindow?> WaitForNextVersion(long known, TimeSpan timeout, CancellationToken cancellation)
+    public async Task<FeedWindow?> WaitForChange(long known, CancellationToken cancellation)
     {
         watched.Add(Id);
         var changed = _changed.Task;
@@ -96,13 +73,32 @@ internal sealed partial class FeedGrain(
         using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, services.Stopping);
         services.Telemetry.AdjustWaitingLongPollCount(1);
         await changed
-            .WaitAsync(timeout, services.Clock, ends.Token)
+            .WaitAsync(watchFor, services.Clock, ends.Token)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         services.Telemetry.AdjustWaitingLongPollCount(-1);
 
         // Also after a time-out: the process that recorded a change may have crashed.
         var version = await ReadVersion(cancellation);
         return version == known ? null : await GetNewestEntries(cancellation);
+    }
+
+    public async Task RunDueWork(CancellationToken cancellation)
+    {
+        var end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
+        if (end <= services.Clock.GetUtcNow())
+        {
+            await announcer.AnnounceAndWaitForGateways(await pinning.RemoveExpiredPins(Id, cancellation));
+            WakeWatchers();
+            end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
+        }
+
+        SetPinExpiryTimer(end);
+    }
+
+    private void WakeWatchers()
+    {
+        _changed.SetResult();
+        _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
     private async Task<long> ReadVersion(CancellationToken cancellation)
@@ -134,7 +130,7 @@ internal sealed partial class FeedGrain(
         if (outcome.Succeeded)
         {
             await announcer.AnnounceAndWaitForGateways(outcome.Position);
-            await WakeWatchersAndWaitForLeases(cancellation);
+            WakeWatchers();
             SetPinExpiryTimer((await entries.ReadState(Id, cancellation)).NextPinExpiry);
         }
 

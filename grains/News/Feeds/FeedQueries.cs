@@ -47,9 +47,6 @@ internal sealed class FeedQueries(
         return new([.. rows.Select(it => it.Entry)], next?.Arrival);
     }
 
-    public Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation) =>
-        pager.CursorAt(feed, selection, place, cancellation);
-
     public async Task<ImmutableArray<FeedChange>> Changed(
         FeedId feed,
         long after,
@@ -63,17 +60,11 @@ internal sealed class FeedQueries(
             )),
         ];
 
-    public Task<ImmutableArray<FeedEntry>> Newest(
-        ImmutableArray<FeedId> feeds,
-        int limit,
-        CancellationToken cancellation
-    ) => entries.Newest(feeds, limit, withoutActivities: false, cancellation);
-
     public Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
         ImmutableArray<FeedId> feeds,
         int limit,
         CancellationToken cancellation
-    ) => entries.Newest(feeds, limit, withoutActivities: true, cancellation);
+    ) => entries.NewestWithoutActivities(feeds, limit, cancellation);
 
     public async Task<Wall> Wall(CancellationToken cancellation)
     {

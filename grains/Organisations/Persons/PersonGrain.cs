@@ -253,9 +253,6 @@ internal sealed class PersonGrain(
     public Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Committed.RoleFor(organisation));
 
-    public Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation) =>
-        Task.FromResult(Committed.RoleForMailSignIn(key, request, mailSignIn));
-
     public Task<PersonAccess> AccessTo(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Committed.AccessTo(organisation));
 

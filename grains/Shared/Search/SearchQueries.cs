@@ -15,28 +15,11 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, Se
     : Grain,
         ISearchQueries
 {
-    public Task<ImmutableArray<FoundThing>> Find(
+    public async Task<ImmutableArray<FoundThing>> Find(
         Caller by,
         Selection selection,
         SearchCursor? after,
         int limit,
-        CancellationToken cancellation
-    ) => Find(by, selection, after, limit, admitsMembers: selection is not { Members: [], Networks: [] }, cancellation);
-
-    public Task<ImmutableArray<FoundThing>> FindAll(
-        Caller by,
-        Selection selection,
-        SearchCursor? after,
-        int limit,
-        CancellationToken cancellation
-    ) => Find(by, selection, after, limit, admitsMembers: true, cancellation);
-
-    private async Task<ImmutableArray<FoundThing>> Find(
-        Caller by,
-        Selection selection,
-        SearchCursor? after,
-        int limit,
-        bool admitsMembers,
         CancellationToken cancellation
     )
     {
@@ -49,7 +32,7 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, Se
         ImmutableArray<Clause> filter = [.. LabelClauses(selection), .. await VisibilityClauses(by, cancellation)];
         var scope = await SearchScope.Load(index, readModel, filter, cancellation);
         scope = scope with { Range = new(long.MaxValue, selection.From, selection.To) };
-        if (!admitsMembers)
+        if (selection is { Members: [], Networks: [] })
         {
             scope = scope.Without(new Clause.Term(SearchLabelTerms.WithoutCentreTerm));
         }

@@ -185,9 +185,6 @@ internal static class ListRequests
         (typeof(IFeedQueries), "all", it => it.FeedQueries.List(Caller.Public, "f0500", PageSize, none)),
         (typeof(IFeedQueries), "all, as a reader", it => it.FeedQueries.List(reader, "f0500", PageSize, none)),
         (typeof(IFeedQueries), "page one", it => it.FeedQueries.Page(FeedId.All, long.MaxValue, PageSize, none)),
-        (typeof(IFeedQueries), "the newest of several", it =>
-            it.FeedQueries.Newest([FeedId.All, FeedId.Joint], PageSize, none)
-        ),
         (typeof(IFeedQueries), "the newest stories", it =>
             it.FeedQueries.NewestWithoutActivities([FeedId.All, FeedId.Joint], PageSize, none)
         ),
@@ -198,10 +195,10 @@ internal static class ListRequests
         (typeof(ISyndicationQueries), "a document", it => it.SyndicationQueries.Document(FeedId.All, PageSize, none)),
         (typeof(ISyndicationQueries), "an archive", it => it.SyndicationQueries.Archive(FeedId.All, 1, none)),
         (typeof(ISyndicationQueries), "a page far back", it =>
-            it.SyndicationQueries.Page(FeedId.All, 500, PageSize, none)
+            it.SyndicationQueries.Read(new(FeedId.All, Selection.All, new(500), PageSize), FeedExtras.None, none)
         ),
         (typeof(ISyndicationQueries), "of a selection", it =>
-            it.SyndicationQueries.Select(FeedId.All, ofCentre with { Topics = ["hope"] }, null, PageSize, none)
+            it.SyndicationQueries.Read(new(FeedId.All, ofCentre with { Topics = ["hope"] }, null, PageSize), FeedExtras.None, none)
         ),
         (typeof(ISyndicationQueries), "an entry", it => it.SyndicationQueries.Entry(new("upd-00000001"), none)),
         (typeof(ISyndicationQueries), "names", it =>

@@ -98,12 +98,12 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task no_tag_is_made_if_the_source_compatibility_test_fails()
+    public async Task no_tag_is_made_if_the_tests_of_the_golden_files_fail()
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
         var sdk = Path.Combine(_folder, "bin/dotnet");
         File.SetUnixFileMode(sdk, File.GetUnixFileMode(sdk) | UnixFileMode.UserWrite);
-        await File.AppendAllTextAsync(sdk, "case \"$*\" in *CompilingEarlierSource*) exit 1 ;; esac\n");
+        await File.AppendAllTextAsync(sdk, "case \"$*\" in *Tests.Releases*) exit 1 ;; esac\n");
 
         Assert.StartsWith("1", await Run("bash", "deploy/release.sh", "0.3.0"), StringComparison.Ordinal);
         Assert.Equal("0", await Run("git", "tag"));

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-using System.Text.Json.Serialization;
 using NetworkBackend.Calendars;
 
 namespace NetworkBackend.Activities;
@@ -62,7 +60,6 @@ public sealed partial record SeatRules(
 /// <param name="Shares">Reserved seats, until they are released.</param>
 /// <param name="Attended">How many participants were recorded as attending.</param>
 /// <param name="Held">How many reserved seats nobody has taken yet.</param>
-/// <param name="Repeated">Obsolete, and always 0. Source that was written for 0.5.0 names it.</param>
 [GenerateSerializer, Immutable, Alias("pool-view")]
 public sealed partial record PoolView(
     AttendanceMode Mode,
@@ -72,10 +69,7 @@ public sealed partial record PoolView(
     int Waiting,
     ImmutableArray<SeatShare> Shares,
     int Attended = 0,
-    int Held = 0,
-    [property: Obsolete("It is always 0.", DiagnosticId = "NETWORK0001")]
-    [property: EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
-        int Repeated = 0
+    int Held = 0
 );
 
 /// <summary>A cursor in the log of seat assignments.</summary>

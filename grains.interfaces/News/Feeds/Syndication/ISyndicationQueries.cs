@@ -1,6 +1,5 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Networks;
-using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds.Syndication;
@@ -16,9 +15,6 @@ public interface ISyndicationQueries : IGrainWithStringKey
     const int ArchiveSize = 100;
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
-    /// <remarks>
-    /// It includes what <c>Select</c> and <c>Changes</c> return. They stay for existing programs.
-    /// </remarks>
     [Alias("read")]
     Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
 
@@ -47,20 +43,6 @@ public interface ISyndicationQueries : IGrainWithStringKey
     /// <summary>Like <see cref="Entry"/>, with what the update's own page needs besides.</summary>
     [Alias("public-update")]
     Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation);
-
-    /// <summary>Returns the same page as <see cref="IFeedQueries.Select"/>, with whole texts.</summary>
-    [Alias("select")]
-    Task<SelectedDocument> Select(
-        FeedId feed,
-        Selection selection,
-        UpdateCursor? before,
-        int limit,
-        CancellationToken cancellation
-    );
-
-    /// <summary>Returns what has left a selection lately and, if asked for, what has changed in it.</summary>
-    [Alias("changes")]
-    Task<SelectedChanges> Changes(FeedId feed, Selection selection, bool withChanged, CancellationToken cancellation);
 
     /// <summary>Returns the feeds of centres by id, then those of networks by id, after a cursor.</summary>
     [Alias("named")]

@@ -151,18 +151,6 @@ public sealed partial record FeedArchive(
     ArchiveLink? Previous
 );
 
-/// <summary>A page of a selection of news.</summary>
-/// <param name="Entries">The entries, by when they entered the selection, latest first.</param>
-/// <param name="Next">The cursor of the next page; null on the last.</param>
-[GenerateSerializer, Immutable, Alias("selected-document")]
-public sealed partial record SelectedDocument(ImmutableArray<SyndicatedEntry> Entries, UpdateCursor? Next);
-
-/// <summary>What happened lately to updates that a selection had.</summary>
-/// <param name="Changed">Those that changed and are still in it, last change first.</param>
-/// <param name="Gone">Those that have left it.</param>
-[GenerateSerializer, Immutable, Alias("selected-changes")]
-public sealed partial record SelectedChanges(ImmutableArray<SyndicatedEntry> Changed, ImmutableArray<Tombstone> Gone);
-
 /// <summary>A public feed and its display name.</summary>
 /// <param name="Feed">Its id.</param>
 /// <param name="Name">The name of its centre or network; null for other feeds.</param>

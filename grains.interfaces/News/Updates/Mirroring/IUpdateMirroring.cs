@@ -73,8 +73,4 @@ public interface IUpdateMirroring : IGrainWithStringKey
     /// <summary>Merges it into another copy of the same post. Only the owner's intake calls it. Idempotent.</summary>
     [Alias("merge-copy")]
     Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation);
-
-    /// <summary>Returns a mirrored update to its owner, in any state.</summary>
-    [Alias("get-mirrored-post")]
-    Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, CancellationToken cancellation);
 }

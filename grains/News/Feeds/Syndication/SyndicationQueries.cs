@@ -79,31 +79,6 @@ internal sealed class SyndicationQueries(
     public Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation) =>
         entries.FindPublicUpdate(update, cancellation);
 
-    public async Task<SelectedDocument> Select(
-        FeedId feed,
-        Selection selection,
-        UpdateCursor? before,
-        int limit,
-        CancellationToken cancellation
-    )
-    {
-        FeedQuery query = new(feed, selection, new FeedCursor(Arrival: before), limit);
-        var (rows, next) = await pager.ReadPageByArrival(query, withBodies: true, cancellation);
-        return new(await entries.AddNames(rows, cancellation), next?.Arrival);
-    }
-
-    public async Task<SelectedChanges> Changes(
-        FeedId feed,
-        Selection selection,
-        bool withChanged,
-        CancellationToken cancellation
-    )
-    {
-        var extras = withChanged ? FeedExtras.ChangedInSelection : FeedExtras.Tombstones;
-        var recent = await ChangesInSelection(feed, selection, extras, cancellation);
-        return new(await entries.AddNames(recent.Rows, cancellation), recent.Tombstones);
-    }
-
     public Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation) =>
         entries.ReadFeedNames(after, limit, cancellation);
 

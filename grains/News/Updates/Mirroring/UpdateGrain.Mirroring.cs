@@ -201,7 +201,7 @@ internal sealed partial class UpdateGrain : IUpdateMirroring
             cancellation
         );
 
-    public async Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, CancellationToken cancellation)
+    private async Task<Outcome<ExternalUpdate>> GetMirroredPost(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitForCommitsInFlight(cancellation);
         DeactivateSoonIfUnknown();

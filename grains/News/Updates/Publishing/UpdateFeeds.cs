@@ -23,6 +23,8 @@ internal sealed partial class UpdateFeeds(
         Detail = "The update's position in its feeds has not been read yet.",
     };
 
+    private static readonly TimeSpan maxWaitForFeed = TimeSpan.FromSeconds(5);
+
     private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _sortKeys = [];
 
     public async Task<Outcome<Versioned<Update>>> RecordWithFeedEntries(
@@ -43,7 +45,7 @@ internal sealed partial class UpdateFeeds(
             if (outcome.Succeeded)
             {
                 await Task.WhenAll(
-                    changed.Where(watched.Contains).Select(feed => NotifyWatchers(feed, outcome.Position))
+                    changed.Where(watched.Contains).Select(NotifyWatchers)
                 );
             }
 
@@ -97,14 +99,11 @@ internal sealed partial class UpdateFeeds(
     }
 
     /// <summary>Notifies the readers of a feed's event stream of a commit. Never throws.</summary>
-    public async Task NotifyWatchers(FeedId feed, long position)
+    public async Task NotifyWatchers(FeedId feed)
     {
         try
         {
-            await grains
-                .Feed(feed)
-                .OnUpdateChanged(position, CancellationToken.None)
-                .WaitAsync(IFeedGrain.Lease, clock);
+            await grains.Feed(feed).OnUpdateChanged(CancellationToken.None).WaitAsync(maxWaitForFeed, clock);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

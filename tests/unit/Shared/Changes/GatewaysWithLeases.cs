@@ -7,6 +7,8 @@ namespace NetworkBackend.Tests.Changes;
 /// <summary>A change is answered once no gateway can show the feed from before it.</summary>
 public class GatewaysWithLeases
 {
+    private static readonly TimeSpan lease = TimeSpan.FromSeconds(5);
+
     private readonly Turns _turns = new(new(1));
     private readonly Place _place;
     private readonly GatewayLeases _leases;
@@ -14,7 +16,7 @@ public class GatewaysWithLeases
     public GatewaysWithLeases()
     {
         _place = new(_turns, "here");
-        _leases = new(IFeedGrain.Lease, new PlaceClock(_turns, _place));
+        _leases = new(lease, new PlaceClock(_turns, _place));
     }
 
     [Fact]
@@ -59,7 +61,7 @@ public class GatewaysWithLeases
         _place.Do(() => _leases.Renew("a", 4));
         At(1, () => seen = _leases.WaitUntilGatewaysServeVersion(5));
         _turns.Run(() => seen is not { IsCompleted: true }, TimeSpan.FromMinutes(1).Ticks, 0);
-        Assert.Equal((true, IFeedGrain.Lease), (seen!.IsCompletedSuccessfully, TimeSpan.FromTicks(_turns.Now)));
+        Assert.Equal((true, lease), (seen!.IsCompletedSuccessfully, TimeSpan.FromTicks(_turns.Now)));
         Assert.True(_leases.IsEmpty);
     }
 

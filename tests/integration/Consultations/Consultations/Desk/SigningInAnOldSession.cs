@@ -30,24 +30,6 @@ public class SigningInAnOldSession(AgeingSessions gateway)
         Assert.Equal(401, leader.Status);
     }
 
-    [Theory, InlineData("leader", true), InlineData("editor", false)]
-    public async Task the_obsolete_mailed_links_grain_permits_only_a_leaders_session_to_answer(
-        string role,
-        bool isPermitted
-    )
-    {
-        using var visitor = await Visitor.SignInAt(gateway, await gateway.CreateCentre(), role);
-        var key = PastedLink.ExtractCode(visitor.Cookies);
-        var grains = gateway.Services.GetRequiredService<IGrainFactory>();
-        var caller = (await grains.ApiKey(KeyId.In(key)!.Value).Authenticate(key, default)).Value!;
-
-        var sent = await grains.MailedLinks.Send(caller, new(MailedLinkPurpose.Answer, "/desk"), default);
-
-        Assert.True(sent.Succeeded);
-        Assert.Equal(isPermitted, await grains.MailedLinks.PermitsAnswer(caller, default));
-        Assert.False(await grains.MailedLinks.PermitsAnswer(Caller.Public, default));
-    }
-
     /// <summary>Answers a new text, and returns its path in the API.</summary>
     private async Task<string> Answer(Visitor leader, string centre)
     {
