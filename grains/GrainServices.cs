@@ -30,7 +30,7 @@ internal static partial class GrainServices
         services
             .AddOptions<SiloOptions>()
             .PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.GenerateName(clock.GetUtcNow()));
-        services.AddSingleton(typeof(HistoricalStates<,>));
+        services.AddSingleton(typeof(ExportedStates<,>));
         services.AddSingleton(typeof(RemovalLog<,>));
         services.TryAddSingleton(ClockLimits.Default);
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();

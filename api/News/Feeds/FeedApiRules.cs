@@ -124,9 +124,8 @@ internal static class FeedApiRules
             [FeedOperations.GetFeedArchive, FeedOperations.GetFeedArchiveOf, FeedOperations.GetFeedArchiveOfMembers],
             """
             When an entry leaves the feed, the URL of an archive that had it returns `410 feed.archive_cleared`, and the
-            feed links to a new archive without it. If only an earlier revision is erased, the archive loses that text and
-            keeps its URL. The same happens when an update is edited at the desk, or an imported or mirrored one is revised;
-            a newer document then has the entry.
+            feed links to a new archive without it. When an update is revised, the archive loses its earlier text and keeps
+            its URL. A newer document then has the entry.
             """
         );
 

@@ -46,8 +46,8 @@ internal static class RecommendationApiRules
         new(
             [RecommendationOperations.PutRecommendations, RecommendationOperations.AnswerRecommendation],
             """
-            `eraseEarlier: true` in a recommendation or an answer erases its earlier texts permanently. An edit at the desk
-            only hides them: their `text` in `history` is then shown to the organisations involved, and not to the public.
+            `eraseEarlier: true` in a recommendation or an answer erases its earlier texts permanently. Without it, their
+            `text` in `history` is shown to the organisations involved, and not to the public.
             """
         );
 }

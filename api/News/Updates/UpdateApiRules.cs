@@ -221,10 +221,8 @@ internal static class UpdateApiRules
         new(
             [UpdateOperations.ListRevisions, UpdateOperations.GetRevision],
             """
-            An edit at the desk, also of the activity that an update announces, hides all earlier revisions from the public.
-            An edit through the API hides none. If a source, the WordPress import or a mirror brought the update, only its
-            current revision is public. Staff of the owner and of invited organisations read all revisions. Others get
-            `404 update.no_revision` for hidden ones.
+            The public reads only the current revision, and gets `404 update.no_revision` for earlier ones. Staff and keys
+            of the owner and of invited organisations read all revisions.
             """
         );
 

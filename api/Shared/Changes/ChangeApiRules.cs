@@ -38,9 +38,8 @@ internal static class ChangeApiRules
             participants, because these change without an entry in the change log.
 
             You can read the parts in any order, in parallel and more than once. A part omits data that was withdrawn after
-            the export began, and always has the current opening hours and texts of offerings. Its hash can therefore differ
-            from the listed `sha256`. The same holds for imported and mirrored updates, which always have their current revision,
-            and for anything that was edited at the desk after the export began, which has its current content.
+            the export began, and always has the current version of each resource. Its hash can therefore differ from the
+            listed `sha256`. The change log has each of these changes too.
             """
         );
 

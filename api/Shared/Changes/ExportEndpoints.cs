@@ -7,8 +7,8 @@ using NetworkBackend.Changes;
 namespace NetworkBackend.Api.Changes;
 
 /// <summary>
-/// Maps the endpoints of exports, which contain all public resources as of one position. Nothing is stored: each part
-/// is created on request (see <c>ExportQueries</c>).
+/// Maps the endpoints of exports, which contain the resources that were public at one position. Nothing is stored: each
+/// part is created on request (see <c>ExportQueries</c>).
 /// </summary>
 internal sealed class ExportEndpoints : IEndpoints
 {

@@ -127,16 +127,6 @@ public sealed partial record UpdateView(
     [Id(20)]
     public bool IsMirrored { get; init; }
 
-    /// <summary>
-    /// True if only staff can read its earlier revisions, because it was imported or is mirrored. For staff.
-    /// </summary>
-    [Id(21)]
-    public bool HasPrivateHistory { get; init; }
-
-    /// <summary>The oldest revision that the public can read; null if it reads none. Only in full views.</summary>
-    [Id(41)]
-    public int? FirstPublicRevision { get; init; }
-
     /// <summary>True if it is withdrawn only until its website removes a password. False in lists.</summary>
     [Id(50)]
     public bool AwaitsPasswordRemoval { get; init; }

@@ -106,7 +106,7 @@ public sealed partial record Command(Caller By, string Id, string Fingerprint, l
     [Id(0)]
     public bool IsExpiry { get; init; }
 
-    /// <summary>True if staff gave it at the desk. If it edits a text, earlier versions are no longer public.</summary>
+    /// <summary>True if staff gave it at the desk.</summary>
     [Id(1)]
     public bool IsFromDesk { get; init; }
 

@@ -164,9 +164,6 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int RedactionCount { get; init; }
 
-    /// <summary>The number of edits that were made at the desk.</summary>
-    public int DeskEditCount { get; init; }
-
     /// <summary>
     /// The organisers that have not seen the last change of time, format or state yet. They have booked rooms and
     /// people for it.
@@ -342,7 +339,6 @@ internal sealed partial record Activity
                 {
                     Facts = changed.Facts,
                     SeatRules = changed.Rules,
-                    DeskEditCount = DeskEditsAfter(changed),
                     Sequence = IsPublic && ChangesTimeOrPlace(changed.Facts) ? Sequence + 1 : Sequence,
                     InvitedMembers = OrganiserList.MemberConsentsAfterEdit(changed.Facts.Profile),
                     TimesUnlisted =
@@ -466,7 +462,6 @@ internal sealed partial record Activity
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
                     UnansweredChoiceRule = reshaped.Unanswered,
-                    DeskEditCount = DeskEditsAfter(reshaped),
                     FormatChanges = IsPublic
                         ? FormatChanges.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash))
                         : FormatChanges,
@@ -482,7 +477,6 @@ internal sealed partial record Activity
             ActivityReasonCorrected corrected => WithNextRevision(corrected.At) with
             {
                 ReasonHash = corrected.ReasonHash,
-                DeskEditCount = DeskEditsAfter(corrected),
                 FormatChanges = FormatChanges is [.. var earlier, var last]
                     ? [.. earlier, last with { ReasonHash = corrected.ReasonHash }]
                     : FormatChanges,

@@ -73,12 +73,7 @@ internal sealed record ActivityProposed(
 ) : ActivityEvent;
 
 /// <summary>The description was changed. The time can change here only until the activity is public.</summary>
-internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent;
 
 internal sealed record OrganisersInvited(ImmutableArray<OrganisationId> Centres) : ActivityEvent;
 
@@ -186,7 +181,7 @@ internal sealed record ActivityReshaped(
     Unanswered Unanswered,
     string ReasonHash,
     DateTimeOffset At
-) : ActivityEvent, IEdit
+) : ActivityEvent
 {
     /// <summary>
     /// The organisers that get a task about it: all but the one that made the change. Null if there are none, or if
@@ -212,10 +207,6 @@ internal sealed record ActivityReshaped(
     /// <summary>Who made the change; null for the operator, and before release 0.11.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OrganisationId? By { get; init; }
-
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
 }
 
 /// <summary>Coming days differ after an edit, or after a change to the host centre or the offering.</summary>
@@ -274,12 +265,7 @@ internal sealed record RepeatsConverted(ImmutableArray<ConvertedRepeat> Repeats,
 internal sealed record ConvertedRepeat(RegistrationId Registration, RegistrationState State);
 
 /// <summary>The last format or schedule change got another reason. Nobody is notified.</summary>
-internal sealed record ActivityReasonCorrected(string ReasonHash, DateTimeOffset At) : ActivityEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+internal sealed record ActivityReasonCorrected(string ReasonHash, DateTimeOffset At) : ActivityEvent;
 
 /// <summary>An organiser saw that another one changed the format or schedule, and stays.</summary>
 internal sealed record ReshapingSeen(OrganisationId Centre) : ActivityEvent;

@@ -2,22 +2,20 @@ using NetworkBackend.Changes;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>
-/// The activities in exports. One without a title had it erased after the position: the change log has the correction.
-/// </summary>
-internal sealed class ActivityExport(HistoricalStates<Activity, ActivityEvent> activities, IEventStore store)
+/// <summary>The activities in exports.</summary>
+internal sealed class ActivityExport(ExportedStates<Activity, ActivityEvent> activities, IEventStore store)
     : IExportSource<ActivityView>
 {
     public Task<ExportSlice<ActivityView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
         activities.ReadPublicSlice(
             range,
-            it => it.IsListed && it.Facts is not { Profile.Title: "" },
-            async past =>
+            it => it.IsListed,
+            async exported =>
                 ActivityViews.Of(
-                    new ActivityId(past.Id),
-                    past.StateAtPosition,
-                    past.StateAtPosition.ReasonHash is { } reason
-                        ? (await store.ReadTexts(past.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body
+                    new ActivityId(exported.Id),
+                    exported.State,
+                    exported.State.ReasonHash is { } reason
+                        ? (await store.ReadTexts(exported.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body
                         : null,
                     Caller.Public
                 ),

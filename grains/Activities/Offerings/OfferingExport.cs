@@ -3,9 +3,9 @@ using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>The offerings in exports, with their current texts, because earlier ones are erased.</summary>
+/// <summary>The offerings in exports.</summary>
 internal sealed class OfferingExport(
-    HistoricalStates<Offering, OfferingEvent> offerings,
+    ExportedStates<Offering, OfferingEvent> offerings,
     IEventStore store,
     TimeProvider clock
 ) : IExportSource<OfferingView>
@@ -14,21 +14,21 @@ internal sealed class OfferingExport(
         offerings.ReadPublicSlice(
             range,
             it => it.IsPublic,
-            async past =>
+            async exported =>
             {
                 var texts = await store.ReadTexts(
-                    past.Stream,
-                    [.. OfferingTexts.HashesIn(past.CurrentState.Facts!)],
+                    exported.Stream,
+                    [.. OfferingTexts.HashesIn(exported.State.Facts!)],
                     cancellation
                 );
                 return new OfferingView(
-                    new(past.Id),
-                    past.Version,
-                    past.StateAtPosition.Owner,
-                    past.StateAtPosition.State,
-                    OfferingTexts.WithTexts(past.CurrentState.Facts!, hash => texts.GetValueOrDefault(hash)),
-                    past.StateAtPosition.Changed,
-                    OfferingCounts.PastYearTotals(past.StateAtPosition.Counts, Oslo.DayOf(clock.GetUtcNow())),
+                    new(exported.Id),
+                    exported.Version,
+                    exported.State.Owner,
+                    exported.State.State,
+                    OfferingTexts.WithTexts(exported.State.Facts!, hash => texts.GetValueOrDefault(hash)),
+                    exported.State.Changed,
+                    OfferingCounts.PastYearTotals(exported.State.Counts, Oslo.DayOf(clock.GetUtcNow())),
                     Counts: []
                 );
             },

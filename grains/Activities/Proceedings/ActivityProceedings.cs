@@ -16,16 +16,6 @@ internal sealed record ActivityProceedings
     public ImmutableDictionary<RegistrationId, int> Agreements { get; init; } =
         ImmutableDictionary<RegistrationId, int>.Empty;
 
-    /// <summary>
-    /// The version of each text that became public with the report, or that was last saved at the desk. Texts that only
-    /// programs wrote after the report are public in all versions, and missing here.
-    /// </summary>
-    [JsonPropertyName("beforeReport")]
-    public ImmutableDictionary<PartId, int> FirstPublicVersions { get; init; } = ImmutableDictionary<PartId, int>.Empty;
-
-    /// <summary>The texts that were first saved at the desk.</summary>
-    public ImmutableArray<PartId> BegunAtDesk { get; init; } = [];
-
     /// <summary>The erased versions.</summary>
     public ImmutableArray<PartRedacted> Redactions { get; init; } = [];
 
@@ -43,21 +33,13 @@ internal sealed record ActivityProceedings
     public (ProceedingsPart? Part, Refusal? Refusal) FindVisible(PartId id, ActivityStanding standing) =>
         FindPart(id) is { } part && MaySee(id, standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
 
-    /// <summary>
-    /// The first version of a text that the caller may see. What was corrected before the report or at the desk is for
-    /// organisers only; participants see at most the current version until the report.
-    /// </summary>
-    public int FirstVisibleVersion(ProceedingsPart part, ActivityStanding standing) =>
-        standing switch
-        {
-            { IsOrganiser: true } => 1,
-            { IsReported: true } => FirstPublicVersions.GetValueOrDefault(part.Id, 1),
-            _ => part.Version,
-        };
+    /// <summary>The first version of a text that the caller may see. Only organisers read earlier ones.</summary>
+    public static int FirstVisibleVersion(ProceedingsPart part, ActivityStanding standing) =>
+        standing.IsOrganiser ? 1 : part.Version;
 
     /// <summary>The desk calls a text a draft until the report is published, so staff keep raw notes in it.</summary>
     public bool IsForOrganisersOnly(PartId id, ActivityStanding standing) =>
-        !standing.IsReported && BegunAtDesk.Contains(id);
+        !standing.IsReported && FindPart(id) is not null;
 
     /// <summary>The erasure of a version; null if it was not erased.</summary>
     public PartRedacted? RedactionOf(PartId id, int version) =>
@@ -195,12 +177,6 @@ internal sealed record ActivityProceedings
                         .OrderBy(part => part.SortKey),
                 ],
                 Agreed = written.Part.Id == PartId.Minutes ? 0 : Agreed,
-                FirstPublicVersions = written is { IsPublic: true, AtDesk: not true }
-                    ? FirstPublicVersions
-                    : FirstPublicVersions.SetItem(written.Part.Id, written.Part.Version),
-                BegunAtDesk = written is { AtDesk: true, Part.Version: 1 }
-                    ? BegunAtDesk.Add(written.Part.Id)
-                    : BegunAtDesk,
             },
             MinutesAgreed agreed => this with
             {

@@ -16,12 +16,7 @@ internal sealed record PartWritten(
     ProceedingsPart Part,
     bool IsPublic,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsUnlisted = false
-) : ProceedingsEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+) : ProceedingsEvent;
 
 /// <summary>A participant agreed to the minutes.</summary>
 /// <param name="Registration">The participant's registration. A table outside the journal links it to a person

@@ -120,7 +120,7 @@ internal sealed class ProceedingsGrain(
             return refusal;
         }
 
-        var first = proceedings.FirstVisibleVersion(proceedings.FindPart(part)!, standing.Value!);
+        var first = ActivityProceedings.FirstVisibleVersion(proceedings.FindPart(part)!, standing.Value!);
         var versions = await history.ListVersions(Id, part, Math.Max(after, first - 1), limit, cancellation);
         var reasons = await history.LoadRedactionReasons(Journal.Stream, proceedings.Redactions, cancellation);
 
@@ -260,7 +260,7 @@ internal sealed class ProceedingsGrain(
             return await LoadView(newest, cancellation);
         }
 
-        var isHidden = version < proceedings.FirstVisibleVersion(newest, standing);
+        var isHidden = version < ActivityProceedings.FirstVisibleVersion(newest, standing);
         if (isHidden || await history.FindVersion(Id, newest.Id, version.Value, cancellation) is not { } part)
         {
             return ProceedingsRefusals.NoVersion;

@@ -72,15 +72,11 @@ internal sealed record ConsultationChanged(
     DateTimeOffset Deadline,
     PlanRule Rule,
     bool LeftToOperator = false
-) : ConsultationEvent, IEdit
+) : ConsultationEvent
 {
     /// <summary>Who edited or cancelled it; null for the operator and the server, and before release 0.11.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public OrganisationId? By { get; init; }
-
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
 }
 
 /// <summary>

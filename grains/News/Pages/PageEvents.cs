@@ -18,11 +18,6 @@ internal sealed record PageWritten(
     DateTimeOffset At,
     OrganisationId? Centre = null,
     ImmutableArray<FileId>? Files = null
-) : PageEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+) : PageEvent;
 
 internal sealed record PageRemoved : PageEvent;

@@ -18,23 +18,12 @@ internal sealed record RecommendationsChanged(
     ImmutableArray<ListedRecommendation> Items,
     DateTimeOffset At,
     bool IsPublic
-) : RecommendationEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+) : RecommendationEvent;
 
 /// <param name="Entry">The answer.</param>
 /// <param name="IsPublic">True if everybody may read the report.</param>
 internal sealed record RecommendationAnswered(int Number, RecommendationHistoryEntry Entry, bool IsPublic)
-    : RecommendationEvent,
-        IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+    : RecommendationEvent;
 
 /// <inheritdoc cref="RecommendationAnswered"/>
 internal sealed record RecommendationSeen(int Number, RecommendationHistoryEntry Entry, bool IsPublic)

@@ -5,7 +5,7 @@ namespace NetworkBackend.Recommendations;
 
 /// <summary>The recommendations in exports, as long as everybody may read the report.</summary>
 internal sealed class RecommendationsExport(
-    HistoricalStates<ReportRecommendations, RecommendationEvent> recommendations,
+    ExportedStates<ReportRecommendations, RecommendationEvent> recommendations,
     IEventStore store,
     IReadModel readModel
 ) : IExportSource<RecommendationsView>
@@ -21,7 +21,7 @@ internal sealed class RecommendationsExport(
                     it.Stream,
                     new UpdateId(it.Id),
                     it.Version,
-                    it.StateAtPosition.AsSeenBy(Caller.Public),
+                    it.State.AsSeenBy(Caller.Public),
                     cancellation
                 ),
             it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0),

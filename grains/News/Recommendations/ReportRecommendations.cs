@@ -26,12 +26,6 @@ internal sealed record Recommendation(
     [JsonIgnore]
     public DateOnly? FollowUpDate => Entries[^1].Again;
 
-    /// <summary>The index of the last wording that was saved at the desk. Earlier ones are not public.</summary>
-    public int FirstPublicWording { get; init; }
-
-    /// <summary>The same for answers. Observations add to each other, so all of them stay public.</summary>
-    public int FirstPublicAnswer { get; init; }
-
     /// <summary>Without the texts that are no longer public, unless the caller's organisation is involved.</summary>
     public Recommendation AsSeenBy(Caller by)
     {
@@ -45,13 +39,12 @@ internal sealed record Recommendation(
         return this with { Entries = [.. entries] };
     }
 
-    private bool IsPublic(int index) =>
-        Entries[index].Step switch
-        {
-            RecommendationStep.Written => index >= FirstPublicWording,
-            RecommendationStep.Answered => index >= FirstPublicAnswer,
-            _ => true,
-        };
+    /// <summary>A later wording or answer replaces the earlier one. Observations add to each other.</summary>
+    private bool IsPublic(int index)
+    {
+        var step = Entries[index].Step;
+        return step == RecommendationStep.Seen || Entries.Skip(index + 1).All(it => it.Step != step);
+    }
 }
 
 /// <summary>What the decisions have to know about the report.</summary>
@@ -317,12 +310,8 @@ internal sealed record ReportRecommendations
                 Last = Math.Max(Last, changed.Items.Select(item => item.Number).DefaultIfEmpty().Max()),
                 Items = [.. changed.Items.Select(item => RecommendationAfter(item, changed))],
             },
-            RecommendationAnswered answered => With(
-                answered.Number,
-                answered.Entry,
-                hidesEarlierAnswers: answered.AtDesk is true
-            ),
-            RecommendationSeen seen => With(seen.Number, seen.Entry, hidesEarlierAnswers: false),
+            RecommendationAnswered answered => With(answered.Number, answered.Entry),
+            RecommendationSeen seen => With(seen.Number, seen.Entry),
             RecommendationsRedacted redacted => this with
             {
                 Items = [.. Items.Select(it => RecommendationAfter(it, redacted))],
@@ -346,24 +335,13 @@ internal sealed record ReportRecommendations
 
         RecommendationHistoryEntry writtenEntry = new(RecommendationStep.Written, change.At, change.Owner, listed.Hash);
         before ??= new(listed.Number, listed.Service, Entries: []);
-        return before with
-        {
-            Service = listed.Service,
-            Entries = before.Entries.Add(writtenEntry),
-            FirstPublicWording = change.AtDesk is true ? before.Entries.Length : before.FirstPublicWording,
-        };
+        return before with { Service = listed.Service, Entries = before.Entries.Add(writtenEntry) };
     }
 
-    private ReportRecommendations With(int number, RecommendationHistoryEntry entry, bool hidesEarlierAnswers)
+    private ReportRecommendations With(int number, RecommendationHistoryEntry entry)
     {
-        return this with { Items = [.. Items.Select(it => it.Number == number ? WithEntry(it) : it)] };
-
-        Recommendation WithEntry(Recommendation item) =>
-            item with
-            {
-                Entries = item.Entries.Add(entry),
-                FirstPublicAnswer = hidesEarlierAnswers ? item.Entries.Length : item.FirstPublicAnswer,
-            };
+        var items = Items.Select(it => it.Number == number ? it with { Entries = it.Entries.Add(entry) } : it);
+        return this with { Items = [.. items] };
     }
 
     /// <summary>Records a step, unless it repeats the last one.</summary>

@@ -20,9 +20,6 @@ internal sealed partial record Update
     public OrganisationId Owner { get; init; }
     public int Revision { get; init; }
 
-    /// <summary>The revision of the last edit at the desk. The public cannot read earlier ones.</summary>
-    public int FirstPublicRevision { get; init; } = 1;
-
     public ContentHashes Hashes { get; init; } = new(Texts: [], Topics: [], Tags: [], Networks: []);
 
     /// <summary>The number of times that the content was written.</summary>
@@ -204,6 +201,9 @@ internal sealed partial record Update
     /// <summary>True for a merged update, whose texts only its own centre still sees.</summary>
     public bool HidesTextsFrom(Caller by) => State == UpdateState.Merged && !HasInsiderAccess(by);
 
+    /// <summary>The oldest revision that a caller who sees the update may read. Only staff have its history.</summary>
+    public int OldestRevisionReadableBy(Caller by) => HasInsiderAccess(by) ? 1 : Revision;
+
     /// <summary>True if a caller who sees the update may also read this revision.</summary>
     public bool IsRevisionVisibleTo(Caller by, int number) =>
         !HidesTextsFrom(by) && number >= OldestRevisionReadableBy(by);
@@ -283,7 +283,6 @@ internal sealed partial record Update
             {
                 Revision = revised.Revision,
                 Revised = revised.At,
-                FirstPublicRevision = revised.AtDesk is true ? revised.Revision : FirstPublicRevision,
             },
             CentresInvited invited => this with
             {

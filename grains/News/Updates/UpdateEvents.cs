@@ -177,14 +177,10 @@ internal sealed record UpdateRevised(
     bool AtSource = false,
     ImportedFrom? Imported = null,
     UpdateChangeKind? Kind = null
-) : UpdateEvent, IEdit
+) : UpdateEvent
 {
     /// <inheritdoc cref="UpdateEdited.OnlyLabels"/>
     public bool? OnlyLabels { get; init; }
-
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
 }
 
 internal sealed record CentresInvited(ImmutableArray<OrganisationId> Centres, bool? AreMembers = null) : UpdateEvent;

@@ -58,11 +58,6 @@ internal static class UpdateViews
             Removals = isForOwner ? await LoadNetworkRemovals(update, stream, texts, cancellation) : [],
             DeclinedEarlierText = isForOwner ? update.DeclinedEarlierText : [],
             IsMirrored = isFull && update.Mirror is not null,
-            HasPrivateHistory = isFull && update.HidesEarlierRevisionsFromPublic,
-            FirstPublicRevision =
-                isFull && update is { State: UpdateState.Published, IsForMembers: false }
-                    ? update.OldestRevisionReadableBy(Caller.Public)
-                    : null,
             Unread = isFull ? update.CentresWithUnreadChanges : [],
             UnreadErasure = isFull ? update.ErasureNotices.NumberUnreadBy(by.Organisation) : null,
             IsRemovalUnread = isFull && update.RemovalUnreadBy.Any(it => it == by.Organisation),

@@ -12,12 +12,7 @@ internal abstract record CentreEvent;
 
 internal sealed record CentreCreated(CentreProfile Profile) : CentreEvent;
 
-internal sealed record CentreChanged(CentreProfile Profile) : CentreEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+internal sealed record CentreChanged(CentreProfile Profile) : CentreEvent;
 
 /// <summary>The texts of earlier profiles were erased.</summary>
 /// <param name="Reason">Why. It must not repeat what was erased.</param>

@@ -3,11 +3,9 @@ using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>
-/// The centres in exports. A centre whose name was erased later is left out; the change log has its corrected profile.
-/// </summary>
+/// <summary>The centres in exports.</summary>
 internal sealed class CentreExport(
-    HistoricalStates<Centre, CentreEvent> centres,
+    ExportedStates<Centre, CentreEvent> centres,
     IGrainFactory grains,
     TimeProvider clock
 ) : IExportSource<CentreView>
@@ -16,8 +14,8 @@ internal sealed class CentreExport(
     {
         var slice = await centres.ReadPublicSlice(
             range,
-            it => it.Profile is not { Name: "" },
-            it => CentreQueries.ToView(new OrganisationId(it.Id), it.Version, it.StateAtPosition, clock),
+            isPublic: _ => true,
+            it => CentreQueries.ToView(new OrganisationId(it.Id), it.Version, it.State, clock),
             cancellation
         );
         if (slice.Items.IsEmpty)

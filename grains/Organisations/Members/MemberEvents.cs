@@ -10,12 +10,7 @@ internal abstract record MemberEvent;
 
 internal sealed record MemberCreated(MemberProfile Profile) : MemberEvent;
 
-internal sealed record MemberChanged(MemberProfile Profile) : MemberEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+internal sealed record MemberChanged(MemberProfile Profile) : MemberEvent;
 
 /// <summary>The texts of earlier profiles were erased.</summary>
 internal sealed record MemberRedacted(ImmutableArray<string> Hashes) : MemberEvent;

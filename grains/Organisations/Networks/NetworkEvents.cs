@@ -11,12 +11,7 @@ internal abstract record NetworkEvent;
 /// <param name="Founder">The organisation that becomes its coordinator; null if an operator created it.</param>
 internal sealed record NetworkCreated(NetworkProfile Profile, OrganisationId? Founder = null) : NetworkEvent;
 
-internal sealed record NetworkChanged(NetworkProfile Profile) : NetworkEvent, IEdit
-{
-    public bool? AtDesk { get; init; }
-
-    public IEdit MadeAtDesk() => this with { AtDesk = true };
-}
+internal sealed record NetworkChanged(NetworkProfile Profile) : NetworkEvent;
 
 /// <summary>The texts of earlier profiles were erased.</summary>
 internal sealed record NetworkRedacted(ImmutableArray<string> Hashes) : NetworkEvent;

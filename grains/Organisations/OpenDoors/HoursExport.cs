@@ -2,10 +2,8 @@ using NetworkBackend.Changes;
 
 namespace NetworkBackend.OpenDoors;
 
-/// <summary>
-/// The opening hours in exports. They are the current ones, because the texts of earlier ones are erased.
-/// </summary>
-internal sealed class HoursExport(HistoricalStates<OpeningHours, HoursEvent> hours, IGrainFactory grains)
+/// <summary>The opening hours in exports.</summary>
+internal sealed class HoursExport(ExportedStates<OpeningHours, HoursEvent> hours, IGrainFactory grains)
     : IExportSource<ExportedHours>
 {
     public Task<ExportSlice<ExportedHours>> ReadSlice(ExportRange range, CancellationToken cancellation) =>

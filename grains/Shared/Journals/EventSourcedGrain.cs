@@ -132,8 +132,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         CancellationToken cancellation
     )
     {
-        var decideAndMark = command.IsFromDesk ? state => MarkEditsAsMadeAtDesk(decide(state)) : decide;
-        var logged = await RemovalLog.WithRemovalLogging(journal, command, decideAndMark, extras, cancellation);
+        var logged = await RemovalLog.WithRemovalLogging(journal, command, decide, extras, cancellation);
         var outcome = await AppendDecision(command, logged.Decide, logged.Extras, cancellation);
         if (outcome.Succeeded)
         {
@@ -224,11 +223,4 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
     /// <summary>Called after each successful command.</summary>
     protected virtual void OnRecorded(AppendExtras extras) { }
-
-    /// <summary>Not left to each decision, so that no form of the desk can miss it.</summary>
-    private static Decision<TEvent> MarkEditsAsMadeAtDesk(Decision<TEvent> decision)
-    {
-        var marked = decision.Events.Select(it => it is IEdit edit ? (TEvent)edit.MadeAtDesk() : it);
-        return decision with { Events = [.. marked] };
-    }
 }

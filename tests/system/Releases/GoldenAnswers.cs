@@ -15,11 +15,6 @@ internal static partial class GoldenAnswers
     public const string Public = "public";
     public const string Operator = "operator";
 
-    /// <summary>
-    /// Those of the only mirrored or imported post with a correction in the data of 0.8.0 and earlier.
-    /// </summary>
-    private const string MirroredRevisions = "/v1/updates/upd-rzdd34z32wsqq2tr2cjiebnd/revisions";
-
     // The days since something happened or until it does, when a key was used, a number for each request, sentences for
     // people (programs have a code beside them, or the type of an event), and where a page for people is. Its earlier
     // address has the same page.
@@ -86,24 +81,19 @@ internal static partial class GoldenAnswers
         foreach (var audience in new[] { Public, Operator })
         {
             using var client = Client(server, key, audience);
-            foreach (
-                var (address, golden) in JsonNode
-                    .Parse(await File.ReadAllTextAsync(release.Answers(audience, variant)))!
-                    .AsObject()
-            )
+            var answers = JsonNode.Parse(await File.ReadAllTextAsync(release.Answers(audience, variant)))!.AsObject();
+            foreach (var (address, golden) in answers)
             {
                 if (audience == Public && address.StartsWith("/v1/networks/", StringComparison.Ordinal))
                 {
                     RemovePendingMemberships(golden);
                 }
 
-                if (
-                    audience == Public
-                    && release.Version == "0.8.0"
-                    && address.StartsWith(MirroredRevisions, StringComparison.Ordinal)
-                )
+                if (audience == Public && CurrentRevisionAt(address, answers) is > 1 and var current)
                 {
-                    HideFirstRevision(golden!);
+                    var shown = RevisionsIn(await Ask(client, address));
+                    differences.AddRange(shown.Where(it => it != current).Select(it => $"{address} has revision {it}"));
+                    continue;
                 }
 
                 if (audience == Operator && address.EndsWith("/registrations", StringComparison.Ordinal))
@@ -199,17 +189,17 @@ internal static partial class GoldenAnswers
         }
     }
 
-    /// <summary>Releases before 0.9.0 showed the earlier texts of a website's post to everybody.</summary>
-    private static void HideFirstRevision(JsonNode answer)
-    {
-        if (answer["body"]!["items"] is JsonArray revisions)
-        {
-            revisions.RemoveAt(0);
-            return;
-        }
+    /// <summary>
+    /// The revision of the update whose history is at an address; 0 for other addresses. Releases before 0.15.0 showed
+    /// earlier revisions to the public.
+    /// </summary>
+    private static int CurrentRevisionAt(string address, JsonObject answers) =>
+        address.Split("/revisions") is [var update, _] ? (int?)answers[update]?["body"]?["revision"] ?? 0 : 0;
 
-        answer["status"] = 404;
-        answer["body"] = new JsonObject { ["code"] = "update.no_revision" };
+    private static IEnumerable<int> RevisionsIn(JsonNode answer)
+    {
+        IEnumerable<JsonNode?> revisions = answer["body"]!["items"] is JsonArray items ? items : [answer["body"]];
+        return revisions.Select(it => (int?)it!["number"]).OfType<int>();
     }
 
     private static HttpClient Client(Server server, string key, string audience)

@@ -37,6 +37,9 @@ public class RememberingEveryEvent
         "person.sign_in_address_revoked",
     ];
 
+    /// <summary>No rule reads these any more. They stay in the event log, which is never rewritten.</summary>
+    private static readonly string[] retiredFields = ["atDesk"];
+
     [Fact]
     public async Task every_event_type_occurs_in_the_golden_data_of_some_release()
     {
@@ -68,7 +71,7 @@ public class RememberingEveryEvent
                         stored.Type,
                         JsonNode.Parse(stored.Payload),
                         JsonNode.Parse(ReadAndWritten(stored.Type, stored.Payload)),
-                        "textsHash"
+                        ["textsHash", .. retiredFields]
                     )
                 )
                 .Distinct()

@@ -23,7 +23,7 @@ internal sealed class ActivityAnnouncer(
     )
     {
         var activity = journal.LastCommit.State;
-        var command = CommandFor(id, journal, $"{version}");
+        var command = AnnouncementLog.CommandForSource(id.Value, $"{version}");
         var text = await ComposeText(journal.Stream, activity, await DaysInDoubt(id, activity));
         Announcement wantedAnnouncement = new(activity.Owner, text)
         {
@@ -80,7 +80,7 @@ internal sealed class ActivityAnnouncer(
         }
 
         // Names change without a new version of the activity, and a repetition changes nothing.
-        var command = CommandFor(id, journal, $"{Guid.NewGuid():N}");
+        var command = AnnouncementLog.CommandForSource(id.Value, $"{Guid.NewGuid():N}");
         var inDoubt = await DaysInDoubt(id, activity);
         Announcement wantedAnnouncement = new(activity.Owner, await ComposeText(journal.Stream, activity, inDoubt))
         {
@@ -103,14 +103,6 @@ internal sealed class ActivityAnnouncer(
         }
 
         return labels.Except(AnnounceActivityMessage.LabelsOf(journal.LastCommit.State));
-    }
-
-    /// <summary>The text is always the newest, so it can bring a desk edit whose own message still waits.</summary>
-    private static Command CommandFor(ActivityId id, IJournal<Activity, ActivityEvent> journal, string occasion)
-    {
-        var waiting = journal.UndeliveredMessages.Values.Select(JournalJson.Read<AnnounceActivityMessage>);
-        var command = AnnouncementLog.CommandForSource(id.Value, occasion);
-        return command with { IsFromDesk = waiting.Any(it => it.IsFromDesk) };
     }
 
     private Task SendAnnouncementToUpdate(Command command, UpdateId update, Announcement wantedAnnouncement) =>

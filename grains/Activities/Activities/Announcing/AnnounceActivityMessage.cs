@@ -18,10 +18,6 @@ internal sealed record AnnounceActivityMessage(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ErasesEarlier { get; init; }
 
-    /// <summary>True if the activity was edited at the desk.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsFromDesk { get; init; }
-
     /// <summary>The labels that the activity has given up; null in messages from before 0.7.0.</summary>
     public SourceLabels? Dropped { get; init; }
 
@@ -53,7 +49,6 @@ internal sealed record AnnounceActivityMessage(
         )
         {
             ErasesEarlier = erases,
-            IsFromDesk = after.DeskEditCount > before.DeskEditCount,
             Dropped = LabelsOf(before).Except(LabelsOf(after)),
         };
         var isSame =

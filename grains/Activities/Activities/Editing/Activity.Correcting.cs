@@ -62,6 +62,4 @@ internal sealed partial record Activity
         ?? ShownSessionFields.All.CheckEach(facts.Programme, Facts?.Programme ?? [])
         ?? NewActivityFields.Meeting.Check(facts.Meeting, Facts?.Meeting)
         ?? NewActivityFields.Welcome.Check(facts.Welcome, Facts?.Welcome);
-
-    private int DeskEditsAfter(IEdit edit) => edit.AtDesk is true ? DeskEditCount + 1 : DeskEditCount;
 }

@@ -3,7 +3,7 @@ using NetworkBackend.Changes;
 namespace NetworkBackend.Consultations;
 
 internal sealed class ConsultationExport(
-    HistoricalStates<Consultation, ConsultationEvent> consultations,
+    ExportedStates<Consultation, ConsultationEvent> consultations,
     ResponseViews responses
 ) : IExportSource<ConsultationView>
 {
@@ -11,7 +11,7 @@ internal sealed class ConsultationExport(
         consultations.ReadPublicSlice(
             range,
             it => !it.IsOpEd,
-            it => responses.BuildView(new ConsultationId(it.Id), new(it.StateAtPosition, it.Version), Caller.Public),
+            it => responses.BuildView(new ConsultationId(it.Id), new(it.State, it.Version), Caller.Public),
             cancellation
         );
 }

@@ -3,9 +3,8 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>
-/// Shows updates as they were when they changed in a feed, so that an archive document never changes. Their earlier
-/// texts are computed from their own events. Entries that have left the feed since, redacted texts, and revisions that
-/// are no longer public are not shown.
+/// Shows updates as they were when they changed in a feed, computed from their own events. Entries that have left the
+/// feed since, redacted texts, and revisions that were replaced are not shown.
 /// </summary>
 /// <remarks>
 /// <para>A feed reader that has been offline needs the entries that it missed. RFC 5005 defines archive documents for
@@ -15,9 +14,8 @@ namespace NetworkBackend.Feeds.Syndication;
 /// <para>When an update is withdrawn, the archive in which it first appeared and all later archives get new URLs. The
 /// documents at the new URLs omit that update. The old URLs return <c>410</c>.</para>
 /// <para>Rendering an uncached archive takes a few hundred small queries.</para>
-/// <para>A text disappears from an archive whose URL stays the same when staff erase an earlier revision or edit the
-/// update at the desk, and when an imported or mirrored post is corrected. A feed reader that has already fetched the
-/// archive may keep the old text forever.</para>
+/// <para>A text disappears from an archive whose URL stays the same when the update is revised. A feed reader that has
+/// already fetched the archive may keep the old text forever.</para>
 /// <para>Rejected alternative: Archives that cover a fixed range of entries, and show their current texts. Every
 /// revision of an old update would change an archive.</para>
 /// <para>Rejected alternative: Rewrite an archive when an entry changes. Clients never fetch an archive twice, so they
@@ -100,12 +98,15 @@ internal sealed class ArchivedEntries(
     {
         var stream = $"update/{GrainAccess.Key(definition.KeyPrefix, change.Update.Value)}";
         var state = await UpdateStateAt(stream, change.UpdateVersion, cancellation);
-        var latest =
-            state.Revision == current.Revision ? state : await UpdateStateAt(stream, current.Version, cancellation);
-        if (state.Revision < latest.OldestRevisionReadableBy(Caller.Public))
+        if (state.Revision < current.Revision)
         {
             return null; // a newer document has the correction
         }
+
+        // An organisation can take its name off without a new revision.
+        var latest =
+            change.UpdateVersion == current.Version ? state : await UpdateStateAt(stream, current.Version, cancellation);
+        OrganisationId[] publishers = [state.Owner, .. state.AcceptedCentres.Intersect(latest.AcceptedCentres)];
 
         var texts = await store.ReadTexts(
             stream,
@@ -124,7 +125,7 @@ internal sealed class ArchivedEntries(
             return null;
         }
 
-        var names = await entries.ReadOrganisationNames([state.Owner, .. state.AcceptedCentres], cancellation);
+        var names = await entries.ReadOrganisationNames([.. publishers], cancellation);
         return new(
             Place: 0,
             Update: change.Update,
@@ -132,12 +133,7 @@ internal sealed class ArchivedEntries(
             Texts: readable,
             Published: published,
             Revised: state.Revised,
-            Centres:
-            [
-                .. state
-                    .AcceptedCentres.Prepend(state.Owner)
-                    .Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value))),
-            ],
+            Centres: [.. publishers.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value)))],
             Topics: state.Hashes.Topics,
             Tags: state.Hashes.Tags,
             IsImported: state.ImportOrigin is not null,

@@ -3,7 +3,7 @@ using NetworkBackend.Changes;
 namespace NetworkBackend.Updates;
 
 internal sealed class UpdateExport(
-    HistoricalStates<Update, UpdateEvent> updates,
+    ExportedStates<Update, UpdateEvent> updates,
     IEventStore store,
     AnnouncementSources sources
 ) : IExportSource<UpdateView>
@@ -12,16 +12,13 @@ internal sealed class UpdateExport(
         updates.ReadPublicSlice(
             range,
             it => it is { State: UpdateState.Published, IsForMembers: false },
-            async past =>
+            async exported =>
             {
-                // A correction on the website that it was copied from also hides the earlier revisions.
-                var isSuperseded =
-                    past.StateAtPosition.Revision < past.CurrentState.OldestRevisionReadableBy(Caller.Public);
                 var view = await UpdateViews.Create(
-                    new UpdateId(past.Id),
-                    new Versioned<Update>(isSuperseded ? past.CurrentState : past.StateAtPosition, past.Version),
+                    new UpdateId(exported.Id),
+                    new Versioned<Update>(exported.State, exported.Version),
                     Caller.Public,
-                    past.Stream,
+                    exported.Stream,
                     new UpdateTexts(store),
                     cancellation
                 );

@@ -31,24 +31,6 @@ internal sealed partial record Update
     public bool IsPermanentlyWithdrawn =>
         State == UpdateState.Withdrawn && IsLockedAgainstMirroring && !AwaitsItsOriginal;
 
-    /// <summary>
-    /// True for the copy of a post that was first published elsewhere: by a source, an import or a mirror. A website
-    /// shows no history, so whoever removes a name there expects it to be gone.
-    /// </summary>
-    [JsonIgnore]
-    public bool HidesEarlierRevisionsFromPublic => FirstPublished is not null || Mirror is not null;
-
-    /// <summary>The oldest revision that a caller who sees the update may read.</summary>
-    public int OldestRevisionReadableBy(Caller by)
-    {
-        if (HasInsiderAccess(by))
-        {
-            return 1;
-        }
-
-        return HidesEarlierRevisionsFromPublic ? Revision : FirstPublicRevision;
-    }
-
     /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
     public static Refusal? CheckCanMirror(Caller by, OrganisationId owner)
     {

@@ -44,7 +44,7 @@ public class TakingAnExport(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task an_export_is_a_stable_snapshot_and_the_change_feed_continues_from_its_position()
+    public async Task an_export_keeps_its_items_in_their_current_version_and_the_change_feed_continues_from_it()
     {
         var centre = await gateway.CreateCentre();
         var update = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Først");
@@ -58,10 +58,14 @@ public class TakingAnExport(RunningGateway gateway)
         );
         var later = await RunningGateway.PublishUpdate(gateway.Operator, centre, "Senere");
 
-        foreach (var (part, reply) in before)
-        {
-            Assert.Equal(reply.Body, (await gateway.Public.Get(part.GetProperty("address").GetString()!)).Body);
-        }
+        var after = await Parts(export);
+        var current = await gateway.Public.Get($"/v1/updates/{update.Text("id")}");
+        Assert.Equal(current.Json.ToString(), Line(after, "update", update.Text("id")));
+        Assert.Null(Line(after, "update", later.Text("id")));
+        Assert.Equal(
+            before.Select(it => Exported.Lines(it.Reply).Count()),
+            after.Select(it => Exported.Lines(it.Reply).Count())
+        );
 
         Assert.Equal(
             [("update.revised", update.Text("id")), ("update.published", later.Text("id"))],

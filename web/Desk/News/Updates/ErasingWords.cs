@@ -74,13 +74,9 @@ internal static class ErasingWords
             $"Earlier versions were permanently erased. {words.SharedPicturesStay}"];
 
         public string EarlierVersionsLead => words[
-            "Alle kan lese versjoner som er merket «Offentlig», og alle filene en offentlig sak har hatt. Åpne en versjon for å ta den tilbake eller slette den.",
-            "Alle kan lese versjonar som er merkte «Offentleg», og alle filene ei offentleg sak har hatt. Opne ein versjon for å ta han tilbake eller slette han.",
-            "Anyone can read the versions marked ‘Public’, and every file a public update has had. Open a version to restore or erase it."];
-        public string PrivateVersionsLead => words[
-            "Saken kommer fra en annen nettside, så tidligere versjoner er ikke offentlige. De er lagret her til dere sletter dem.",
-            "Saka kjem frå ei anna nettside, så tidlegare versjonar er ikkje offentlege. Dei er lagra her til de slettar dei.",
-            "This update was imported from another website, so its earlier versions are not public. They are stored here until you erase them."];
+            "Tidligere versjoner er ikke offentlige. Dere og de som er invitert til saken, kan lese dem. Åpne en versjon for å ta den tilbake eller slette den.",
+            "Tidlegare versjonar er ikkje offentlege. De og dei som er inviterte til saka, kan lese dei. Opne ein versjon for å ta han tilbake eller slette han.",
+            "Earlier versions are not public. You and the organisations invited to this update can read them. Open a version to restore or erase it."];
         public string DraftsAreNotListed => words[
             "Utkast fra før saken ble publisert, vises ikke her, men søket finner dem.",
             "Utkast frå før saka vart publisert, blir ikkje viste her, men søket finn dei.",

@@ -38,21 +38,6 @@ public class CallingAboutAMessage(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task the_earlier_grain_method_lists_no_calls_and_no_recipients()
-    {
-        using var trip = await JointTrip.Create(gateway);
-        await trip.Add("Bodil");
-        var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new ActivityId(trip.Id));
-        var leader = TestCaller.Leader(new OrganisationId(trip.Owner.CurrentOrganisation));
-
-        var sent = await activity.SendMessage(new(leader, "message", ""), Message, default);
-
-        Assert.Empty(sent.Value!.Told);
-        await JointTrip.OpenTasks(trip.Owner);
-        trip.Owner.ShowsNo(CallTask);
-    }
-
-    [Fact]
     public async Task an_unticked_message_needs_no_call_and_a_later_organiser_does_not_read_it()
     {
         using var trip = await JointTrip.Create(gateway);
