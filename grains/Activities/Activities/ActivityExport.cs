@@ -15,7 +15,9 @@ internal sealed class ActivityExport(ExportedStates<Activity, ActivityEvent> act
                     new ActivityId(exported.Id),
                     exported.State,
                     exported.State.ReasonHash is { } reason
-                        ? (await store.ReadTexts(exported.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body
+                        ? (await store.ReadTexts(exported.Stream, [reason], cancellation))
+                            .GetValueOrDefault(reason)
+                            ?.Body
                         : null,
                     Caller.Public
                 ),

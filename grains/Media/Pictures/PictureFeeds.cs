@@ -27,9 +27,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
             var outcome = await journal.Record(command, it => AddFeedEvents(decide(it), shown), extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(
-                    shown.DistinctBy(it => it.Feed).Select(it => feeds.NotifyWatchers(it.Feed))
-                );
+                await Task.WhenAll(shown.DistinctBy(it => it.Feed).Select(it => feeds.NotifyWatchers(it.Feed)));
             }
 
             if (outcome.Refusal?.Code != FeedDefinition.NoSuchEntry || attempts == 1)

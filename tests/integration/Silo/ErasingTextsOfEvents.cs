@@ -207,11 +207,8 @@ public sealed class ErasingTextsOfEvents
         await Waiting.Until(() => !InFiles(database));
     }
 
-    /// <summary>
-    /// A copy of the resource as it was would have no title. The correction follows in the change log.
-    /// </summary>
     [Fact]
-    public async Task a_redacted_centre_is_omitted_from_exports_at_earlier_positions()
+    public async Task an_export_at_an_earlier_position_has_the_current_profile_of_a_redacted_centre()
     {
         await using var database = await DemoDatabase.Create(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -219,13 +216,10 @@ public sealed class ErasingTextsOfEvents
         Done(await centreGrain.Put(Asks("name"), centre with { Name = Name }, none));
         var then = await silo.Grains.ChangeQueries.Last(none);
         Done(await centreGrain.Put(Asks("correct"), centre, none));
-        var now = await silo.Grains.ChangeQueries.Last(none);
-        Assert.Equal(Name, (await Exported(then)).Single().Profile.Name);
 
         Done(await centreGrain.RedactEarlierProfiles(Asks("redact"), "Et navn", none));
 
-        Assert.Empty(await Exported(then));
-        Assert.Equal("KBT", (await Exported(now)).Single().Profile.Name);
+        Assert.Equal("KBT", (await Exported(then)).Single().Profile.Name);
 
         async Task<IEnumerable<CentreView>> Exported(long position) =>
             (await silo.Grains.ExportQueries.Read<CentreView>(new(position, "", null), none)).Items.Where(it =>

@@ -198,7 +198,11 @@ internal static class ListRequests
             it.SyndicationQueries.Read(new(FeedId.All, Selection.All, new(500), PageSize), FeedExtras.None, none)
         ),
         (typeof(ISyndicationQueries), "of a selection", it =>
-            it.SyndicationQueries.Read(new(FeedId.All, ofCentre with { Topics = ["hope"] }, null, PageSize), FeedExtras.None, none)
+            it.SyndicationQueries.Read(
+                new(FeedId.All, ofCentre with { Topics = ["hope"] }, null, PageSize),
+                FeedExtras.None,
+                none
+            )
         ),
         (typeof(ISyndicationQueries), "an entry", it => it.SyndicationQueries.Entry(new("upd-00000001"), none)),
         (typeof(ISyndicationQueries), "names", it =>

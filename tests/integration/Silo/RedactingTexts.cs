@@ -122,7 +122,11 @@ public sealed class RedactingTexts
         var update = silo.Grains.Update(id);
         await Written(update, named, nynorsk);
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
-        await silo.Grains.PublicVersion.Follow("a gateway that does not answer", new(Guid.Empty, 0), CancellationToken.None);
+        await silo.Grains.PublicVersion.Follow(
+            "a gateway that does not answer",
+            new(Guid.Empty, 0),
+            CancellationToken.None
+        );
 
         var redacting = update.RedactRevision(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None);
         await Waiting.Until(async () =>

@@ -105,7 +105,9 @@ internal sealed class ArchivedEntries(
 
         // An organisation can take its name off without a new revision.
         var latest =
-            change.UpdateVersion == current.Version ? state : await UpdateStateAt(stream, current.Version, cancellation);
+            change.UpdateVersion == current.Version
+                ? state
+                : await UpdateStateAt(stream, current.Version, cancellation);
         OrganisationId[] publishers = [state.Owner, .. state.AcceptedCentres.Intersect(latest.AcceptedCentres)];
 
         var texts = await store.ReadTexts(

@@ -44,9 +44,7 @@ internal sealed partial class UpdateFeeds(
             var outcome = await journal.Record(command, Decide, extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(
-                    changed.Where(watched.Contains).Select(NotifyWatchers)
-                );
+                await Task.WhenAll(changed.Where(watched.Contains).Select(NotifyWatchers));
             }
 
             if (outcome.Succeeded || unknown.IsEmpty)

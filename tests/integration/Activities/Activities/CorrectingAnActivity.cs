@@ -25,7 +25,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
         var announcement = await Announcement(id);
         Assert.Contains("Sykdom", announcement.Content.Texts[0].Body, StringComparison.Ordinal);
         Assert.Empty(
-            (await Grains.Update(announcement.Id).Revision(Caller.Public, announcement.Revision - 1, default))
+            (await Grains.Update(announcement.Id).Revision(Caller.System, announcement.Revision - 1, default))
                 .Value!
                 .Content
                 .Texts

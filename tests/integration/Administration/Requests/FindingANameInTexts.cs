@@ -18,7 +18,7 @@ public class FindingANameInTexts(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task a_corrected_update_is_found_as_a_public_earlier_version_until_that_is_erased()
+    public async Task a_corrected_update_is_found_as_an_internal_earlier_version_until_that_is_erased()
     {
         var centre = await gateway.CreateCentre();
         var update = await Publish(centre, $"Da <b> kom, sang {Name} for oss.");
@@ -34,7 +34,7 @@ public class FindingANameInTexts(RunningGateway gateway)
         await gateway.Operator.Patch($"/v1/updates/{update}", corrected, IfMatch.Any).IsStatus(200);
         hit = Assert.Single(await Search(leader, centre));
         Assert.Contains("Tidligere versjon", hit.TextContent, StringComparison.Ordinal);
-        Assert.Equal("Offentlig", StateOf(hit));
+        Assert.Equal("Internt", StateOf(hit));
 
         await leader.Open(LinkOf(hit));
         await leader.Press("Slett alle for godt");

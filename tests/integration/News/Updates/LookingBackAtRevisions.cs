@@ -9,8 +9,8 @@ public class LookingBackAtRevisions(RunningGateway gateway)
     public async Task revisions_are_paginated_without_bodies_and_a_single_revision_has_the_full_text()
     {
         var path = await Revised(4);
-        var first = await gateway.Public.Get($"{path}/revisions?limit=3");
-        var second = await gateway.Public.Get(first.Text("next")!);
+        var first = await gateway.Operator.Get($"{path}/revisions?limit=3");
+        var second = await gateway.Operator.Get(first.Text("next")!);
         Assert.Equal(
             [1, 2, 3, 4, 5],
             first.Items.Concat(second.Items).Select(it => it.GetProperty("number").GetInt32())
@@ -18,7 +18,7 @@ public class LookingBackAtRevisions(RunningGateway gateway)
         Assert.Equal(JsonValueKind.Null, second.Json.GetProperty("next").ValueKind);
         Assert.False(first.Items.First().GetProperty("texts")[0].TryGetProperty("body", out _));
 
-        var third = await gateway.Public.Get($"{path}/revisions/3");
+        var third = await gateway.Operator.Get($"{path}/revisions/3");
         var text = third.Json.GetProperty("texts")[0];
         Assert.Equal(
             ("Nytt 2", "**Tekst** 2", "<p><strong>Tekst</strong> 2</p>"),

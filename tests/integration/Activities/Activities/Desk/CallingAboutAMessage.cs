@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Activities;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
 

@@ -1,8 +1,4 @@
-using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Attention;
-using NetworkBackend.Keys;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Web.Desk.SignIn;
 
 namespace NetworkBackend.Tests.Consultations.Desk;
 

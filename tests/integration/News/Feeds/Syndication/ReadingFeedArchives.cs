@@ -71,7 +71,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task an_archives_content_never_changes_at_the_same_url()
+    public async Task an_archive_changes_at_the_same_url_only_by_losing_a_replaced_revision()
     {
         var (centre, other) = (await gateway.CreateCentre(), await gateway.CreateCentre());
         var editor = await gateway.IssueKeyFor(centre, "editor");
@@ -97,17 +97,6 @@ public class ReadingFeedArchives(RunningGateway gateway)
         Assert.Equal($"{Site}/feeds/centres/{centre}/archives/2.atom", LinkOf(Parse(before.Body), "next-archive"));
 
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" });
-        var current = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
-        Assert.Equal(
-            200,
-            (
-                await gateway.Operator.Patch(
-                    $"/v1/updates/{draft.Text("id")}",
-                    new { texts = ExampleItems.InBokmal("Helt ny", ""), topics = new[] { "identity" } },
-                    ("If-Match", current.Tag!)
-                )
-            ).Status
-        );
         await RunningGateway.PublishUpdate(editor, centre, "Sist");
         await gateway.Operator.Post(
             $"/v1/updates/{others[^1].Text("id")}/withdraw",
@@ -116,14 +105,15 @@ public class ReadingFeedArchives(RunningGateway gateway)
         );
         Assert.Equal(there, Previous(await Got($"/feeds/centres/{centre}.atom")));
         Assert.Equal(before.Body, (await Got(there)).Body);
-        Assert.Equal(
-            "Den første",
-            Parse(before.Body)
-                .Descendants(Atom + "entry")
-                .Single(it => it.Element(Atom + "id")!.Value == Id + first.Text("id"))
-                .Element(Atom + "title")!
-                .Value
-        );
+
+        var revised = new { texts = ExampleItems.InBokmal("Helt ny", "") };
+        await gateway.Operator.Patch($"/v1/updates/{first.Text("id")}", revised, IfMatch.Any).IsStatus(200);
+
+        Assert.Contains("Den første", TitlesIn(before));
+        Assert.Equal(TitlesIn(before).Except(["Den første"]), TitlesIn(await Got(there)));
+
+        static IEnumerable<string> TitlesIn(Reply archive) =>
+            Parse(archive.Body).Descendants(Atom + "entry").Select(it => it.Element(Atom + "title")!.Value);
     }
 
     [Fact]
