@@ -82,6 +82,7 @@ internal static partial class GoldenAnswers
         {
             using var client = Client(server, key, audience);
             var answers = JsonNode.Parse(await File.ReadAllTextAsync(release.Answers(audience, variant)))!.AsObject();
+            EarlierRevisions earlierRevisions = new(answers, client);
             foreach (var (address, golden) in answers)
             {
                 if (audience == Public && address.StartsWith("/v1/networks/", StringComparison.Ordinal))
@@ -89,10 +90,9 @@ internal static partial class GoldenAnswers
                     RemovePendingMemberships(golden);
                 }
 
-                if (audience == Public && CurrentRevisionAt(address, answers) is > 1 and var current)
+                if (audience == Public && earlierRevisions.AreAt(address))
                 {
-                    var shown = RevisionsIn(await Ask(client, address));
-                    differences.AddRange(shown.Where(it => it != current).Select(it => $"{address} has revision {it}"));
+                    differences.AddRange(await earlierRevisions.ListStillPublic(address));
                     continue;
                 }
 
@@ -187,19 +187,6 @@ internal static partial class GoldenAnswers
         {
             items.RemoveAll(it => (string?)it!["state"] is "applied" or "invited");
         }
-    }
-
-    /// <summary>
-    /// The revision of the update whose history is at an address; 0 for other addresses. Releases before 0.15.0 showed
-    /// earlier revisions to the public.
-    /// </summary>
-    private static int CurrentRevisionAt(string address, JsonObject answers) =>
-        address.Split("/revisions") is [var update, _] ? (int?)answers[update]?["body"]?["revision"] ?? 0 : 0;
-
-    private static IEnumerable<int> RevisionsIn(JsonNode answer)
-    {
-        IEnumerable<JsonNode?> revisions = answer["body"]!["items"] is JsonArray items ? items : [answer["body"]];
-        return revisions.Select(it => (int?)it!["number"]).OfType<int>();
     }
 
     private static HttpClient Client(Server server, string key, string audience)
