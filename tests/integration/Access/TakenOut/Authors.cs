@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.DeclaredTexts;
@@ -86,7 +87,8 @@ internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visi
     /// <summary>Sends a request of the centre's program, which must succeed.</summary>
     public async Task Send(string method, string path, object? body = null)
     {
-        var reply = await Program.Send(method, $"/v1/{path}", body, IfMatch.Any);
+        using var json = body is null ? null : JsonContent.Create(body);
+        var reply = await Program.Send(method, $"/v1/{path}", json, IfMatch.Any);
         Assert.True(reply.Status < 300, $"{method} {path}: {reply.Said()}");
     }
 

@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Desk;
 using static NetworkBackend.Tests.Access.Authors;
 using static NetworkBackend.Tests.Access.Removal;
 
@@ -65,7 +66,7 @@ internal sealed class MarkedOrganisations(Authors authors)
         await Patch(authors.Mark("member's summary"), await authors.UploadMarkedPhoto("member's logo", member));
         return [AtDesk("member edited", async () =>
             {
-                using var leader = await Desk.Visitor.SignInAt(authors.Gateway, member, "leader");
+                using var leader = await Visitor.SignInAt(authors.Gateway, member, "leader");
                 await leader.Open($"/desk/{member}/organisasjonen");
                 await leader.Press("Lagre", ("om", Clean), ("uten-logo", "on"));
             }), ByProgram("member edited", async () => await Patch(Clean, await authors.UploadPhoto(owner: member)))];
