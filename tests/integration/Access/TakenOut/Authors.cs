@@ -92,6 +92,13 @@ internal sealed class Authors(RunningGateway gateway, SmallNetwork network, Visi
         Assert.True(reply.Status < 300, $"{method} {path}: {reply.Said()}");
     }
 
+    /// <summary>Replaces the version that is there now.</summary>
+    public async Task Put(string path, object body)
+    {
+        var current = await Program.Get($"/v1/{path}").IsStatus(200);
+        await Program.Put($"/v1/{path}", body, ("If-Match", current.Tag!)).IsStatus(200);
+    }
+
     public Task Patch(string path, object change) => Send("PATCH", path, change);
 
     public Task Revise(string update, string body) =>

@@ -68,7 +68,7 @@ internal sealed class MarkedActivities(Authors authors)
         [
             AtDesk("minutes edited", () => authors.Save($"aktiviteter/{id}", "Oppdater rapporten", typed)),
             ByProgram("minutes edited", () =>
-                authors.Send("PUT", $"activities/{id}/minutes", new { title = Clean, text = Clean })
+                authors.Put($"activities/{id}/minutes", new { title = Clean, text = Clean })
             ),
         ];
     }
@@ -88,8 +88,8 @@ internal sealed class MarkedActivities(Authors authors)
             }), ByProgram("group work edited", async () =>
             {
                 var path = $"activities/{id}/groupwork/1";
-                await authors.Send("PUT", path, new { question = Clean, summary = Clean });
-                await authors.Send("PUT", $"{path}/tables/1", new { name = "Bord 1", notes = Clean });
+                await authors.Put(path, new { question = Clean, summary = Clean });
+                await authors.Put($"{path}/tables/1", new { name = "Bord 1", notes = Clean });
             })];
     }
 

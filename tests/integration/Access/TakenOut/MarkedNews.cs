@@ -58,7 +58,13 @@ internal sealed class MarkedNews(Authors authors)
     {
         var file = await authors.UploadFile(authors.Mark("update's file"));
         var id = await Publish(new { files = new[] { file } });
-        return RemovalsOfFile(file, $"saker/{id}", Save, $"updates/{id}");
+        var erasure = new { files = Array.Empty<string>(), eraseOldFiles = true };
+        return
+        [
+            .. RemovalsOfFile(file, $"saker/{id}", Save, $"updates/{id}"),
+            AtDesk("file erased", () => authors.Save($"saker/{id}", Save, ("uten-fil", file), ("slett-gammelt", "on"))),
+            ByProgram("file erased", () => authors.Patch($"updates/{id}", erasure)),
+        ];
     }
 
     private async Task<Removal[]> MirroredPost()
@@ -100,10 +106,10 @@ internal sealed class MarkedNews(Authors authors)
                 authors.Save($"saker/{report}/anbefalinger", "Lagre", ("tekst-1", Clean))
             ),
             ByProgram("recommendation edited", () =>
-                authors.Send("PUT", $"updates/{report}/recommendations", new { items = new[] { corrected } })
+                authors.Put($"updates/{report}/recommendations", new { items = new[] { corrected } })
             ),
             ByProgram("recommendation removed", () =>
-                authors.Send("PUT", $"updates/{report}/recommendations", new { items = Array.Empty<object>() })
+                authors.Put($"updates/{report}/recommendations", new { items = Array.Empty<object>() })
             ),
         ];
     }
@@ -152,7 +158,6 @@ internal sealed class MarkedNews(Authors authors)
             ByProgram("file replaced", async () =>
                 await authors.Patch(path, new { files = new[] { await authors.UploadFile(Clean, replaces: file) } })
             ),
-            ByProgram("file erased", () => authors.Send("DELETE", $"files/{file}")),
         ];
 
     private async Task<string> Publish(object content)
