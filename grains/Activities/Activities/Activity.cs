@@ -309,7 +309,8 @@ internal sealed partial record Activity
             _ => new ActivityMessageSent(textHash, now)
             {
                 ToCall = toCall is [] ? null : toCall,
-                IsOnOwnPages = written?.IsOnOwnPages ?? false,
+                IsOnOwnPages = true,
+                IsForLaterParticipants = written?.Audience == MessageAudience.CurrentAndLater,
             },
         };
 
@@ -522,6 +523,7 @@ internal sealed partial record Activity
                         EnteredWith = registered.EnteredWith,
                         IsAddedLate = registered.IsAddedLate,
                         IsFromForm = registered.IsFromForm,
+                        EarlierMessageCount = Messages.All.Length,
                         DuplicateOf = registered.DuplicateOf is { } same
                             ? Seats.FindRegistration(same)?.DuplicateOf ?? same
                             : null,

@@ -53,7 +53,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             "reason",
         ]);
 
-    public int SnapshotFormatVersion => 11;
+    public int SnapshotFormatVersion => 12;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 

@@ -345,9 +345,13 @@ internal sealed record ActivityMessageSent(string TextHash, DateTimeOffset At) :
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<RegistrationId>? ToCall { get; init; }
 
-    /// <summary>True if its writer was told that later participants can read it too.</summary>
+    /// <summary>True if participants read it on their private pages. Earlier releases only e-mailed some.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOnOwnPages { get; init; }
+
+    /// <summary>True if its writer chose that people who sign up later read it too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsForLaterParticipants { get; init; }
 }
 
 /// <summary>An organiser made a door link. It replaces the one before.</summary>

@@ -270,7 +270,7 @@ internal sealed partial class GoldenStory
                     new("nr", "0123456789abcdef"),
                     new("knapp", "beskjed"),
                     new("beskjed", "Ta med et spill."),
-                    new("til-senere", "on"),
+                    new("lesere", "CurrentAndLater"),
                 ]),
             }
         );

@@ -65,8 +65,8 @@ public interface IActivityNotifying : IGrainWithStringKey
     Task<ImmutableArray<SentMessageView>> ListSentMessages(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Returns the messages with <see cref="ParticipantMessage.IsOnOwnPages"/> that are not erased, newest first. Empty
-    /// unless the caller has a seat or an offer.
+    /// Returns the messages whose <see cref="MessageAudience"/> includes the caller, newest first, without erased ones.
+    /// Empty unless the caller has a seat or an offer.
     /// </summary>
     [Alias("list-received-messages")]
     Task<ImmutableArray<ReceivedMessage>> ListReceivedMessages(Caller by, CancellationToken cancellation);

@@ -1,18 +1,25 @@
 namespace NetworkBackend.Activities;
 
-/// <summary>A message to everybody who has a seat.</summary>
+/// <summary>Who may read a message on their private page, once they have a seat or an offer.</summary>
+public enum MessageAudience
+{
+    /// <summary>Those who are signed up or waiting when it is sent.</summary>
+    Current,
+
+    /// <summary>Also everybody who signs up later.</summary>
+    CurrentAndLater,
+}
+
+/// <summary>A message to the participants. Those who have a seat get it by e-mail.</summary>
 /// <param name="Text">Its words.</param>
 /// <param name="ListsCalls">True to put those whom no e-mail reaches on the list of calls.</param>
+/// <param name="Audience">Who may read it.</param>
 [GenerateSerializer, Immutable, Alias("participant-message")]
-public sealed partial record ParticipantMessage(string Text, bool ListsCalls = false)
-{
-    /// <summary>
-    /// True to show it on the page of everybody who has a seat or an offer, now or later. Set it only if the writer was
-    /// told so.
-    /// </summary>
-    [Id(0)]
-    public bool IsOnOwnPages { get; init; }
-}
+public sealed partial record ParticipantMessage(
+    string Text,
+    bool ListsCalls = false,
+    MessageAudience Audience = MessageAudience.Current
+);
 
 /// <summary>A message from the organisers, as a participant sees it.</summary>
 /// <param name="At">When it was sent.</param>
@@ -25,10 +32,12 @@ public sealed partial record ReceivedMessage(DateTimeOffset At, string Text);
 /// <param name="At">When it was sent.</param>
 /// <param name="Text">Its words; null after their erasure.</param>
 /// <param name="Untold">The participants who are still to be called about it.</param>
+/// <param name="Audience">Who may read it.</param>
 [GenerateSerializer, Immutable, Alias("sent-message-view")]
 public sealed partial record SentMessageView(
     int Number,
     DateTimeOffset At,
     string? Text,
-    ImmutableArray<RegistrationId> Untold
+    ImmutableArray<RegistrationId> Untold,
+    MessageAudience Audience
 );

@@ -117,7 +117,8 @@ internal sealed partial class ActivityGrain : IActivityNotifying
                 it.Number,
                 it.At,
                 texts.GetValueOrDefault(it.TextHash)?.Body,
-                it.Untold
+                it.Untold,
+                it.Audience
             )),
         ];
     }
@@ -125,7 +126,14 @@ internal sealed partial class ActivityGrain : IActivityNotifying
     public async Task<ImmutableArray<ReceivedMessage>> ListReceivedMessages(Caller by, CancellationToken cancellation)
     {
         var own = await GetOrCreateParticipants().Views.ListOwn(by, cancellation);
-        var messages = own.Succeeded ? Committed.Messages.ShownTo(own.Value.Select(it => it.State)) : [];
+        if (!own.Succeeded)
+        {
+            return [];
+        }
+
+        var activity = Committed;
+        var registrations = own.Value.Select(it => activity.Seats.FindRegistration(it.Id)!);
+        var messages = activity.Messages.ShownTo([.. registrations]);
         if (messages.IsEmpty)
         {
             return [];

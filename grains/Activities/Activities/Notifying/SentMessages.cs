@@ -1,3 +1,5 @@
+using NetworkBackend.Activities.Seating;
+
 namespace NetworkBackend.Activities;
 
 /// <summary>A message to the participants.</summary>
@@ -14,8 +16,17 @@ internal sealed record SentMessage(
     ImmutableArray<RegistrationId> Untold
 )
 {
-    /// <summary>False if it was written only for those who had a seat then, so that it may hold names or codes.</summary>
+    /// <inheritdoc cref="ActivityMessageSent.IsOnOwnPages"/>
     public bool IsOnOwnPages { get; init; }
+
+    public MessageAudience Audience { get; init; }
+
+    public bool IsShownTo(Registration registration)
+    {
+        var hadSignedUp = registration.EarlierMessageCount < Number;
+        var isInAudience = hadSignedUp || Audience == MessageAudience.CurrentAndLater;
+        return IsOnOwnPages && isInAudience && registration.IsShownAsSeated;
+    }
 }
 
 /// <summary>An activity's messages, oldest first, and the calls that they need. Pure.</summary>
@@ -26,18 +37,17 @@ internal sealed record SentMessages(ImmutableArray<SentMessage> All)
     public IEnumerable<SentMessage> UntoldTo(RegistrationId participant) =>
         All.Where(it => it.Untold.Contains(participant));
 
-    /// <summary>The messages for somebody whose registrations have these states, newest first.</summary>
-    public ImmutableArray<SentMessage> ShownTo(IEnumerable<RegistrationState> states) =>
-        states.Any(it => it is RegistrationState.Registered or RegistrationState.Offered or RegistrationState.Attended)
-            ? [.. All.Where(it => it.IsOnOwnPages).Reverse()]
-            : [];
+    /// <summary>The messages for somebody who has these registrations, newest first.</summary>
+    public ImmutableArray<SentMessage> ShownTo(IReadOnlyCollection<Registration> registrations) =>
+        [.. All.Where(message => registrations.Any(message.IsShownTo)).Reverse()];
 
     public SentMessages With(ActivityMessageSent sent, ImmutableArray<OrganisationId> organisers, bool isAfterEnd)
     {
         // A message after the end must not bring back the calls that the end has settled.
         var earlier = All.Select(it => isAfterEnd && !it.IsAfterEnd ? it with { Untold = [] } : it);
         SentMessage message = new(All.Length + 1, sent.TextHash, sent.At, organisers, isAfterEnd, sent.ToCall ?? []);
-        return new([.. earlier, message with { IsOnOwnPages = sent.IsOnOwnPages }]);
+        var audience = sent.IsForLaterParticipants ? MessageAudience.CurrentAndLater : MessageAudience.Current;
+        return new([.. earlier, message with { IsOnOwnPages = sent.IsOnOwnPages, Audience = audience }]);
     }
 
     public SentMessages WithUntold(RegistrationId participant, ImmutableArray<int> numbers) =>

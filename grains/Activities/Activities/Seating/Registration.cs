@@ -60,6 +60,13 @@ internal sealed record Registration(
     public bool IsFromForm { get; init; }
 
     /// <summary>
+    /// The number of messages that were sent before it was made. <see cref="Order"/> cannot tell, because it changes,
+    /// and times cannot, because two can be equal.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int EarlierMessageCount { get; init; }
+
+    /// <summary>
     /// The days on which they were there, in order, of an activity over several; null if none was recorded.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -15,9 +15,9 @@ public class FindingANameInMessages(AgeingSessions gateway)
     {
         using var trip = await JointTrip.Create(gateway);
         await trip.Add("Bodil");
-        await trip.Owner.Press("Send til alle", ("beskjed", "Torunn kjører bussen."));
+        await trip.Owner.Press("Send til alle", ("beskjed", "Torunn kjører bussen."), ("lesere", "Current"));
         await trip.Answer("ja");
-        await trip.Owner.Press("Send til alle", ("beskjed", "Gunnvor tar med kaffe."));
+        await trip.Owner.Press("Send til alle", ("beskjed", "Gunnvor tar med kaffe."), ("lesere", "Current"));
 
         Assert.Empty(await Search(trip.Partner, "Torunn"));
         var hit = Assert.Single(await Search(trip.Partner, "Gunnvor"));

@@ -20,7 +20,7 @@ public class CallingAboutAMessage(AgeingSessions gateway)
         await trip.Add("Eskil", gateway.Mailbox("eskil"));
 
         await trip.Open(trip.Partner, "/folk");
-        await trip.Partner.Press("Send til alle", ("beskjed", Message));
+        await trip.Partner.Press("Send til alle", ("beskjed", Message), ("lesere", "Current"));
 
         trip.Partner.Shows("1 får e-post. 1 må få beskjed på annen måte.");
         trip.Partner.ShowsNo("Bodil");
@@ -42,7 +42,7 @@ public class CallingAboutAMessage(AgeingSessions gateway)
         using var trip = await JointTrip.Create(gateway);
         await trip.Add("Bodil");
 
-        await trip.Owner.Press("Send til alle", ("beskjed", Message), ("ringeliste", null));
+        await trip.Owner.Press("Send til alle", ("beskjed", Message), ("lesere", "Current"), ("ringeliste", null));
 
         Assert.Null(trip.Owner.Page.QuerySelector("#ring"));
         trip.Owner.Shows(Message);
@@ -56,9 +56,9 @@ public class CallingAboutAMessage(AgeingSessions gateway)
     {
         using var trip = await JointTrip.Create(gateway);
         await trip.Add("Bodil");
-        await trip.Owner.Press("Send til alle", ("beskjed", Message));
+        await trip.Owner.Press("Send til alle", ("beskjed", Message), ("lesere", "Current"));
         var olderPage = trip.Owner.Page;
-        await trip.Owner.Press("Send til alle", ("beskjed", "Ta med niste."));
+        await trip.Owner.Press("Send til alle", ("beskjed", "Ta med niste."), ("lesere", "Current"));
         trip.Owner.Page = olderPage;
 
         await trip.Owner.Press("Har fått beskjed");
@@ -74,7 +74,7 @@ public class CallingAboutAMessage(AgeingSessions gateway)
         var first = await trip.Add("Anton");
         await trip.Add("Bodil");
         await trip.Add("Vera");
-        await trip.Owner.Press("Send til alle", ("beskjed", Message));
+        await trip.Owner.Press("Send til alle", ("beskjed", Message), ("lesere", "Current"));
         await gateway.Operator.Post($"{trip.ApiPath}/registrations/{first}/cancel", null).IsStatus(200);
         var move = new
         {
@@ -105,7 +105,7 @@ public class CallingAboutAMessage(AgeingSessions gateway)
     {
         using var trip = await JointTrip.Create(gateway);
         await trip.Add("Bodil");
-        await trip.Owner.Press("Send til alle", ("beskjed", Message));
+        await trip.Owner.Press("Send til alle", ("beskjed", Message), ("lesere", "Current"));
 
         await gateway.Operator.Post($"{trip.ApiPath}/redactions", new { reason = "Et navn" }).IsStatus(200);
 
@@ -119,13 +119,13 @@ public class CallingAboutAMessage(AgeingSessions gateway)
     {
         using var trip = await JointTrip.Create(gateway);
         await trip.Add("Bodil");
-        await trip.Owner.Press("Send til alle", ("beskjed", Message));
+        await trip.Owner.Press("Send til alle", ("beskjed", Message), ("lesere", "Current"));
         gateway.Clock.Now += TimeSpan.FromDays(7);
         using var afterEnd = await Visitor.SignInAt(gateway, trip.Owner.CurrentOrganisation);
         afterEnd.ShowsNo(CallTask);
 
         await trip.Open(afterEnd, "/folk");
-        await afterEnd.Press("Send til alle", ("beskjed", "Hvem glemte jakka?"));
+        await afterEnd.Press("Send til alle", ("beskjed", "Hvem glemte jakka?"), ("lesere", "Current"));
         Assert.Equal(["Hvem glemte jakka?"], WordsToPassOn(afterEnd));
         await JointTrip.OpenTasks(afterEnd);
         afterEnd.Shows(CallTask);

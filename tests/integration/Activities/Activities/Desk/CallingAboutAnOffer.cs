@@ -236,7 +236,7 @@ public sealed class CallingAboutAnOffer(AgeingSessions gateway) : IClassFixture<
         using var caller = await OpenList();
         await PassHours(1);
         using var colleague = await OpenList();
-        await colleague.Press("Send til alle", ("beskjed", "Ta med varme klær."));
+        await colleague.Press("Send til alle", ("beskjed", "Ta med varme klær."), ("lesere", "Current"));
         await PassHours(1);
 
         await caller.Press("Har fått beskjed");

@@ -88,7 +88,7 @@ public class ConfirmingAStep(AgeingSessions gateway)
         await trip.Open(trip.Owner, "/folk");
         trip.Owner.Shows("1 får ikke e-post, og må få beskjed på annen måte.");
 
-        await trip.Owner.Press("Send til alle", ("beskjed", "Ta med niste."));
+        await trip.Owner.Press("Send til alle", ("beskjed", "Ta med niste."), ("lesere", "Current"));
 
         Assert.EndsWith("1 må få beskjed på annen måte.", ConfirmationOf(trip.Owner), StringComparison.Ordinal);
     }

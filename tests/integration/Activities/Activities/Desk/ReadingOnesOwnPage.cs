@@ -77,11 +77,10 @@ public class ReadingOnesOwnPage(AgeingSessions gateway)
         using var trip = await JointTrip.Create(gateway);
         await trip.Add("Bodil");
         using var liv = await gateway.SignUp(trip.ApiPath, "Liv", "912 34 567");
-        await trip.Owner.Press("Send til alle", ("beskjed", Bus));
-        await trip.Owner.Press("Send til alle", ("beskjed", Lunch));
         using var tordis = await gateway.SignUp(trip.ApiPath, "Tordis", "923 45 678");
+        await trip.Owner.Press("Send til alle", ("beskjed", Bus), ("lesere", "Current"));
+        await trip.Owner.Press("Send til alle", ("beskjed", Lunch), ("lesere", "CurrentAndLater"));
 
-        trip.Owner.Shows("Alle som melder seg på senere, kan lese den");
         Assert.Equal([Lunch, Bus], await ReadMessages(liv));
         Assert.Empty(await ReadMessages(tordis));
 
@@ -93,19 +92,54 @@ public class ReadingOnesOwnPage(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task messages_of_programs_and_of_earlier_forms_and_erased_ones_are_not_shown()
+    public async Task a_later_sign_up_reads_only_messages_for_later_participants_through_either_link()
+    {
+        using var trip = await JointTrip.Create(gateway);
+        await trip.Open(trip.Owner, "/folk");
+        await trip.Owner.Press("Send til alle", ("beskjed", Bus), ("lesere", "Current"));
+        trip.Owner.ShowsNo("kan også lese den");
+        await trip.Owner.Press("Send til alle", ("beskjed", Lunch), ("lesere", "CurrentAndLater"));
+        trip.Owner.Shows("kan også lese den");
+
+        using var nils = await gateway.SignUp(trip.ApiPath, "Nils", "912 34 567");
+        var entered = await gateway.Operator.Post($"{trip.ApiPath}/registrations", new { name = "Bodil" }).IsStatus(201);
+        using var bodil = await gateway.Visit(entered.Text("privateLink"));
+
+        Assert.Equal([Lunch], await ReadMessages(nils));
+        Assert.Equal([Lunch], await ReadMessages(bodil));
+    }
+
+    [Theory, InlineData(null), InlineData("on")]
+    public async Task a_message_without_a_chosen_audience_is_refused_and_keeps_its_text(string? audience)
+    {
+        using var trip = await JointTrip.Create(gateway);
+        using var liv = await gateway.SignUp(trip.ApiPath, "Liv", "912 34 567");
+        await trip.Open(trip.Owner, "/folk");
+        Assert.Empty(trip.Owner.Page.QuerySelectorAll("[name=lesere][checked]"));
+
+        await trip.Owner.Press("Send til alle", ("beskjed", Lunch), ("lesere", audience));
+
+        trip.Owner.Shows("Velg hvem som kan lese den");
+        Assert.Equal(Lunch, trip.Owner.Page.QuerySelector("details[open] [name=beskjed]")!.TextContent);
+        Assert.Empty(await ReadMessages(liv));
+
+        await trip.Owner.Press("Send til alle", ("lesere", "Current"));
+
+        Assert.Equal([Lunch], await ReadMessages(liv));
+    }
+
+    [Fact]
+    public async Task a_programs_message_is_shown_to_current_participants_until_it_is_erased()
     {
         using var trip = await JointTrip.Create(gateway);
         using var liv = await gateway.SignUp(trip.ApiPath, "Liv", "912 34 567");
         var activity = gateway.Services.GetRequiredService<IGrainFactory>().Activity(new ActivityId(trip.Id));
         var leader = TestCaller.Leader(new OrganisationId(trip.Owner.CurrentOrganisation));
-        await activity.SendMessageToParticipants(new(leader, trip.Id, ""), new("Koden er 1234."), default).Succeeds();
-        await trip.Open(trip.Owner, "/folk");
-        trip.Owner.Page.QuerySelector("[name=til-senere]")!.Remove();
-        await trip.Owner.Press("Send til alle", ("beskjed", "Bodil har nøkkelen."));
-        await trip.Owner.Press("Send til alle", ("beskjed", Bus));
+        await activity.SendMessageToParticipants(new(leader, trip.Id, ""), new(Bus), default).Succeeds();
+        using var nils = await gateway.SignUp(trip.ApiPath, "Nils", "923 45 678");
 
         Assert.Equal([Bus], await ReadMessages(liv));
+        Assert.Empty(await ReadMessages(nils));
 
         await gateway.Operator.Post($"{trip.ApiPath}/redactions", new { reason = "Et navn" }).IsStatus(200);
 

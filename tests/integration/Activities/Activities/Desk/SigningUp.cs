@@ -313,7 +313,7 @@ public class SigningUp(RunningGateway gateway)
             Assert.Single(organiser.Page.QuerySelectorAll(".lines a.button")).GetAttribute("href")
         );
 
-        await organiser.Press("Send til alle", ("beskjed", "Ta med varme klær"));
+        await organiser.Press("Send til alle", ("beskjed", "Ta med varme klær"), ("lesere", "Current"));
 
         organiser.Shows("Beskjeden er på vei");
         await Waiting.Until(() =>

@@ -391,7 +391,7 @@ public sealed class ClosingForADay(FailingCommands gateway) : IAsyncLifetime
     {
         var course = await _day.AddActivity("Kurs", 18, [0, 7, 14]);
         await _day.AddParticipant(course, "Per Prøve", "400 00 010");
-        await Staff.Press("Send til alle", ("beskjed", "Ta med permen."));
+        await Staff.Press("Send til alle", ("beskjed", "Ta med permen."), ("lesere", "Current"));
         await _day.FollowFromFirstPage("Steng i dag");
         await Staff.Press(CloseAndNotify);
         Staff.Shows("Ring meg, så får du hele beskjeden.");

@@ -273,7 +273,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
 
         await _staff.Follow("Hvem kom?");
         await _staff.Press("Legg til", ("navn", "Liv Prøve"), ("kontakt", address));
-        await _staff.Press("Send til alle", ("beskjed", "Noen glemte et skjerf."));
+        await _staff.Press("Send til alle", ("beskjed", "Noen glemte et skjerf."), ("lesere", "Current"));
 
         await Waiting.Until(() => MailsTo(address).Any(it => it.Contains("skjerf", StringComparison.Ordinal)));
         Assert.Single(MailsTo(address));

@@ -22,6 +22,7 @@ internal sealed class AttendanceCommands(
     public const string ListedAtField = "vist-tid";
     public const string LastMessageField = "sett-beskjed";
     public const string ListsCallsField = "ringeliste";
+    public const string AudienceField = "lesere";
 
     private string Button => AttendanceButtons.PressedIn(request);
 
@@ -111,11 +112,13 @@ internal sealed class AttendanceCommands(
 
     private async Task<Outcome<DeskResponse>> SendMessage(Command command, CancellationToken cancellation)
     {
-        var text = request.ReadText("beskjed", CommandTextLimits.Message);
-        ParticipantMessage message = new(text, ListsCalls: request.HasField(ListsCallsField))
+        if (request.ReadChoices<MessageAudience>(AudienceField) is not [var audience])
         {
-            IsOnOwnPages = request.HasField(MessageForm.OnOwnPagesField),
-        };
+            return DeskWords.InvalidInputRefusal(request.Context.Words.ChooseWhoMayReadMessage);
+        }
+
+        var text = request.ReadText("beskjed", CommandTextLimits.Message);
+        ParticipantMessage message = new(text, ListsCalls: request.HasField(ListsCallsField), audience);
         var sent = await activity.SendMessageToParticipants(command, message, cancellation);
         if (!sent.Succeeded)
         {

@@ -38,10 +38,28 @@ internal static class AttendanceWords
             "De får den på e-post.",
             "Dei får han på e-post.",
             "Your message will be e-mailed to everyone with a place."];
-        public string LaterParticipantsReadIt => words[
-            "Beskjeden står også på siden til hver deltaker. Alle som melder seg på senere, kan lese den, så ikke skriv navn eller dørkoder.",
-            "Beskjeden står òg på sida til kvar deltakar. Alle som melder seg på seinare, kan lese han, så ikkje skriv namn eller dørkodar.",
-            "It also appears on each participant’s page. Anyone who signs up later can read it, so leave out names and door codes."];
+        public string WhoMayReadMessage => words[
+            "Hvem kan lese beskjeden?", "Kven kan lese beskjeden?", "Who can read this message?"];
+        public string OnlyCurrentParticipants => words[
+            "Bare de som er påmeldt eller står på venteliste nå",
+            "Berre dei som er påmelde eller står på venteliste no",
+            "Only people who are signed up or on the waiting list now"];
+        public string LaterParticipantsToo => words[
+            "Også alle som melder seg på senere",
+            "Også alle som melder seg på seinare",
+            "Also anyone who signs up later"];
+        public string MessageIsOnOwnPages => words[
+            "De ser beskjeden på sin egen side når de har plass eller tilbud om plass.",
+            "Dei ser beskjeden på si eiga side når dei har plass eller tilbod om plass.",
+            "They will see it on their own page once they have a place or are offered one."];
+        public string ChooseWhoMayReadMessage => words[
+            "Beskjeden er ikke sendt. Velg hvem som kan lese den.",
+            "Beskjeden er ikkje send. Vel kven som kan lese han.",
+            "Your message has not been sent. Choose who can read it."];
+        public string IsForLaterParticipants => words[
+            "De som melder seg på senere, kan også lese den.",
+            "Dei som melder seg på seinare, kan òg lese han.",
+            "People who sign up later can read it too."];
         public string NoMailServer => words[
             "Dette nettstedet sender ikke e-post.",
             "Denne nettstaden sender ikkje e-post.",
