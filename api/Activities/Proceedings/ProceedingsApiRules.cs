@@ -8,8 +8,8 @@ internal static class ProceedingsApiRules
         new(
             [ProceedingsOperations.PutMinutes],
             """
-            Stores the minutes of the activity. Participants approve them afterwards with `POST …/minutes/agree`
-            `{ hash }`, where `hash` identifies the text that they have read.
+            Stores the minutes of the activity. Once it is `reported`, participants approve them with
+            `POST …/minutes/agree` `{ hash }`, where `hash` identifies the text that they have read.
             """
         );
 
@@ -53,7 +53,6 @@ internal static class ProceedingsApiRules
             | who reads | current text | earlier versions |
             |---|---|---|
             | organisers | always | all |
-            | participants | from the beginning of the activity; a text that was first saved at the desk only once it is `reported` | the same as everybody |
             | everybody | once the activity is `reported` | the version that was current when it was reported or last saved at the desk, and later ones |
             """
         );

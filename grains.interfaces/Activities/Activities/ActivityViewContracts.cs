@@ -314,10 +314,4 @@ public sealed partial record ActivityStanding(
 
     /// <summary>True when its minutes are public.</summary>
     public bool IsReported => State == ActivityState.Reported;
-
-    /// <summary>
-    /// True if the caller may see unpublished minutes that a program began: organisers, and participants from the start
-    /// time on.
-    /// </summary>
-    public bool SeesAll => IsOrganiser || (Seat is not null && HasBegun);
 }

@@ -4,8 +4,8 @@ namespace NetworkBackend.Proceedings;
 
 /// <summary>
 /// The minutes and materials of an activity: the questions of its group work, the notes of each table, and the minutes.
-/// Keyed by <see cref="ActivityId"/>. For organisers, and for participants unless a text was begun at the desk; public
-/// once the activity is reported. Other callers cannot tell whether a text exists.
+/// Keyed by <see cref="ActivityId"/>. For organisers; public once the activity is reported. Until then, other callers
+/// cannot tell whether a text exists.
 /// </summary>
 [Alias("proceedings"), GrainKey<ActivityId>('a')]
 public interface IProceedingsGrain : IGrainWithStringKey
@@ -54,7 +54,7 @@ public interface IProceedingsGrain : IGrainWithStringKey
     Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation);
 
     /// <summary>
-    /// Approves the minutes in the version that was read. For participants with a seat, after the activity was held.
+    /// Approves the minutes in the version that was read. For participants with a seat, once they can read them.
     /// Idempotent.
     /// </summary>
     /// <param name="hash">The hash of the version that was read.</param>

@@ -48,10 +48,6 @@ public sealed partial record PartView(PartSummary Part, string Text)
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } =
         new("proceedings", "/v1/activities/{id}/minutes", "proceedings.changed");
-
-    /// <summary>True for a draft that participants cannot read. Set by <see cref="IProceedingsGrain.Get"/>.</summary>
-    [Id(0)]
-    public bool IsForOrganisersOnly { get; init; }
 }
 
 /// <summary>A text for reuse elsewhere.</summary>

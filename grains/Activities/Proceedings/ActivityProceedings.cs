@@ -31,15 +31,11 @@ internal sealed record ActivityProceedings
 
     /// <summary>A text that the caller may see. To others it does not exist.</summary>
     public (ProceedingsPart? Part, Refusal? Refusal) FindVisible(PartId id, ActivityStanding standing) =>
-        FindPart(id) is { } part && MaySee(id, standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
+        FindPart(id) is { } part && MaySee(standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
 
     /// <summary>The first version of a text that the caller may see. Only organisers read earlier ones.</summary>
     public static int FirstVisibleVersion(ProceedingsPart part, ActivityStanding standing) =>
         standing.IsOrganiser ? 1 : part.Version;
-
-    /// <summary>The desk calls a text a draft until the report is published, so staff keep raw notes in it.</summary>
-    public bool IsForOrganisersOnly(PartId id, ActivityStanding standing) =>
-        !standing.IsReported && FindPart(id) is not null;
 
     /// <summary>The erasure of a version; null if it was not erased.</summary>
     public PartRedacted? RedactionOf(PartId id, int version) =>
@@ -47,7 +43,7 @@ internal sealed record ActivityProceedings
 
     /// <summary>The questions and their tables' answers, as far as the caller may see them.</summary>
     public IEnumerable<ProceedingsPart> VisibleGroupWork(ActivityStanding standing) =>
-        Parts.Where(it => it.Id != PartId.Minutes && MaySee(it.Id, standing));
+        Parts.Where(it => it.Id != PartId.Minutes && MaySee(standing));
 
     /// <summary>A text that the caller may quote elsewhere.</summary>
     public (ProceedingsPart? Part, Refusal? Refusal) FindQuotable(PartId id, ActivityStanding standing) =>
@@ -59,7 +55,7 @@ internal sealed record ActivityProceedings
 
     /// <summary>Why the caller cannot get the report; null if they can.</summary>
     public static Refusal? CheckReportVisible(ActivityStanding standing) =>
-        standing.IsOrganiser || standing.IsReported ? null : ProceedingsRefusals.NotReported;
+        MaySee(standing) ? null : ProceedingsRefusals.NotReported;
 
     /// <summary>
     /// The first rules of <see cref="WritePart"/>. They also refuse a repeated command, so they precede the decision.
@@ -187,6 +183,6 @@ internal sealed record ActivityProceedings
             _ => this,
         };
 
-    private bool MaySee(PartId id, ActivityStanding standing) =>
-        IsForOrganisersOnly(id, standing) ? standing.IsOrganiser : standing.SeesAll || standing.IsReported;
+    /// <summary>A text is a draft until the report is published, so staff keep raw notes in it.</summary>
+    private static bool MaySee(ActivityStanding standing) => standing.IsOrganiser || standing.IsReported;
 }

@@ -15,7 +15,7 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
 
     public ImmutableArray<string> ReadModelTableNames { get; } = ["proceedings_part", "change"];
 
-    public int SnapshotFormatVersion => 3;
+    public int SnapshotFormatVersion => 4;
 
     public ActivityProceedings With(ActivityProceedings state, ProceedingsEvent change) => state.With(change);
 

@@ -100,8 +100,7 @@ internal sealed class ProceedingsGrain(
             return refusal;
         }
 
-        var view = await LoadView(foundPart!, version, standing.Value, cancellation);
-        return view.Select(it => it with { IsForOrganisersOnly = Committed.IsForOrganisersOnly(part, standing.Value) });
+        return await LoadView(foundPart!, version, standing.Value, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<PartVersion>>> Versions(

@@ -5,7 +5,7 @@ internal static class ProceedingsRefusals
 {
     public static Refusal NotFound { get; } = new(
         RefusalKind.NotFound, "proceedings.not_found",
-        "The text does not exist, or you may not see it. Before the activity is reported, only organisers and participants can read its texts.");
+        "The text does not exist, or you may not see it. Before the activity is reported, only organisers can read its texts.");
     public static Refusal NoVersion { get; } = new(RefusalKind.NotFound, "proceedings.no_version", "The text has no such version.");
     public static Refusal NotReported { get; } = new(
         RefusalKind.NotFound, "report.not_found",

@@ -6,10 +6,7 @@ using NetworkBackend.Tests.Networks;
 namespace NetworkBackend.Tests.Access;
 
 /// <summary>Staff save each kind of draft while an activity with a participant is under way.</summary>
-/// <remarks>
-/// There are two exceptions. A centre reads a draft to which it is invited, because it has to answer. Participants read
-/// minutes that a program began, because programs ask for their approval before the report.
-/// </remarks>
+/// <remarks>There is one exception: a centre reads a draft to which it is invited, because it has to answer.</remarks>
 [Collection("desk")]
 [Trait("Size", "rest")]
 public sealed class KeepingDraftsPrivate(RunningGateway gateway) : IAsyncLifetime, IDisposable
@@ -90,17 +87,21 @@ public sealed class KeepingDraftsPrivate(RunningGateway gateway) : IAsyncLifetim
     }
 
     [Fact]
-    public async Task minutes_that_a_program_began_keep_their_readers_and_the_form_names_them()
+    public async Task a_participant_cannot_read_draft_minutes_that_a_program_began()
     {
         var minutes = new { title = "Referat", text = "Vi begynte." };
         await gateway.Operator.Put($"{InApi}/minutes", minutes, SmallNetwork.IsNew).IsStatus(201);
 
         await Save($"aktiviteter/{_activity}", "Lagre utkastet", ("tekst-tekst", "Vi drakk kaffe."));
 
-        _staff.Shows("kan alle som har plass, lese");
-        await _participant.Get($"{InApi}/minutes").IsStatus(200);
+        _staff.Shows("Bare arrangørene og de som drifter nettstedet, kan lese utkastet");
+        foreach (var path in new[] { "minutes", "minutes/versions", "minutes/versions/1" })
+        {
+            await _participant.Get($"{InApi}/{path}").IsProblem(404, "proceedings.not_found");
+        }
+
         await _guest.Open($"{_ownPage}/referat");
-        _guest.Shows("Vi drakk kaffe.");
+        _guest.ShowsNo("Vi drakk kaffe.");
     }
 
     private async Task SaveEachKindOfDraft()

@@ -28,7 +28,7 @@ public class ReadingWhatCameOfIt
     };
 
     [Theory, OnDatabases]
-    public async Task minutes_are_visible_to_organisers_and_attendees_and_become_public_with_the_report(
+    public async Task minutes_are_visible_to_organisers_and_become_public_with_the_report(
         DatabaseKind kind
     )
     {
@@ -49,12 +49,12 @@ public class ReadingWhatCameOfIt
             Assert.Equal("proceedings.not_found", it.Refusal?.Code)
         );
         clock.Now = Starts.AddHours(1);
-        Assert.All(await Minutes(proceedings, others), it => Assert.Equal("proceedings.not_found", it.Refusal?.Code));
-        Assert.All(await Minutes(proceedings, [Editor(Sagatun), kari]), it =>
-            Assert.Equal("Vi var enige om mye.\n", it.Value!.Minutes.Text)
+        Assert.All(await Minutes(proceedings, [kari, .. others]), it =>
+            Assert.Equal("proceedings.not_found", it.Refusal?.Code)
         );
-        Assert.Equal(2, (await proceedings.GroupWork(kari, none)).Value.Length);
-        Assert.Empty((await proceedings.GroupWork(per, none)).Value);
+        Assert.Equal("Vi var enige om mye.\n", (await proceedings.Minutes(Editor(Sagatun), none)).Value!.Minutes.Text);
+        Assert.Equal(2, (await proceedings.GroupWork(Editor(Sagatun), none)).Value.Length);
+        Assert.Empty((await proceedings.GroupWork(kari, none)).Value);
 
         clock.Now = Ends.AddHours(1);
         await activity
@@ -123,6 +123,7 @@ public class ReadingWhatCameOfIt
         await activity
             .MarkAsHeld(new(Editor(Sagatun), "hold", ""), new ActivityCompletion(BasedOn: null), none)
             .Succeeds();
+        await activity.MarkAsReported(new(Editor(Sagatun), "report", ""), null, none).Succeeds();
         var read = (await proceedings.Minutes(kari, none)).Value!;
         Assert.False(read.YouAgreed);
 
@@ -130,7 +131,7 @@ public class ReadingWhatCameOfIt
         Assert.Equal((1, true), (agreed.Value!.Agreed, agreed.Value.YouAgreed));
         Assert.True((await proceedings.Agree(new(kari, "agree", "a"), read.Minutes.Part.Hash, none)).Replayed);
         Assert.Equal(
-            "proceedings.not_found",
+            "minutes.not_participant",
             (await proceedings.Agree(new(per, "agree-per", "a"), read.Minutes.Part.Hash, none)).Refusal?.Code
         );
         Assert.Null((await proceedings.Minutes(Editor(Sagatun), none)).Value!.YouAgreed);

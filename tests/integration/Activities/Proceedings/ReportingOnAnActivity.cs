@@ -29,6 +29,10 @@ public class ReportingOnAnActivity
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Held(silo, clock);
+        await silo.Grains.Activity(id).MarkAsReported(By(Sagatun, "report"), null, none).Succeeds();
+        var proceedings = silo.Grains.Proceedings(id);
+        var read = await proceedings.Minutes(Caller.Public, none);
+        await proceedings.Agree(Of(1, "agree"), read.Value!.Minutes.Part.Hash, none).Succeeds();
         Assert.Equal(
             """
             # Ingenting om oss uten oss
@@ -252,7 +256,6 @@ public class ReportingOnAnActivity
         await written
             .Write(By(Sagatun, "t"), PartId.OfTable(1, 3), 0, new("Bord 3", "Husmøter der alle bestemmer."), none)
             .Succeeds();
-        var minutes = await written.Write(By(Sagatun, "m"), PartId.Minutes, 0, new("Referat", "Vi var enige."), none);
-        await written.Agree(Of(1, "agree"), minutes.Value!.Part.Hash, none).Succeeds();
+        await written.Write(By(Sagatun, "m"), PartId.Minutes, 0, new("Referat", "Vi var enige."), none).Succeeds();
     }
 }

@@ -173,12 +173,12 @@ internal sealed partial class Story
         }
 
         await Post($"{itemPath}/hold", new { attended = new { digital = 2 } }, tagOf: "*");
+        await Post($"{itemPath}/report", tagOf: "*");
         await Post(
             $"{itemPath}/minutes/agree",
             new { hash = (await two.Get($"{itemPath}/minutes")).Text("hash") },
             self: two
         );
-        await Post($"{itemPath}/report", tagOf: "*");
         foreach (
             var path in new[]
             {

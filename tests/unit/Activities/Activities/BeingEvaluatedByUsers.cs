@@ -103,13 +103,13 @@ public class BeingEvaluatedByUsers
         );
     }
 
-    /// <summary>Its staff could sign up, and read the notes before they are public.</summary>
+    /// <summary>Its staff could sign up, and evaluate their own service.</summary>
     [Fact]
     public void a_commissioners_staff_do_not_get_participant_access_by_registering()
     {
         var come = opened.RegisterEach(1);
-        Assert.True(come.StatusForCaller(Person(1), [Id(1)], Starts).SeesAll);
-        Assert.False(come.StatusForCaller(Person(1, Bikuben), [Id(1)], Starts).SeesAll);
+        Assert.NotNull(come.StatusForCaller(Person(1), [Id(1)], Starts).Seat);
+        Assert.Null(come.StatusForCaller(Person(1, Bikuben), [Id(1)], Starts).Seat);
     }
 
     private static Activity With(ActivityProfile profile, Activity activity) =>

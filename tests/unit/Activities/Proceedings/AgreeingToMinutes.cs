@@ -8,11 +8,16 @@ namespace NetworkBackend.Tests.Proceedings;
 public class AgreeingToMinutes
 {
     private static readonly string hash = WithMinutes.Minutes!.Hash;
+    private static readonly ActivityStanding afterReport = Participant with { State = ActivityState.Reported };
+
+    [Fact]
+    public void a_participant_cannot_agree_before_the_report() =>
+        Assert.Equal("proceedings.not_found", OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Participant, hash)));
 
     [Fact]
     public void only_participants_can_agree_to_the_minutes()
     {
-        Assert.Equal("yes", OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal("yes", OutcomeCode(WithMinutes.AgreeToMinutes(Kari, afterReport, hash)));
         Assert.Equal("proceedings.not_found", OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Outsider, hash)));
         Assert.Equal(
             "minutes.not_participant",
@@ -29,14 +34,14 @@ public class AgreeingToMinutes
     public void agreeing_before_the_activity_is_held_is_refused() =>
         Assert.Equal(
             "minutes.not_held",
-            OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Participant with { State = ActivityState.Full }, hash))
+            OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Organiser with { State = ActivityState.Full, Seat = Held.Id(1) }, hash))
         );
 
     [Fact]
     public void agreeing_when_there_are_no_minutes_is_not_found() =>
         Assert.Equal(
             "proceedings.not_found",
-            OutcomeCode(ActivityProceedings.None.AgreeToMinutes(Kari, Participant, hash))
+            OutcomeCode(ActivityProceedings.None.AgreeToMinutes(Kari, afterReport, hash))
         );
 
     [Fact]
@@ -45,16 +50,16 @@ public class AgreeingToMinutes
         var revised = WithMinutes.After(it =>
             it.WritePart(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
         );
-        Assert.Equal("minutes.changed", OutcomeCode(revised.AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal("minutes.changed", OutcomeCode(revised.AgreeToMinutes(Kari, afterReport, hash)));
         Assert.Equal(
             "yes",
-            OutcomeCode(revised.AgreeToMinutes(Kari, Participant, revised.Minutes!.Hash.ToUpperInvariant()))
+            OutcomeCode(revised.AgreeToMinutes(Kari, afterReport, revised.Minutes!.Hash.ToUpperInvariant()))
         );
     }
 
     [Fact]
     public void agreeing_twice_changes_nothing() =>
-        Assert.Equal("so", OutcomeCode(Agreed(WithMinutes, 1).AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal("so", OutcomeCode(Agreed(WithMinutes, 1).AgreeToMinutes(Kari, afterReport, hash)));
 
     [Fact]
     public void agreements_lapse_when_the_minutes_change_and_can_be_given_again()
@@ -108,7 +113,7 @@ public class AgreeingToMinutes
     private static ActivityProceedings Agreed(ActivityProceedings proceedings, params int[] numbers) =>
         numbers.Aggregate(proceedings, (state, number) =>
             state.After(one =>
-                one.AgreeToMinutes(Held.Person(number), Participant with { Seat = Held.Id(number) }, one.Minutes!.Hash)
+                one.AgreeToMinutes(Held.Person(number), afterReport with { Seat = Held.Id(number) }, one.Minutes!.Hash)
             )
         );
 }

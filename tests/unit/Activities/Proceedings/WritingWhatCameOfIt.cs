@@ -129,10 +129,12 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void outsiders_can_read_a_part_only_after_the_report()
+    public void participants_and_outsiders_can_read_a_part_only_after_the_report()
     {
-        Assert.Equal("proceedings.not_found", asked.FindVisible(question, Outsider).Refusal?.Code);
-        Assert.All([Organiser, Participant, Outsider with { State = ActivityState.Reported }], it =>
+        Assert.All([Participant, Outsider], it =>
+            Assert.Equal("proceedings.not_found", asked.FindVisible(question, it).Refusal?.Code)
+        );
+        Assert.All([Organiser, Outsider with { State = ActivityState.Reported }], it =>
             Assert.NotNull(asked.FindVisible(question, it).Part)
         );
         Assert.All([Organiser, Participant, Outsider], it =>
@@ -141,23 +143,26 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void the_group_work_list_omits_the_minutes_and_is_empty_for_outsiders_before_the_report()
+    public void the_group_work_list_omits_the_minutes_and_is_empty_for_others_before_the_report()
     {
         var all = asked
             .After(it => it.WritePart(Organiser, 0, Text(table, "Bord 3", "Mye.")))
             .After(it => it.WritePart(Organiser, 0, Text(PartId.Minutes, "Referat", "Alle.")));
-        Assert.All([Organiser, Participant, Outsider with { State = ActivityState.Reported }], it =>
+        Assert.All([Organiser, Outsider with { State = ActivityState.Reported }], it =>
             Assert.Equal([question, table], all.VisibleGroupWork(it).Select(part => part.Id))
         );
-        Assert.Empty(all.VisibleGroupWork(Outsider));
+        Assert.All([Participant, Outsider], it => Assert.Empty(all.VisibleGroupWork(it)));
     }
 
     [Fact]
     public void only_organisers_can_quote_a_part_before_the_report_and_everybody_afterwards()
     {
         Assert.Equal(asked.FindPart(question), asked.FindQuotable(question, Organiser).Part);
-        Assert.Equal((null, ActivityRefusals.NotAnOrganiser), asked.FindQuotable(question, Participant));
-        Assert.Equal("proceedings.not_found", asked.FindQuotable(question, Outsider).Refusal?.Code);
+        var reader = Organiser with { NotArranging = CommonRefusals.NotAnEditor };
+        Assert.Equal((null, CommonRefusals.NotAnEditor), asked.FindQuotable(question, reader));
+        Assert.All([Participant, Outsider], it =>
+            Assert.Equal("proceedings.not_found", asked.FindQuotable(question, it).Refusal?.Code)
+        );
         Assert.All([Participant, Outsider], it =>
             Assert.NotNull(asked.FindQuotable(question, it with { State = ActivityState.Reported }).Part)
         );

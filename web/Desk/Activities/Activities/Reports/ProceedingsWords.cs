@@ -62,10 +62,6 @@ internal static class ProceedingsWords
             "Bare arrangørene og de som drifter nettstedet, kan lese utkastet. Når rapporten er publisert, kan alle lese det.",
             "Berre arrangørane og dei som driftar nettstaden, kan lese utkastet. Når rapporten er publisert, kan alle lese det.",
             "Only the organisers and the site’s operators can read this draft. Anyone can read it once the report is published."];
-        public string ParticipantsReadThis => words[
-            "Når aktiviteten har begynt, kan alle som har plass, lese det dere lagrer her. Alle andre kan lese det når rapporten er publisert.",
-            "Når aktiviteten har byrja, kan alle som har plass, lese det de lagrar her. Alle andre kan lese det når rapporten er publisert.",
-            "Participants can read this once the activity has started. It becomes public when the report is published."];
         public string EverybodyReadsThis => words[
             "Alle kan lese det dere lagrer her. Det dere tar ut, kan bare arrangørene og de som drifter nettstedet, lese, til dere sletter det. Saker som er laget av teksten, må dere rette hver for seg.",
             "Alle kan lese det de lagrar her. Det de tek ut, kan berre arrangørane og dei som driftar nettstaden, lese, til de slettar det. Saker som er laga av teksten, må de rette kvar for seg.",
