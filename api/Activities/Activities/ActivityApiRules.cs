@@ -504,14 +504,12 @@ internal static class ActivityApiRules
             Revokes both of a participant's [links](/docs/manual/privacy/access#private-links), and returns a new
             `privateLink`. A participant with an e-mail address gets the new link by e-mail. If the participant has no
             e-mail address, give them the new seat link yourself. On the site and at the desk, the button *Create a new
-            link* also replaces the links. Somebody who has only the seat link can press that button too. The server
-            then replaces only the seat link, and the participant's own link keeps working.
+            link* also replaces both links. Somebody who presses it with only the seat link gets a new seat link.
 
             Partner organisations, and API keys that may write registrations but not read them, are not meant to see a
-            participant's stored details. Such a caller could try to get the participant's own link by changing the
-            e-mail address to one that it controls. When such a caller changes the address, the server therefore sends
-            only the seat link. Later e-mails also contain only the seat link, until an organiser enters another
-            address.
+            participant's stored details. Such a caller could try to get the participant's own link by giving an e-mail
+            address that it controls. When a partner registers somebody, or either caller changes the address, e-mails
+            therefore contain only the seat link, until an organiser enters another address.
 
             The manual says [which link a new registration sends](/docs/manual/privacy/access#private-links), and [why
             there are two](/docs/manual/design/privacy#private-links).
@@ -562,7 +560,8 @@ internal static class ActivityApiRules
             [ActivityOperations.Register, ActivityOperations.ListRegistrations],
             """
             **Partners.** A partner can list, read, correct, cancel and erase only the registrations that it made. It
-            sees only the details that it sent and that nobody else has changed since.
+            sees only the details that it sent and that nobody else has changed since. E-mails to an address that it gave
+            contain the [seat link](/docs/manual/privacy/access#private-links), not the participant's own link.
             """
         );
 }

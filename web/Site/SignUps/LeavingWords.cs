@@ -12,19 +12,15 @@ internal static class LeavingWords
             "Lånt maskin, eller har andre lenka?",
             "Shared device, or does someone have your link?"];
         public string LinkOpensSignUp => words[
-            "Alle som har lenken, kan se og endre påmeldingen din. Lager du en ny, virker ikke denne mer.",
-            "Alle som har lenka, kan sjå og endre påmeldinga di. Lagar du ei ny, verkar ikkje denne meir.",
-            "Anyone with this link can see and change your sign-up. If you create a new one, this one will stop working."];
-        public string OwnLinkStaysValid(string organiser) => words[
-            $"Denne lenken fikk du av andre. Fikk du en egen lenke da du ble påmeldt, virker den fortsatt. Ring {organiser} for å stenge begge.",
-            $"Denne lenka fekk du av andre. Fekk du ei eiga lenke då du vart påmeld, verkar ho framleis. Ring {organiser} for å stengje begge.",
-            $"Somebody gave you this link. If you got your own link when you signed up, that one will keep working. Call {organiser} to deactivate both."];
+            "Alle som har lenken, kan se og endre påmeldingen din. Lager du en ny, virker ingen av de gamle mer.",
+            "Alle som har lenka, kan sjå og endre påmeldinga di. Lagar du ei ny, verkar ingen av dei gamle meir.",
+            "Anyone with this link can see and change your sign-up. If you create a new one, all the old ones will stop working."];
         public string LeavingABorrowedMachine => words[
             "Jeg går fra en lånt maskin", "Eg går frå ei lånt maskin", "I am leaving a shared device"];
         public string LeavingEndsLink => words[
-            "Vil du stenge lenken? Da slutter den å virke på alle enheter.",
-            "Vil du stengje lenka? Då sluttar ho å verke på alle einingar.",
-            "Do you want to deactivate this link? It will stop working on every device."];
+            "Vil du stenge lenken? Da slutter alle lenker til denne påmeldingen å virke, på alle enheter.",
+            "Vil du stengje lenka? Då sluttar alle lenker til denne påmeldinga å verke, på alle einingar.",
+            "Do you want to deactivate this link? All links to this sign-up will stop working, on every device."];
         public string YouStaySignedUp => words[
             "Du blir ikke meldt av.", "Du blir ikkje meld av.", "Your sign-up will not be cancelled."];
         public string NewLinkGoesTo(string address) => words[

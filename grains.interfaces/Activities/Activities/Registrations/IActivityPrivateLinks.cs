@@ -12,8 +12,8 @@ public interface IActivityPrivateLinks : IGrainWithStringKey
     Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
 
     /// <summary>
-    /// Ends the private links of a registration, and returns it with the code of a new one. The participant gets a new
-    /// link by e-mail. For all who may erase the registration; whoever has only the seat link replaces only that.
+    /// Ends both private links of a registration, and returns it with the code of a new one. The participant gets a new
+    /// link by e-mail. For all who may erase the registration; whoever has only the seat link gets only a seat link.
     /// </summary>
     [Alias("replace-private-link")]
     Task<Outcome<RegistrationView>> ReplacePrivateLink(

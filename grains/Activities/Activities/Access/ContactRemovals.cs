@@ -12,10 +12,11 @@ internal static class ContactRemovals
     private const string EmailCorrected = "email-corrected";
     private const string PhoneCorrected = "phone-corrected";
     private const string LinksEnded = "links-ended";
+
+    /// <summary>Only earlier releases ended the seat link alone.</summary>
     private const string SeatLinkEnded = "seat-link-ended";
 
-    public static Removal ForEndedLinks(RegistrationId id, bool isSeatOnly) =>
-        new(isSeatOnly ? SeatLinkEnded : LinksEnded, id.Value);
+    public static Removal ForEndedLinks(RegistrationId id) => new(LinksEnded, id.Value);
 
     /// <summary>The steps of a correction that has ended the links.</summary>
     public static IEnumerable<Removal> ForCorrection(
@@ -34,7 +35,7 @@ internal static class ContactRemovals
             yield return new(PhoneCorrected, id.Value);
         }
 
-        yield return ForEndedLinks(id, isSeatOnly: false);
+        yield return ForEndedLinks(id);
     }
 
     public static Decision<ActivityEvent> RepeatAfterRestore(Activity activity, Removal removal, RemovalContext context)

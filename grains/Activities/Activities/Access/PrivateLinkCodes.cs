@@ -24,7 +24,7 @@ internal sealed record StoredLink(PersonId? LinkPersonId, string Salt);
 /// <param name="OwnLink">The participant's own link.</param>
 /// <param name="SeatLink">The seat link.</param>
 /// <param name="LinkKindSentByMail">
-/// The one that e-mails have: the seat link if the address was changed by somebody who may not read the details.
+/// The one that e-mails have: the seat link if a partner gave the address, or a key that only writes changed it.
 /// </param>
 internal sealed record StoredLinks(StoredLink OwnLink, StoredLink SeatLink, PrivateLinkKind LinkKindSentByMail)
 {
@@ -58,12 +58,8 @@ internal sealed class PrivateLinkCodes(Func<string, string> digest)
         DeriveCode(id, kind, SaltOf(command));
 
     /// <summary>The links of a new registration.</summary>
-    public StoredLinks CreateFirstLinks(RegistrationId id) =>
-        new(
-            CreateStoredLink(id, PrivateLinkKind.Own, ""),
-            CreateStoredLink(id, PrivateLinkKind.Seat, ""),
-            PrivateLinkKind.Own
-        );
+    public StoredLinks CreateFirstLinks(RegistrationId id, PrivateLinkKind sentByMail) =>
+        new(CreateStoredLink(id, PrivateLinkKind.Own, ""), CreateStoredLink(id, PrivateLinkKind.Seat, ""), sentByMail);
 
     /// <summary>The link that a command makes.</summary>
     public StoredLink CreateLink(RegistrationId id, PrivateLinkKind kind, Command command) =>

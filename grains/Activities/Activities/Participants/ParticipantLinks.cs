@@ -59,23 +59,19 @@ internal sealed class ParticipantLinks(
             return refusal ?? ActivityRefusals.NoRegistration;
         }
 
-        // Whoever has only the seat link must neither get the participant's own link, nor end it.
         var isSeatOnly = registrant.LinkKindHeldBy(command.By) == PrivateLinkKind.Seat;
         var links = CreateReplacementLinks(command, registrant);
         if (isSeatOnly)
         {
-            links = links with { OwnLink = registrant.Links.OwnLink };
+            // A repeated request gets the own link only if both have the same salt.
+            links = links with { OwnLink = LinkCodes.CreateLink(id, PrivateLinkKind.Own, command.Step("own")) };
         }
 
-        var mail =
-            links[links.LinkKindSentByMail] == registrant.Links[links.LinkKindSentByMail]
-                ? []
-                : QueueMailStatements(id, registrant.Details, ParticipantMail.NewLink);
         ImmutableArray<Statement> statements =
         [
             PrivateLinkCodes.ReplaceLinksStatement(registrant, links),
-            RemovalLogStatement(ContactRemovals.ForEndedLinks(id, isSeatOnly)),
-            .. mail,
+            RemovalLogStatement(ContactRemovals.ForEndedLinks(id)),
+            .. QueueMailStatements(id, registrant.Details, ParticipantMail.NewLink),
         ];
         var replaced = await RecordAnonymously(
             command,

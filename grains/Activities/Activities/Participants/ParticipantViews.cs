@@ -141,8 +141,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             var hasAddress = stored.GetValueOrDefault(registration.Id)?.Details?.Email is not null;
             if (registrant?.LinkKindHeldBy(by) != PrivateLinkKind.Own)
             {
-                var mailsSeatLink = hasAddress && registrant?.Links.LinkKindSentByMail == PrivateLinkKind.Seat;
-                return durable.ToView(registration) with { IsSeatOnly = true, MailsNewLink = mailsSeatLink };
+                return durable.ToView(registration) with { IsSeatOnly = true, MailsNewLink = hasAddress };
             }
 
             // An address from an organiser's list stays hidden: it would reveal to a stranger that the person comes.

@@ -284,17 +284,22 @@ internal sealed class Registrar(
     {
         var registration = participant.Registration;
         var details = registration.Details;
+        var access = activity.ParticipantAccessFor(by);
+
+        // A partner can give its own address, and must not read what the participant or the organisers add.
+        var isSentByPartner = participant.IsRegisteredByOther && !access.IsOrganiser;
+        var linkSentByMail = isSentByPartner ? PrivateLinkKind.Seat : PrivateLinkKind.Own;
         var remembersSent =
             participant.IsRegisteredByOther
             && details is not null
-            && (details.ExternalId is not null || !activity.ParticipantAccessFor(by).CanReadParticipants);
+            && (details.ExternalId is not null || !access.CanReadParticipants);
         return new(id, participant.Person, registration.Organisation ?? (details is null ? by.Organisation : null))
         {
             Details = details,
             IsEnteredByName = details is not null,
             MadeWithKey = participant.IsRegisteredByOther ? null : by.Key,
             LastSentDigests = remembersSent ? registrants.Pseudonyms.DigestSentFields(registration) : null,
-            Links = registrants.LinkCodes.CreateFirstLinks(id),
+            Links = registrants.LinkCodes.CreateFirstLinks(id, linkSentByMail),
             SignUpLanguage = registration.Language,
         };
     }

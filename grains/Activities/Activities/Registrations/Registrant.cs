@@ -35,7 +35,9 @@ internal sealed record Registrant(RegistrationId Registration, PersonId Person, 
         {
             not { Key: null, Person: not null } => null,
             _ when by.Person == Links.SeatLink.LinkPersonId => PrivateLinkKind.Seat,
-            _ when by.Person == Links.OwnLink.LinkPersonId => PrivateLinkKind.Own,
+
+            // Earlier releases mailed the own link to an address that a partner gave. There it opens only the seat.
+            _ when by.Person == Links.OwnLink.LinkPersonId => Links.LinkKindSentByMail,
 
             // Whoever signs up on the site has the person id of their first link.
             _ when by.Person == Person && (!IsEnteredByName || Links.OwnLink.Salt.Length == 0) => PrivateLinkKind.Own,

@@ -20,7 +20,7 @@ internal static class RegistrantRows
         Statement.Of(
             $"""
             INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
-              link, seat_link, name_digest, email_digest, phone_digest, language)
+              link, seat_link, name_digest, email_digest, phone_digest, language, mails_seat_link)
             SELECT {registrant.Registration.Value}, {activity.Value}, {registrant.Person.Value}, {registrant.Organisation?.Value}, {registrant.Details?.Name}, {registrant.Details?.Email}, {registrant.Details?.Phone},
               {registrant.Details?.Note}, {registrant.Details?.Answers?.Food}, {ToYesOrNo(
                 registrant.Details?.Answers?.Overnight
@@ -31,7 +31,8 @@ internal static class RegistrantRows
               {RegistrantDigests.OfName(registrant.Details?.Name)}, {RegistrantDigests.OfEmail(
                 registrant.Details?.Email
             )},
-              {RegistrantDigests.OfPhone(registrant.Details?.Phone)}, {registrant.SignUpLanguage}
+              {RegistrantDigests.OfPhone(registrant.Details?.Phone)}, {registrant.SignUpLanguage},
+              {registrant.Links.LinkKindSentByMail == PrivateLinkKind.Seat}
             WHERE (SELECT COUNT(*) FROM registrant WHERE person = {registrant.Person.Value} AND activity || '' = {activity.Value}) = {times}
             """,
             ActivityRefusals.ComingMeanwhile.Code

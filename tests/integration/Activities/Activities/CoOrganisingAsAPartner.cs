@@ -47,8 +47,10 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
             Assert.Single((await municipality.Get($"{path}/registrations")).Items).GetProperty("name").GetString()
         );
 
-        // On her private page.
-        var link = PrivateLink.Of((await gateway.WaitForMailedLink(address)).Split('/')[^1]);
+        // On her private page, whose link she gets when organisers enter her address.
+        var ownAddress = gateway.Mailbox("hjemme");
+        await editor.Patch(itemPath, new { email = ownAddress }).IsStatus(200);
+        var link = PrivateLink.Of((await gateway.WaitForMailedLink(ownAddress)).Split('/')[^1]);
         RegistrantDetails corrected = new("Gro Hemmeligsen", null, "40000000", "Hemmelig adresse", null);
         await SendingPeopleWhoSignedUp
             .Grain(gateway, path)

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>Every message and sign-up here happens at the same instant, so only their order can decide.</summary>
 public class ReadingMessages
 {
-    private static readonly Activity twoSeats = OpenWith(physical: 2, digital: 2);
+    private static readonly Activity twoSeats = OpenWith(new(new(2, []), new(2, []), null), ActivityFormat.Hybrid);
 
     [Fact]
     public void a_registration_reads_only_the_messages_that_were_sent_after_it()

@@ -63,7 +63,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task revoking_a_seat_link_keeps_the_participants_own_link_and_promises_no_email()
+    public async Task revoking_a_seat_link_also_revokes_the_own_link_and_emails_a_new_one()
     {
         var (editor, _, path) = await RegisteringByName.Open(gateway, 1);
         var email = gateway.Mailbox("solveig");
@@ -78,13 +78,14 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         );
         var ownLink = await gateway.WaitForMailedLink(email);
         using var holder = await gateway.Visit(entered.Text("privateLink"));
-        Assert.Contains("ingen ny lenke på e-post", Explanation(holder), StringComparison.Ordinal);
-        holder.Shows("virker den fortsatt");
+        Assert.Contains("til e-postadressen i påmeldingen", Explanation(holder), StringComparison.Ordinal);
 
         await holder.Press(Leave);
 
         Assert.Null(await gateway.ReadPageBehind(entered.Text("privateLink")));
-        Assert.NotNull(await gateway.ReadPageBehind(ownLink));
+        Assert.Null(await gateway.ReadPageBehind(ownLink));
+        var newPage = await gateway.ReadPageBehind(await gateway.WaitForMailedLink(email, 2));
+        Assert.Contains(email, newPage, StringComparison.Ordinal);
     }
 
     [Fact]

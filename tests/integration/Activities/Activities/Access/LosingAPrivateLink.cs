@@ -186,11 +186,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         );
         var itemPath = $"{path}/registrations/{made.Text("id")}";
         await editor.Patch(itemPath, new { name = "Liv Hemmelig", note = Note }).IsStatus(200);
-        Assert.Contains(
-            Note,
-            await gateway.ReadPageBehind(await gateway.WaitForMailedLink(hers)),
-            StringComparison.Ordinal
-        );
+        Assert.Equal(made.Text("privateLink"), await gateway.WaitForMailedLink(hers));
         Assert.DoesNotMatch($"Hemmelig|{Note}|{hers}", await gateway.ReadPageBehind(made.Text("privateLink")));
 
         // Neither its own address nor a new link gives it more.
@@ -222,7 +218,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task replacing_the_seat_link_leaves_the_participants_own_link_working()
+    public async Task replacing_the_seat_link_ends_both_links_and_gives_a_seat_link_also_on_a_double_click()
     {
         var (editor, _, path) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
@@ -237,14 +233,23 @@ public class LosingAPrivateLink(RunningGateway gateway)
                 }
             )
         ).Text("privateLink");
+        var ownLink = await gateway.WaitForMailedLink(address);
         using var former = await gateway.Visit(given);
+        var form = former.Page;
 
         await former.Press("Lag ny lenke");
+        var newLink = former.Path;
+        former.Page = form;
+        await former.Press("Lag ny lenke");
 
+        Assert.Equal(newLink, former.Path);
+        former.Shows("Du har plass");
+        former.ShowsNo(address);
         Assert.Null(await gateway.ReadPageBehind(given));
+        Assert.Null(await gateway.ReadPageBehind(ownLink));
         Assert.Contains(
             address,
-            await gateway.ReadPageBehind(await gateway.WaitForMailedLink(address)),
+            await gateway.ReadPageBehind(await gateway.WaitForMailedLink(address, 2)),
             StringComparison.Ordinal
         );
     }
