@@ -551,7 +551,9 @@ internal static class ActivityApiRules
             with it, or with a key that it replaced through `rotate`. Responses contain only the details that this key sent.
             It gets `404` if it tries to correct, cancel or erase any other registration. If it registers a person whom
             others have already registered, it gets `201`, and creates a [repeated
-            sign-up](/docs/manual/privacy/access#repeated-sign-ups).
+            sign-up](/docs/manual/privacy/access#repeated-sign-ups). There is one exception: if your organisation sent
+            the same `externalId` and name with any key, and that person was erased, it gets `200` with the `state`
+            `cancelled`.
             """
         );
 

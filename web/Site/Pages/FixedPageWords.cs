@@ -15,6 +15,8 @@ internal static class FixedPageWords
 
             Vi lagrer navnet ditt, e-postadressen eller telefonnummeret, hvilket språk du brukte, og det du selv skriver til oss. De som arrangerer, ser det, og de som drifter nettstedet, har tilgang. De som tar imot i døra, ser bare navnet. Blir et annet senter med og arrangerer senere, ser det bare navnet ditt, og først den dagen aktiviteten er. Har andre meldt deg på, ser de det de selv sendte inn, og om du har plass og møtte. Alle som får lenken din, kan åpne siden din. Det slettes etterpå, vanligvis etter 90 dager.
 
+            Har noen meldt deg på fra sin egen liste? Blir du slettet tidligere, beholder vi et kodet avtrykk av navnet ditt og nummeret du har i lista (en hash med hemmelig nøkkel). Det kan ikke leses, men hindrer at lista melder deg på igjen. Vi sletter avtrykket sammen med de andre påmeldingene.
+
             At du kommer til et senter, kan si noe om helsen din. Vi lagrer det bare fordi du selv har meldt deg på, og så lenge du vil. Du kan melde deg av eller be oss slette det når som helst. I loven heter det samtykke (personvernforordningen artikkel 6 nr. 1 a og artikkel 9 nr. 2 a).
 
             ## Rapporter fra aktiviteter
@@ -46,6 +48,8 @@ internal static class FixedPageWords
 
             Vi lagrar namnet ditt, e-postadressa eller telefonnummeret, kva språk du brukte, og det du sjølv skriv til oss. Dei som arrangerer, ser det, og dei som driftar nettstaden, har tilgang. Dei som tek imot i døra, ser berre namnet. Blir eit anna senter med og arrangerer seinare, ser det berre namnet ditt, og først den dagen aktiviteten er. Har andre meldt deg på, ser dei det dei sjølve sende inn, og om du har plass og møtte. Alle som får lenka di, kan opne sida di. Det blir sletta etterpå, vanlegvis etter 90 dagar.
 
+            Har nokon meldt deg på frå si eiga liste? Blir du sletta tidlegare, tek vi vare på eit koda avtrykk av namnet ditt og nummeret du har i lista (ein hash med hemmeleg nøkkel). Det kan ikkje lesast, men hindrar at lista melder deg på igjen. Vi slettar avtrykket saman med dei andre påmeldingane.
+
             At du kjem til eit senter, kan seie noko om helsa di. Vi lagrar det berre fordi du sjølv har meldt deg på, og så lenge du vil. Du kan melde deg av eller be oss slette det når som helst. I lova heiter det samtykke (personvernforordninga artikkel 6 nr. 1 a og artikkel 9 nr. 2 a).
 
             ## Rapportar frå aktivitetar
@@ -76,6 +80,8 @@ internal static class FixedPageWords
             ## When you sign up for something
 
             We store your name, your e-mail address or phone number, the language you signed up in, and anything you write to us. The organisers can see these details, and so can the site’s operator. Volunteers at the door can only see your name. If another centre joins as an organiser later, it will only see your name, and only from the day of the activity. If someone else signed you up, they can see the details they gave us, whether you have a place and whether you attended. Anyone with your link can open your sign-up. We erase your details after the activity, usually 90 days later.
+
+            If someone signed you up from their own list and we erase your details sooner, we keep a coded fingerprint (a keyed hash) of your name and your number on that list until then. It cannot be read. It stops the same list from signing you up again.
 
             Visiting a centre may reveal something about your health. We only store this information because you signed up, and only for as long as you want us to. You can cancel or ask us to erase it at any time. Our legal basis is your consent (GDPR Article 6(1)(a) and Article 9(2)(a)).
 

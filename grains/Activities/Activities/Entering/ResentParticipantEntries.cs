@@ -104,6 +104,10 @@ internal sealed class ResentParticipantEntries(
             : await ApplyResentChanges(command, active, registrant, sentRegistration, cancellation);
     }
 
+    /// <summary>
+    /// An erasure holds for all keys of the organisation. Two of its programs can use one id for different people, so
+    /// the name must match too, unless the caller's key knows the registration.
+    /// </summary>
     private async Task<Outcome<RegistrationView>?> AnswerIfParticipantWasErased(
         Caller by,
         PersonId person,
@@ -112,28 +116,40 @@ internal sealed class ResentParticipantEntries(
         CancellationToken cancellation
     )
     {
-        var allParticipants = await registrants.FindErased(activity.Id, person, cancellation);
-        var visible = await lookup.FilterByKeyScopes(by, allParticipants.Select(it => it.Registration), cancellation);
-        var last = allParticipants
-            .Where(it => visible.Contains(it.Registration))
-            .MaxBy(it => seats.FindRegistration(it.Registration)?.Order);
-        if (last is null || seats.FindRegistration(last.Registration) is not { } erased)
+        var erased = await registrants.FindErased(activity.Id, person, cancellation);
+        var knownIds = await lookup.FilterByKeyScopes(by, erased.Select(it => it.Registration), cancellation);
+        var known = erased.Where(it => knownIds.Contains(it.Registration));
+        var nameDigest = registrants.Pseudonyms.NameDigest(sentRegistration.Details!.Name!);
+        var durable = activity.CommittedStateWithVersion;
+        if (FindNewest(known.Where(it => it.NameDigest is null || it.NameDigest == nameDigest)) is { } same)
         {
-            return null;
+            return durable.AlreadyRegisteredOutcome(same, registrant: null).Select(it => it.AsErased());
         }
 
-        return
-            last.NameDigest is null
-            || last.NameDigest == registrants.Pseudonyms.NameDigest(sentRegistration.Details!.Name!)
-            ? activity
-                .CommittedStateWithVersion.AlreadyRegisteredOutcome(erased, registrant: null)
-                .Select(it => it.AsErased())
-            : activity.CommittedStateWithVersion.RefusalWithExistingRegistration(
-                ActivityRefusals.OtherName,
-                erased,
-                registrant: null
-            );
+        if (FindNewest(erased.Where(it => it.NameDigest == nameDigest)) is { } ofOtherKey)
+        {
+            return durable.AlreadyRegisteredOutcome(AsCancelledRow(ofOtherKey, sentRegistration), registrant: null);
+        }
+
+        return FindNewest(known) is { } somebodyElse
+            ? durable.RefusalWithExistingRegistration(ActivityRefusals.OtherName, somebodyElse, registrant: null)
+            : null;
+
+        Registration? FindNewest(IEnumerable<ErasedParticipant> participants) =>
+            participants.Select(it => seats.FindRegistration(it.Registration)).MaxBy(it => it?.Order);
     }
+
+    /// <summary>Only what the caller sent, so that it does not learn whether the person came, or with how many.</summary>
+    private static Registration AsCancelledRow(Registration erased, NewRegistration sentRegistration) =>
+        new(
+            erased.Id,
+            erased.Order,
+            sentRegistration.Mode,
+            sentRegistration.Party,
+            sentRegistration.ShareOf,
+            RegistrationState.Cancelled,
+            SeatCause.Erased
+        );
 
     /// <summary>A corrected spelling needs the same e-mail address or telephone number as before.</summary>
     private bool IsSamePerson(Registrant registrant, NewRegistration sentRegistration) =>

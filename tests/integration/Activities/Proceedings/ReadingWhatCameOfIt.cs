@@ -28,9 +28,7 @@ public class ReadingWhatCameOfIt
     };
 
     [Theory, OnDatabases]
-    public async Task minutes_are_visible_to_organisers_and_become_public_with_the_report(
-        DatabaseKind kind
-    )
+    public async Task minutes_are_visible_to_organisers_and_become_public_with_the_report(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Create(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));

@@ -34,7 +34,9 @@ public class AgreeingToMinutes
     public void agreeing_before_the_activity_is_held_is_refused() =>
         Assert.Equal(
             "minutes.not_held",
-            OutcomeCode(WithMinutes.AgreeToMinutes(Kari, Organiser with { State = ActivityState.Full, Seat = Held.Id(1) }, hash))
+            OutcomeCode(
+                WithMinutes.AgreeToMinutes(Kari, Organiser with { State = ActivityState.Full, Seat = Held.Id(1) }, hash)
+            )
         );
 
     [Fact]

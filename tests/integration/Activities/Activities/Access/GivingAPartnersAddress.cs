@@ -55,7 +55,10 @@ public class GivingAPartnersAddress(RunningGateway gateway)
             Assert.True(await ShowsNote(host, ofPartner));
 
             var scripts = MigrationScript.LoadEmbedded(database.Dialect);
-            await Run(database, database.TranslateScript(scripts.Single(it => it.Name == "partners-get-seat-links").Sql));
+            await Run(
+                database,
+                database.TranslateScript(scripts.Single(it => it.Name == "partners-get-seat-links").Sql)
+            );
 
             Assert.False(await ShowsNote(host, ofPartner));
             Assert.True(await ShowsNote(host, ofOwner));

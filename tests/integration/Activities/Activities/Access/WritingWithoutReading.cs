@@ -67,6 +67,72 @@ public class WritingWithoutReading(RunningGateway gateway)
         Assert.Equal(made, (await editor.Post($"{path}/registrations", eva)).IsStatus(200).Text("id"));
     }
 
+    [Theory, OnDatabases]
+    public Task another_key_of_the_centre_does_not_register_an_erased_participant_again(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async host =>
+        {
+            var (editor, centre, path) = await RegisteringByName.Open(host, 5);
+            var first = await host.IssueKeyFor(centre, "editor", "registrations.write");
+            var other = await host.IssueKeyFor(centre, "editor", "registrations.write");
+            var made = await first.Post($"{path}/registrations", eva).IsStatus(201);
+            await editor.Delete($"{path}/registrations/{made.Text("id")}").IsStatus(204);
+
+            foreach (var name in new[] { "Eva Dahl", "EVA  DAHL", "Eva-Dahl" })
+            {
+                var resent = await other.Post($"{path}/registrations", Number17(name)).IsStatus(200);
+                Assert.Equal("cancelled", resent.Text("state"));
+            }
+
+            await other.Post($"{path}/registrations/list", new { registrations = new[] { eva } }).IsStatus(200);
+            Assert.Single((await editor.Get($"{path}/registrations")).Items);
+            await other.Post($"{path}/registrations", Number17("Eva Dahl", again: true)).IsStatus(201);
+        });
+
+    [Fact]
+    public async Task another_key_does_not_learn_that_an_erased_participant_attended()
+    {
+        var (editor, centre, path) = await RegisteringByName.Open(gateway, 5);
+        var writer = await gateway.IssueKeyFor(centre, "editor", "registrations.write");
+        var withGuest = new
+        {
+            name = "Eva Dahl",
+            externalId = "17",
+            party = 2,
+        };
+        var made = await editor.Post($"{path}/registrations", withGuest).IsStatus(201);
+        var itemPath = $"{path}/registrations/{made.Text("id")}";
+        await gateway.Begin(path);
+        await editor.Post($"{itemPath}/attend", null).IsStatus(200);
+        await editor.Delete(itemPath).IsStatus(204);
+
+        var resent = await writer.Post($"{path}/registrations", eva).IsStatus(200);
+
+        Assert.Equal("cancelled", resent.Text("state"));
+        Assert.Equal(1, resent.Json.GetProperty("party").GetInt32());
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task two_programs_use_one_id_for_different_people(bool isFirstErased)
+    {
+        var (editor, centre, path) = await RegisteringByName.Open(gateway, 5);
+        var first = await gateway.IssueKeyFor(centre, "editor", "registrations.write");
+        var other = await gateway.IssueKeyFor(centre, "editor", "registrations.write");
+        var made = await first.Post($"{path}/registrations", eva).IsStatus(201);
+        var itemPath = $"{path}/registrations/{made.Text("id")}";
+        if (isFirstErased)
+        {
+            await first.Delete(itemPath).IsStatus(204);
+        }
+
+        var ola = await other.Post($"{path}/registrations", Number17("Ola Berg")).IsStatus(201);
+        var resent = await first.Post($"{path}/registrations", eva).IsStatus(200);
+
+        Assert.Equal(made.Text("id"), resent.Text("id"));
+        Assert.Equal(isFirstErased ? "cancelled" : "registered", resent.Text("state"));
+        Assert.Equal("Ola Berg", (await editor.Get($"{path}/registrations/{ola.Text("id")}")).Text("name"));
+        await other.Patch(itemPath, new { note = "Tolk" }).IsProblem(404, "registration.not_found");
+    }
+
     /// <summary>Earlier releases recorded no key, like this caller without one.</summary>
     [Fact]
     public async Task only_an_older_write_only_key_can_change_registrations_from_an_earlier_release()
@@ -99,4 +165,12 @@ public class WritingWithoutReading(RunningGateway gateway)
             )
             .IsStatus(201);
     }
+
+    private static object Number17(string name, bool again = false) =>
+        new
+        {
+            name,
+            externalId = "17",
+            again,
+        };
 }

@@ -102,7 +102,9 @@ public class ReadingOnesOwnPage(AgeingSessions gateway)
         trip.Owner.Shows("kan også lese den");
 
         using var nils = await gateway.SignUp(trip.ApiPath, "Nils", "912 34 567");
-        var entered = await gateway.Operator.Post($"{trip.ApiPath}/registrations", new { name = "Bodil" }).IsStatus(201);
+        var entered = await gateway
+            .Operator.Post($"{trip.ApiPath}/registrations", new { name = "Bodil" })
+            .IsStatus(201);
         using var bodil = await gateway.Visit(entered.Text("privateLink"));
 
         Assert.Equal([Lunch], await ReadMessages(nils));
