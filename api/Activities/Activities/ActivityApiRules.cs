@@ -562,8 +562,8 @@ internal static class ActivityApiRules
             [ActivityOperations.Register, ActivityOperations.ListRegistrations],
             """
             **Partners.** A partner can list, read, correct, cancel and erase only the registrations that it made. It
-            sees only the details that it sent and that nobody else has changed since. E-mails to an address that it gave
-            contain the [seat link](/docs/manual/privacy/access#private-links), not the participant's own link.
+            sees only the details that it sent and that nobody else has changed since. E-mails to an address that it
+            gave contain the [seat link](/docs/manual/privacy/access#private-links), not the participant's own link.
             """
         );
 }

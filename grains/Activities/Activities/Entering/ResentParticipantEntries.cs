@@ -121,12 +121,12 @@ internal sealed class ResentParticipantEntries(
         var known = erased.Where(it => knownIds.Contains(it.Registration));
         var nameDigest = registrants.Pseudonyms.NameDigest(sentRegistration.Details!.Name!);
         var durable = activity.CommittedStateWithVersion;
-        if (FindNewest(known.Where(it => it.NameDigest is null || it.NameDigest == nameDigest)) is { } same)
+        if (FindNewest(known.Where(it => it.NameDigest is null || it.HadName(nameDigest))) is { } same)
         {
             return durable.AlreadyRegisteredOutcome(same, registrant: null).Select(it => it.AsErased());
         }
 
-        if (FindNewest(erased.Where(it => it.NameDigest == nameDigest)) is { } ofOtherKey)
+        if (FindNewest(erased.Where(it => it.HadName(nameDigest))) is { } ofOtherKey)
         {
             return durable.AlreadyRegisteredOutcome(AsCancelledRow(ofOtherKey, sentRegistration), registrant: null);
         }
@@ -139,7 +139,7 @@ internal sealed class ResentParticipantEntries(
             participants.Select(it => seats.FindRegistration(it.Registration)).MaxBy(it => it?.Order);
     }
 
-    /// <summary>Only what the caller sent, so that it does not learn whether the person came, or with how many.</summary>
+    /// <summary>Has only what the caller sent, which must not learn whether the person came.</summary>
     private static Registration AsCancelledRow(Registration erased, NewRegistration sentRegistration) =>
         new(
             erased.Id,

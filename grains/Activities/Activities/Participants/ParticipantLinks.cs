@@ -147,7 +147,12 @@ internal sealed class ParticipantLinks(
         var after = corrected.Details!;
         var isOwn = registrant.LinkKindHeldBy(command.By) is not null;
         var code = LinkCodes.CodeCreatedByCommand(id, isOwn ? PrivateLinkKind.Own : PrivateLinkKind.Seat, command);
-        ImmutableArray<Statement> statements = [RegistrantRows.ReplaceDetailsStatement(registrant, after), .. further];
+        var nameDigest = registrants.Pseudonyms.NameDigest(after.Name!);
+        ImmutableArray<Statement> statements =
+        [
+            RegistrantRows.ReplaceDetailsStatement(registrant, after, nameDigest),
+            .. further,
+        ];
         if (ContactComparison.HasOtherEmail(before, after) || ContactComparison.HasOtherPhone(before, after))
         {
             var removals = ContactRemovals.ForCorrection(id, before, after).Select(RemovalLogStatement);

@@ -47,5 +47,9 @@ internal sealed record Registrant(RegistrationId Registration, PersonId Person, 
 
 /// <summary>A participant who cancelled and whose details are erased.</summary>
 /// <param name="Registration">The cancelled registration.</param>
-/// <param name="NameDigest">A digest of the name; null for registrations of releases before 0.4.0.</param>
-internal sealed record ErasedParticipant(RegistrationId Registration, string? NameDigest);
+/// <param name="NameDigest">A digest of the name as it was sent; null in releases before 0.4.0.</param>
+/// <param name="CorrectedNameDigest">A digest of the name after the last correction; null without one.</param>
+internal sealed record ErasedParticipant(RegistrationId Registration, string? NameDigest, string? CorrectedNameDigest)
+{
+    public bool HadName(string digest) => digest == NameDigest || digest == CorrectedNameDigest;
+}

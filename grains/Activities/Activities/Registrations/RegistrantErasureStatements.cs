@@ -15,7 +15,8 @@ internal static class RegistrantErasureStatements
     public static ImmutableArray<Statement> EraseRegistrants(IReadOnlyCollection<RegistrationId> registrations) =>
         [
             Statements.WithInList(
-                $"INSERT INTO left_registrant (registration, activity, person, name) SELECT registration, activity, person, {SentParticipantDigests.NameDigestSql("sent")} "
+                "INSERT INTO left_registrant (registration, activity, person, name, corrected_name) "
+                    + $"SELECT registration, activity, person, {SentParticipantDigests.NameDigestSql("sent")}, corrected_name "
                     + "FROM registrant WHERE external IS NOT NULL AND registration IN",
                 registrations.Select(it => it.Value)
             ),

@@ -42,7 +42,12 @@ internal static class RegistrantRows
     /// Replaces the details of a registrant without an API key. Fails if the links were replaced since
     /// <paramref name="registrant"/> was read: a wrong address would come back, and get the new link.
     /// </summary>
-    public static Statement ReplaceDetailsStatement(Registrant registrant, RegistrantDetails to) =>
+    /// <param name="keyedNameDigest">What an erasure keeps of the new name.</param>
+    public static Statement ReplaceDetailsStatement(
+        Registrant registrant,
+        RegistrantDetails to,
+        string keyedNameDigest
+    ) =>
         Statement.Of(
             $"""
             UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
@@ -50,7 +55,7 @@ internal static class RegistrantRows
                 to.Answers?.Overnight
             )}, transport = {to.Answers?.Transport},
               name_digest = {RegistrantDigests.OfName(to.Name)}, email_digest = {RegistrantDigests.OfEmail(to.Email)},
-              phone_digest = {RegistrantDigests.OfPhone(to.Phone)}
+              phone_digest = {RegistrantDigests.OfPhone(to.Phone)}, corrected_name = {keyedNameDigest}
             WHERE registration = {registrant.Registration.Value} AND link_salt = {registrant.Links.OwnLink.Salt}
             """,
             ActivityRefusals.ComingMeanwhile.Code

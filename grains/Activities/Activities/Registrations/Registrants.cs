@@ -31,8 +31,12 @@ internal sealed class Registrants(IReadModel readModel, RegistrantPseudonyms pse
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            $"SELECT registration, name FROM left_registrant WHERE activity = {activity.Value} AND person = {person.Value} ORDER BY registration",
-            row => new ErasedParticipant(new RegistrationId(row.Text("registration")), row.TextOrNull("name")),
+            $"SELECT registration, name, corrected_name FROM left_registrant WHERE activity = {activity.Value} AND person = {person.Value} ORDER BY registration",
+            row => new ErasedParticipant(
+                new RegistrationId(row.Text("registration")),
+                row.TextOrNull("name"),
+                row.TextOrNull("corrected_name")
+            ),
             cancellation
         );
 

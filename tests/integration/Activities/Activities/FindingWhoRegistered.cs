@@ -108,7 +108,7 @@ public class FindingWhoRegistered
         await Remember(storage, [new(Id(4), Person(4).Person!.Value, null) { Details = Details(4) }]);
         await storage.Database.RunInTransaction(async session =>
         {
-            await session.Execute([RegistrantRows.ReplaceDetailsStatement(renamed, Details(3))]);
+            await session.Execute([RegistrantRows.ReplaceDetailsStatement(renamed, Details(3), keyedNameDigest: "")]);
 
             // As the migration leaves the rows of an earlier release.
             await session.Execute([

@@ -75,9 +75,11 @@ public class WritingWithoutReading(RunningGateway gateway)
             var first = await host.IssueKeyFor(centre, "editor", "registrations.write");
             var other = await host.IssueKeyFor(centre, "editor", "registrations.write");
             var made = await first.Post($"{path}/registrations", eva).IsStatus(201);
-            await editor.Delete($"{path}/registrations/{made.Text("id")}").IsStatus(204);
+            var itemPath = $"{path}/registrations/{made.Text("id")}";
+            await editor.Patch(itemPath, new { name = "Eva Lund" }).IsStatus(200);
+            await editor.Delete(itemPath).IsStatus(204);
 
-            foreach (var name in new[] { "Eva Dahl", "EVA  DAHL", "Eva-Dahl" })
+            foreach (var name in new[] { "Eva Dahl", "EVA  DAHL", "Eva-Dahl", "Eva Lund" })
             {
                 var resent = await other.Post($"{path}/registrations", Number17(name)).IsStatus(200);
                 Assert.Equal("cancelled", resent.Text("state"));
