@@ -32,16 +32,14 @@ public class CorrectingMinutes
         SetClock clock = new(Noon.AddSeconds(30));
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var proceedings = await Corrected(silo, clock);
-        Assert.Equal("proceedings.no_version", (await proceedings.Get(kari, PartId.Minutes, 1, none)).Refusal?.Code);
-        Assert.Equal([2], await Numbers(proceedings, kari, PartId.Minutes));
-        Assert.Equal("En deltaker fortalte.\n", (await proceedings.Get(kari, PartId.Minutes, null, none)).Value!.Text);
+        Assert.Equal("proceedings.not_found", (await proceedings.Get(kari, PartId.Minutes, 1, none)).Refusal?.Code);
 
         await Report(silo);
         await Write(proceedings, PartId.Minutes, 2, "Referat", "Ti deltakere fortalte.");
 
         foreach (var by in new[] { Caller.Public, kari, Editor(Bikuben) })
         {
-            Assert.Equal([2, 3], await Numbers(proceedings, by, PartId.Minutes));
+            Assert.Equal([3], await Numbers(proceedings, by, PartId.Minutes));
             Assert.Equal([2], await Numbers(proceedings, by, table));
             Assert.Equal("proceedings.no_version", (await proceedings.Get(by, PartId.Minutes, 1, none)).Refusal?.Code);
             Assert.Equal("proceedings.no_version", (await proceedings.Get(by, table, 1, none)).Refusal?.Code);

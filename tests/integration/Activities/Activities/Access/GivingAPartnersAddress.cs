@@ -82,6 +82,7 @@ public class GivingAPartnersAddress(RunningGateway gateway)
         {
             name,
             email,
+            phone = "900 00 000",
             externalId = "17",
         };
 
