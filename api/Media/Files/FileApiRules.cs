@@ -25,10 +25,10 @@ internal static class FileApiRules
             co-publish the update, send `newContent: false` for a correction, or `true` if they must accept the update again
             ([consent](/docs/manual/api/updates#consent)).
 
-            The file's `url` stays the same and returns the newest version, so you can put it on a poster. Each version also has
-            a `versionUrl`, which returns only that version. Earlier versions stay readable; they are downloaded under a name
-            that begins with *gammel versjon* (old version). To erase them, send `"eraseOldFiles": true` in the same `PATCH`, or
-            in a later one.
+            The file's `url` stays the same and returns the newest version, so you can put it on a poster. Each version
+            also has a `versionUrl`, which returns only that version. A replaced or removed version needs a key of its
+            owner, and is downloaded under a name that begins with *gammel versjon* (old version) if a newer one exists.
+            To erase it, send `"eraseOldFiles": true` in the same `PATCH`, or in a later one.
 
             `DELETE /v1/files/{id}` erases a version that is not attached to any update or page.
             """
@@ -74,9 +74,9 @@ internal static class FileApiRules
             The server finds the file by its id, whatever `{name}` is, and supports `Range`. Resume an interrupted download
             with `If-Range` or `If-Match`, so that two versions are never mixed.
 
-            A file is public while it is attached to a page, or to the current or an earlier revision of a public update. To
-            download any other file, you need a key of its owner, or of an organisation that may read the update. Browsers
-            download each file, and never open it as a page of this server.
+            A file is public while it is attached to a page, or to the current revision of a public update. A file in
+            another update needs a key of an organisation that may read that update. A replaced or removed file needs a
+            key of its owner. Browsers download each file, and never open it as a page of this server.
             """
         );
 }

@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Files;
 /// <param name="Bytes">The size.</param>
 /// <param name="Sha256">The SHA-256 of the bytes, in lower-case hex.</param>
 /// <param name="Url">The path of the newest version. It stays the same when a new version replaces this one.</param>
-/// <param name="VersionUrl">The path of exactly this version.</param>
+/// <param name="VersionUrl">The path of exactly this version. Once it is replaced, only its owner reads it.</param>
 internal sealed record AttachedFileResponse(
     FileId Id,
     int Version,

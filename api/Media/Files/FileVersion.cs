@@ -17,5 +17,9 @@ internal sealed record FileVersion(int? Number, Problem? Problem) : IBoundParame
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.DocumentOptionalQueryParameter(FileUrls.Version, "The number of an earlier version.", typeof(int));
+        builder.DocumentOptionalQueryParameter(
+            FileUrls.Version,
+            "The number of a version. One that is no longer attached needs a key of its owner.",
+            typeof(int)
+        );
 }

@@ -211,8 +211,8 @@ internal sealed record UpdatePatch : IMergePatch
     public bool? EraseEarlier { get; init; }
 
     /// <summary>
-    /// True to erase all files that earlier versions of the update showed and this one does not. Otherwise readers can
-    /// still open them.
+    /// True to erase all files that earlier versions of the update showed and this one does not. Otherwise the owner
+    /// can still open them.
     /// </summary>
     public bool? EraseOldFiles { get; init; }
 

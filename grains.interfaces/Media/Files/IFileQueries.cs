@@ -14,18 +14,12 @@ public interface IFileQueries : IGrainWithStringKey
 
     /// <summary>
     /// Returns the file behind an address: the newest version that something shows, or a certain one. Only what the
-    /// caller may see; null if there is nothing.
+    /// caller may see; null if there is nothing. Only its owner sees a version that nothing shows any more.
     /// </summary>
     /// <param name="address">The id of any version.</param>
     /// <param name="number">The number of the wanted version; null for the newest.</param>
     [Alias("serve")]
     Task<ServedFile?> Serve(Caller by, FileId address, int? number, CancellationToken cancellation);
-
-    /// <summary>
-    /// Returns the public versions that newer ones have replaced, newest first, of the files at these addresses.
-    /// </summary>
-    [Alias("older")]
-    Task<ImmutableArray<AttachedFile>> Older(ImmutableArray<FileId> addresses, CancellationToken cancellation);
 
     /// <summary>Returns the properties of those of these files that exist. For those who may see them.</summary>
     [Alias("properties")]

@@ -50,11 +50,10 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             ),
             cancellation
         );
-        var isPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
         var seenUses = uses;
-        if (isPublic)
+        if (uses.Any(it => it.IsPublic))
         {
-            seenUses = [.. uses.Where(it => it.Audience == PictureAudience.Everybody)];
+            seenUses = [.. uses.Where(it => it.IsPublic)];
         }
         else if (!uses.Any(it => by.MayReadFor(it.Owner)))
         {
@@ -66,39 +65,12 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             return null;
         }
 
-        // Staff also open the versions of a draft, by their numbers.
+        // The owner's staff also open earlier versions and those of a draft, by their numbers.
         var wantedUse = number is null
             ? newest
             : NewestPreferringShown(seenUses.Where(it => it.File.Number == number))
                 ?? NewestPreferringShown(uses.Where(it => it.File.Number == number && by.MayReadFor(it.Owner)));
-        return wantedUse is null
-            ? null
-            : new(wantedUse.File, newest.File.Number, isPublic && wantedUse.Audience == PictureAudience.Everybody);
-    }
-
-    public async Task<ImmutableArray<AttachedFile>> Older(
-        ImmutableArray<FileId> addresses,
-        CancellationToken cancellation
-    )
-    {
-        if (addresses.IsEmpty)
-        {
-            return [];
-        }
-
-        var files = await readModel.Query(
-            Statements.WithInList(
-                $"""
-                SELECT {FileTables.Columns} FROM file f
-                WHERE EXISTS (SELECT 1 FROM file_use u WHERE u.file = f.id AND u.audience = @p0 AND NOT u.shown) AND f.address IN
-                """,
-                addresses.Select(it => it.Value),
-                (long)PictureAudience.Everybody
-            ),
-            FileTables.ReadAttachedFile,
-            cancellation
-        );
-        return [.. files.OrderByDescending(it => it.Number)];
+        return wantedUse is null ? null : new(wantedUse.File, newest.File.Number, wantedUse.IsPublic);
     }
 
     public Task<ImmutableArray<FileProperties>> Properties(
@@ -217,5 +189,8 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         UpdateId? ShowingUpdate,
         PictureAudience Audience,
         bool IsShown
-    );
+    )
+    {
+        public bool IsPublic => IsShown && Audience == PictureAudience.Everybody;
+    }
 }

@@ -3,8 +3,8 @@ using NetworkBackend.Pictures;
 namespace NetworkBackend.Files;
 
 /// <summary>
-/// Which things show which file, or did, and who may read it for that reason. A file stays readable with the earlier
-/// versions of what showed it: those of a published update are public, those of a page are for its editors.
+/// Which things show which file, or did. Others than its owner read a file only while something shows it to them. A
+/// row that is no longer shown keeps its audience, who may have copies and must hear of an erasure.
 /// </summary>
 internal static class FileUses
 {
@@ -14,8 +14,7 @@ internal static class FileUses
         string kind,
         string id,
         (ImmutableArray<FileId> Files, PictureAudience Audience) before,
-        (ImmutableArray<FileId> Files, PictureAudience Audience) after,
-        bool areEarlierPublic
+        (ImmutableArray<FileId> Files, PictureAudience Audience) after
     )
     {
         if (before.Files.SequenceEqual(after.Files) && before.Audience == after.Audience)
@@ -24,9 +23,9 @@ internal static class FileUses
         }
 
         List<Statement> rows = [];
-        if (before.Audience != after.Audience || !areEarlierPublic)
+        if (before.Audience != after.Audience)
         {
-            // Earlier files that were never published stay visible to staff only.
+            // The new audience has never seen the earlier files.
             rows.Add(
                 Statement.Of(
                     $"UPDATE file_use SET audience = {(long)PictureAudience.Staff} WHERE kind = {kind} AND id = {id}"

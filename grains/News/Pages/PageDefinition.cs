@@ -62,7 +62,7 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
     {
         var before = (applied.Before.Files, PictureAudience.Everybody);
         var after = (applied.After.Files, PictureAudience.Everybody);
-        return FileUses.StatementsFor("page", applied.Id, before, after, areEarlierPublic: false);
+        return FileUses.StatementsFor("page", applied.Id, before, after);
     }
 
     private static IEnumerable<Statement> TextStatements(AppliedEvent<EditablePage, PageEvent> applied)

@@ -28,8 +28,6 @@ internal static class MaterialWords
         public string SeeAllMaterials => words["Se alle ressursene", "Sjå alle ressursane", "See all materials"];
         public string Download => words["Last ned", "Last ned", "Download"];
         public string OlderVersions => words["Eldre versjoner", "Eldre versjonar", "Older versions"];
-        public string IsReplaced => words[
-            "gammel, erstattet av en ny", "gammal, erstatta av ein ny", "replaced by a newer version"];
         public string Watch => words["Se filmen", "Sjå filmen", "Watch the film"];
         public string Listen => words["Lytt", "Lytt", "Listen"];
         public string Captioned => words["med teksting", "med teksting", "with subtitles"];

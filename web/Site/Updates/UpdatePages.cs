@@ -2,7 +2,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
-using NetworkBackend.Files;
 using NetworkBackend.Html;
 using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
@@ -59,9 +58,6 @@ public sealed record ShownUpdate(
     ImmutableArray<Door> CentresToVisit
 )
 {
-    /// <summary>Earlier versions of its files.</summary>
-    public ImmutableArray<AttachedFile> OlderFiles { get; init; } = [];
-
     /// <summary>The recommendations of a report; null if it has none.</summary>
     public RecommendationsView? Recommendations { get; init; }
 
@@ -219,9 +215,6 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             {
                 Networks = update.Networks,
                 ActivityOfSourceMinutes = update.MadeFrom,
-                OlderFiles = entry.Files.IsEmpty
-                    ? []
-                    : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
                 Recommendations = recommendations?.Value,
             }
         );

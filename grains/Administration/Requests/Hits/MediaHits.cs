@@ -70,8 +70,9 @@ internal static class MediaHits
         IEnumerable<TextHit> HitsInUse(IRow use)
         {
             var kind = use.Text("kind") == "page" ? TextHitKind.PageFile : TextHitKind.UpdateFile;
-            var isPublic = (PictureAudience)use.Long("audience") == PictureAudience.Everybody;
-            Passages passages = new(CurrentTexts: use.Bool("shown") ? file.Texts : [])
+            var isShown = use.Bool("shown");
+            var isPublic = isShown && (PictureAudience)use.Long("audience") == PictureAudience.Everybody;
+            Passages passages = new(CurrentTexts: isShown ? file.Texts : [])
             {
                 EarlierTexts = file.Texts,
                 PublicTexts = isPublic ? file.Texts : [],

@@ -22,7 +22,7 @@ internal static class UpdateMedia
 
         var before = (applied.Before.Hashes.AllFiles, AudienceOf(applied.Before));
         var after = (applied.After.Hashes.AllFiles, AudienceOf(applied.After));
-        return FileUses.StatementsFor("update", applied.Id, before, after, areEarlierPublic: true);
+        return FileUses.StatementsFor("update", applied.Id, before, after);
     }
 
     private static PictureAudience AudienceOf(Update update) =>

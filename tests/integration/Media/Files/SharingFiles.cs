@@ -27,7 +27,7 @@ public class SharingFiles(RunningGateway gateway)
         {
             last = Papers.Pdf($"Utgave {number}");
             file = await Upload(centre, last, $"rapport-{number}.pdf", $"&replaces={file.Text("id")}");
-            Assert.Equal(first, (await gateway.Public.Get(exact)).IsStatus(200).Body);
+            await gateway.Public.Get(file.Text("versionUrl")).IsStatus(404);
             update = await gateway
                 .Operator.Patch(
                     $"/v1/updates/{update.Text("id")}",
@@ -43,17 +43,62 @@ public class SharingFiles(RunningGateway gateway)
         Assert.Equal("public, no-cache", current.Header("Cache-Control"));
         Assert.Contains("rapport-4.pdf", current.Header("Content-Disposition"), StringComparison.Ordinal);
         Assert.Equal(4, update.Json.GetProperty("revision").GetInt32());
-        var old = await gateway.Public.Get(exact).IsStatus(200);
+        var old = await gateway.Operator.Get(exact).IsStatus(200);
         Assert.Equal(first, old.Body);
         Assert.Contains("gammel versjon 1", old.Header("Content-Disposition"), StringComparison.Ordinal);
         Assert.Contains("latest-version", old.Header("Link"), StringComparison.Ordinal);
-        Assert.Contains(
-            "gammel, erstattet",
-            Encoding.UTF8.GetString(
-                (await gateway.Public.Get($"/nyheter/{update.Text("id")}", ("Accept", "text/html"))).IsStatus(200).Body
-            ),
-            StringComparison.Ordinal
+    }
+
+    [Theory, InlineData("removed"), InlineData("new version"), InlineData("other file"), InlineData("mirrored")]
+    public async Task only_its_owner_reads_a_file_that_an_update_no_longer_has(string how)
+    {
+        var centre = await gateway.CreateCentre();
+        var word = $"deltaker{Guid.NewGuid():N}"[..20];
+        var old = await Upload(centre, Papers.Pdf(word), "liste.pdf");
+        var replaces = how == "new version" ? $"&replaces={old.Text("id")}" : "";
+        var next = await Upload(centre, Papers.Pdf("Program"), "program.pdf", replaces);
+        var update = how == "mirrored" ? await Mirror(old.Text("id")) : await Publish(centre, old.Text("id"));
+        var shown = await gateway.Public.Get(old.Text("versionUrl")).IsStatus(200);
+
+        string[] files = how == "removed" ? [] : [next.Text("id")];
+        if (how == "mirrored")
+        {
+            await Mirror(files);
+        }
+        else
+        {
+            await gateway.Operator.Patch($"/v1/updates/{update.Text("id")}", new { files }, IfMatch.Any).IsStatus(200);
+        }
+
+        foreach (
+            var outsider in new[] { gateway.Public, await gateway.IssueKeyFor(await gateway.CreateCentre(), "leader") }
+        )
+        {
+            await outsider.Get(old.Text("versionUrl"), ("If-None-Match", shown.Tag!)).IsProblem(404, "file.not_found");
+            await outsider.Get($"/v1/files/{old.Text("id")}").IsProblem(404, "file.not_found");
+            Assert.NotEqual(shown.Body, (await outsider.Get(old.Text("url"))).Body);
+        }
+
+        Assert.Empty((await gateway.Public.Get($"/v1/search?q={word}").IsStatus(200)).Items);
+        var owner = await gateway.IssueKeyFor(centre, "reader");
+        var kept = await owner.Get(old.Text("versionUrl")).IsStatus(200);
+        Assert.Equal(shown.Body, kept.Body);
+        Assert.Equal("no-store, private", kept.Header("Cache-Control"));
+
+        // Those who have copied it while it was public hear of its erasure.
+        var laterChanges = await gateway.Public.ReadToEnd("/v1/changes");
+        await gateway.Operator.Delete($"/v1/files/{old.Text("id")}").IsStatus(204);
+        Assert.Contains((await gateway.Public.Get(laterChanges)).Items, it =>
+            $"{it.GetProperty("id")}" == old.Text("id")
         );
+
+        async Task<Reply> Mirror(params string[] files)
+        {
+            var post = new { texts = ExampleItems.InBokmal("Fra nettsiden", "Les den."), files };
+            var mirrored = await gateway.Operator.Put($"/v1/external-updates/{centre}/17", post);
+            Assert.InRange(mirrored.Status, 200, 201);
+            return mirrored;
+        }
     }
 
     [Fact]
@@ -72,13 +117,13 @@ public class SharingFiles(RunningGateway gateway)
             )
             .IsStatus(200);
 
-        await gateway.Public.Get(old.Text("versionUrl")).IsProblem(404, "file.not_found");
+        await gateway.Operator.Get(old.Text("versionUrl")).IsProblem(404, "file.not_found");
         Assert.Contains(
             "rapport.pdf",
             (await gateway.Public.Get(old.Text("url"))).IsStatus(200).Header("Content-Disposition"),
             StringComparison.Ordinal
         );
-        var before = await gateway.Public.Get($"/v1/updates/{update.Text("id")}/revisions/1").IsStatus(200);
+        var before = await gateway.Operator.Get($"/v1/updates/{update.Text("id")}/revisions/1").IsStatus(200);
         Assert.DoesNotContain("Kari", Encoding.UTF8.GetString(before.Body), StringComparison.Ordinal);
         Assert.Equal("rapport.pdf", update.Json.GetProperty("files")[0].GetProperty("name").GetString());
     }

@@ -1,11 +1,10 @@
 using NetworkBackend.Files;
-using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Files;
 
-/// <summary>The audience in a file's row decides who may download it.</summary>
+/// <summary>The audience in a file's row decides who may download it while it is shown.</summary>
 public class ShowingAFile
 {
     private static readonly FileId report = new("fil-aaaaaaaaaaaa");
@@ -23,17 +22,6 @@ public class ShowingAFile
     [InlineData(UpdateState.Withdrawn)]
     public void a_file_in_an_unpublished_update_is_visible_only_to_staff(UpdateState state) =>
         Assert.Equal(PictureAudience.Staff, AudienceOfFile(state, Audience.Public));
-
-    [Fact]
-    public void a_file_removed_from_a_page_becomes_visible_only_to_staff()
-    {
-        EditablePage before = new() { Files = [report] };
-        PageWritten written = new([], now);
-        var rows = PageDefinition.FileUseStatements(
-            new AppliedEvent<EditablePage, PageEvent>("om", written, before, before.With(written), Version: 2, now)
-        );
-        Assert.Equal(PictureAudience.Staff, (PictureAudience)(long)ValuesOf(rows, "UPDATE file_use SET audience")[0]!);
-    }
 
     /// <summary>The rows follow from the states before and after, whatever the event.</summary>
     private static PictureAudience AudienceOfFile(UpdateState state, Audience audience)

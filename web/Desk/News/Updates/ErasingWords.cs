@@ -24,10 +24,6 @@ internal static class ErasingWords
             "Har noen bedt om å bli fjernet?",
             "Har nokon bede om å bli fjerna?",
             "Has someone asked to be removed?"];
-        public string RemovedFilesStayPublic => words[
-            "Filer som dere bytter ut eller fjerner, er offentlige til dere sletter dem.",
-            "Filer som de byter ut eller fjernar, er offentlege til de slettar dei.",
-            "Files that you replace or remove stay public until you erase them."];
         public string ErasedByCentre => words["Slettet av senteret.", "Sletta av senteret.", "Erased by the centre."];
         /// <summary>The checkbox beside the button that saves a change.</summary>
         public string EraseOld => words[
@@ -41,9 +37,9 @@ internal static class ErasingWords
             "Slett for godt når nokon ber om det. Elles kan det kome tilbake frå ein tryggingskopi.",
             "Always erase when someone asks you to. Otherwise, restoring a backup could bring it back."];
         public string EditingHidesText => words[
-            $"Tekst som dere tar ut her, er ikke lenger offentlig. {words.RemovedFilesStayPublic}",
-            $"Tekst som de tek ut her, er ikkje lenger offentleg. {words.RemovedFilesStayPublic}",
-            $"Text that you edit out here is no longer public. {words.RemovedFilesStayPublic}"];
+            "Tekst, bilder og filer som dere tar ut her, er ikke lenger offentlige.",
+            "Tekst, bilde og filer som de tek ut her, er ikkje lenger offentlege.",
+            "Text, photos and files that you take out here are no longer public."];
 
         /// <summary>What the checkbox does to a published update.</summary>
         public string EraseOldOfUpdate => words[
